@@ -8,8 +8,15 @@ import gc
 import os
 from functools import cache
 
+from ansible.plugins.loader import filter_loader
+
+NEW_OBJECTS = 100_000
+"""After so many Python looks for garbage. With its own 700 that takes a tenth of a run."""
+
 
 @cache
 def spare() -> None:
-    """Let workers look for garbage only among what they make, not in the memory of the whole run."""
+    """Do once what each worker would do, and let it look for garbage seldom, and only among what it makes."""
+    filter_loader.get("quorum.kubernetes.to_toml")  # for one filter Ansible compiles all of the collection
+    gc.set_threshold(NEW_OBJECTS)
     os.register_at_fork(after_in_child=gc.freeze)

@@ -10,6 +10,8 @@ import multiprocessing
 
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import workers
 
+from tools.collection_link import ROOT
+
 
 def frozen() -> int:
     """How many objects a new worker passes over."""
@@ -21,9 +23,13 @@ def frozen() -> int:
     return int(answers.get())
 
 
-def test_only_workers_pass_over_what_is_there() -> None:
+def test_only_workers_pass_over_what_is_there(monkeypatch) -> None:
+    loaded = []
+    monkeypatch.setattr(workers.filter_loader, "get", loaded.append)
     before = gc.get_freeze_count()
     assert frozen() == before
     workers.spare()
     assert frozen() > before + 1000
     assert gc.get_freeze_count() == before
+    (name,) = loaded
+    assert (ROOT / "plugins/filter" / f"{name.removeprefix('quorum.kubernetes.')}.py").exists()
