@@ -43,7 +43,8 @@ class Attempt:
 class Report:
     """The figures of a stretch of time. Gaps are seconds without a request that was answered.
 
-    `moments` are the seconds (UTC) in which requests failed, to look for in the logs of the nodes.
+    `moments` are the seconds (UTC) in which requests failed, to look for in the logs of the nodes. `gap_began` is
+    the second in which the longest gap began.
     """
 
     sent: int
@@ -51,10 +52,12 @@ class Report:
     longest_gap: float
     errors: tuple[str, ...]
     moments: tuple[str, ...] = ()
+    gap_began: str = ""
 
     def __str__(self) -> str:
         kinds = f" ({', '.join((*self.errors, *self.moments[:MOMENTS]))})" if self.errors else ""
-        return f"failed/sent {self.failed}/{self.sent}, longest gap {self.longest_gap:.2f} s{kinds}"
+        when = f" at {self.gap_began}" if self.gap_began else ""
+        return f"failed/sent {self.failed}/{self.sent}, longest gap {self.longest_gap:.2f} s{when}{kinds}"
 
 
 def summarise(attempts: list[Attempt], begin: float, end: float) -> Report:
@@ -68,10 +71,11 @@ def summarise(attempts: list[Attempt], begin: float, end: float) -> Report:
     marks = [begin, *answered]
     if not answered or answered[-1] < end:
         marks.append(end)
-    longest = max(later - earlier for earlier, later in zip(marks, marks[1:], strict=False))
+    longest, began = max((later - earlier, earlier) for earlier, later in itertools.pairwise(marks))
     failed = sorted((attempt for attempt in ours if attempt.error), key=lambda attempt: attempt.begin)
     errors = tuple(sorted({attempt.error for attempt in failed}))
-    return Report(len(ours), len(failed), longest, errors, tuple(dict.fromkeys(_clock(a.begin) for a in failed)))
+    moments = tuple(dict.fromkeys(_clock(attempt.begin) for attempt in failed))
+    return Report(len(ours), len(failed), longest, errors, moments, _clock(began))
 
 
 def _clock(begin: float) -> str:

@@ -28,7 +28,9 @@ def test_gap_runs_from_answer_to_answer() -> None:
     assert report.longest_gap == pytest.approx(0.4)
     assert report.errors == ("refused", "reset")
     first, *_more = report.moments
-    assert str(report).startswith(f"failed/sent 3/20, longest gap 0.40 s (refused, reset, {first}")
+    assert str(report).startswith(
+        f"failed/sent 3/20, longest gap 0.40 s at {report.gap_began} (refused, reset, {first}"
+    )
 
 
 def test_failures_of_a_second_are_one_moment_of_the_clock() -> None:
@@ -42,6 +44,11 @@ def test_failures_of_a_second_are_one_moment_of_the_clock() -> None:
 def test_stretch_that_ends_unanswered_counts_to_its_end() -> None:
     report = summarise(_ticks(dict.fromkeys(range(10, 20), "refused")), 0.0, 3.0)
     assert report.longest_gap == pytest.approx(3.0 - 0.92)
+
+
+def test_the_longest_gap_is_told_with_the_second_in_which_it_began(monkeypatch):
+    monkeypatch.setattr(time, "time", lambda: time.monotonic() + 3600.5)
+    assert summarise([Attempt(at, at) for at in (1, 2, 9, 10)], 0, 10).gap_began == "01:00:02"
 
 
 def test_nothing_answered_is_one_gap() -> None:
