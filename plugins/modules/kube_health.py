@@ -113,6 +113,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import health, nodes
+from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core import paths
 from ..module_utils.core.addresses import join_host_port
@@ -120,11 +121,11 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils.core.threads import parallel
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import members as etcd_members
 from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, kubelet, static_pods
-from ..module_utils.kubeadm.host_facts import parallel
 
 DNS_SECONDS = 1.0  # for a pod that may not be reached from this host
 INTERVAL_SECONDS = 1.0
@@ -312,7 +313,7 @@ def main() -> None:
     )
     # No retries here, because wait_until repeats the whole check.
     runner = SubprocessRunner()
-    kubectl = Kubectl(runner, module.params["kubeconfig"], retry_seconds=0)
+    kubectl = DirectKubectl(runner, module.params["kubeconfig"], retry_seconds=0)
     containers = static_pods.Containers(runner)
     finish(module, lambda: check(module.params, module.check_mode, kubectl, Disk(), containers))
 

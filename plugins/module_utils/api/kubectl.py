@@ -84,6 +84,8 @@ class Kubectl:
         sleep: Callable[[float], None] = time.sleep,
     ) -> None:
         self._runner = runner
+        self._kubeconfig = kubeconfig
+        self._server = server
         self._prefix = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
         if server:
             self._prefix += ["--server", server]

@@ -125,9 +125,11 @@ def configured_version(kubectl: Kubectl) -> str:
     return match[1] if match else ""
 
 
-def local_kubectl(runner: Runner, api: tuple[str, str], timeout: int = REQUEST_SECONDS) -> Kubectl:
+def local_kubectl(
+    runner: Runner, api: tuple[str, str], timeout: int = REQUEST_SECONDS, kind: type[Kubectl] = Kubectl
+) -> Kubectl:
     """kubectl that asks this host's own API server, not the cluster's endpoint."""
-    return Kubectl(runner, server=server_url(*api), request_timeout=timeout, retry_seconds=REQUEST_SECONDS)
+    return kind(runner, server=server_url(*api), request_timeout=timeout, retry_seconds=REQUEST_SECONDS)
 
 
 def etcd(manifest: str) -> Json:

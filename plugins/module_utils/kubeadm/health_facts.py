@@ -22,6 +22,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
+from ..core.threads import parallel
 from ..etcd import upkeep
 from ..host import dns, haproxy, network, overlay, pod_probe, registry_mirrors, services, system, x509
 from . import (
@@ -36,7 +37,7 @@ from . import (
     kubelet,
     network_facts,
 )
-from .host_facts import kubeadm_facts, parallel
+from .host_facts import kubeadm_facts
 
 UNITS = ("containerd", "kubelet", "haproxy", "keepalived", "etcd")
 HAPROXY_SOCKET = "/run/haproxy/admin.sock"

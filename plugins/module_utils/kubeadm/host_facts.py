@@ -6,18 +6,19 @@
 from __future__ import annotations
 
 import socket
-import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from ..api.direct import DirectKubectl
 from ..api.kubectl import Kubectl
 from ..core import long_command, paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
+from ..core.threads import parallel
 from ..etcd import lost_data
 from ..host import balancer_files, haproxy, images, network, packet_filter, system, theirs
 from . import (
@@ -35,30 +36,6 @@ from .disk_facts import OnDisk
 # Short, so that a silent name server does not delay the other facts.
 RESOLVE_SECONDS = 6.0
 COMMAND_SECONDS = 60.0
-
-
-def parallel(
-    jobs: Mapping[str, Callable[[], Any]], timeout: float, otherwise: Any = None, late: Any = None
-) -> dict[str, Any]:
-    """Run jobs in threads. One that fails gives `otherwise`, and so does one that takes longer than `timeout` seconds.
-
-    If `late` is given, the second kind gives that, so that they can be told apart.
-    """
-    results: dict[str, Any] = {}
-
-    def run(name: str, job: Callable[[], Any]) -> None:
-        try:
-            results[name] = job()
-        except Exception:
-            results[name] = otherwise  # hosts may be in any condition, so a missing fact is no error
-
-    threads = [threading.Thread(target=run, args=item, daemon=True) for item in jobs.items()]
-    for thread in threads:
-        thread.start()
-    deadline = time.monotonic() + timeout
-    for thread in threads:
-        thread.join(max(0.0, deadline - time.monotonic()))
-    return {name: results.get(name, otherwise if late is None else late) for name in jobs}
 
 
 def host(runner: Runner, disk: Disk, params: Json) -> Json:
@@ -166,7 +143,7 @@ def ask_cluster(runner: Runner, disk: Disk, on_disk: OnDisk, patience: float) ->
     """Ask this host's API server and etcd; wait up to `patience` seconds for an API server that is starting."""
     api = on_disk.api or ("", "")
     ca_path = disk.path(paths.CA_CERTIFICATE)
-    kubectl = cluster_facts.local_kubectl(runner, api)
+    kubectl = cluster_facts.local_kubectl(runner, api, kind=DirectKubectl)
     manifest = disk.read(paths.API_SERVER_MANIFEST)
     ready: dict[str, Callable[[], Any]] = {
         "ready": lambda: cluster_facts.await_api(lambda: cluster_facts.readyz(*api, ca_path), patience)

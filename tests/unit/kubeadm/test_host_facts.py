@@ -60,11 +60,6 @@ def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
     assert abs(facts["epoch"] - time.time()) < 60
 
 
-def test_a_question_that_raises_or_hangs_is_an_empty_answer() -> None:
-    answers = host_facts.parallel({"a": lambda: 1 / 0, "b": lambda: time.sleep(3), "c": lambda: 3}, 0.1)
-    assert answers == {"a": None, "b": None, "c": 3}
-
-
 def test_a_host_that_cannot_be_judged_is_never_taken_for_a_fresh_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

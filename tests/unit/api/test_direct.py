@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Objects are read from a real server with TLS. Whatever is unusual goes to kubectl."""
+
+import base64
+import json
+import ssl
+import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import pytest
+import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.direct import DirectKubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+
+MAP = {"kind": "ConfigMap", "metadata": {"name": "a"}}
+MAPS = "/api/v1/namespaces/shop/configmaps"
+ANSWERS = {
+    f"{MAPS}/a": (200, MAP),
+    f"{MAPS}/forbidden": (403, {"kind": "Status"}),
+    f"{MAPS}/of-another-server": (404, {}),
+    "/api/v1/nodes": (200, {"apiVersion": "v1", "kind": "NodeList", "items": [{"metadata": {"name": "cp1"}}]}),
+    "/api/v1/namespaces/shop/pods": (200, {"apiVersion": "v1", "kind": "PodList", "items": [{}]}),
+}
+OF_KUBECTL = {"items": [{"metadata": {"name": "of-kubectl"}}]}
+
+
+class Api(BaseHTTPRequestHandler):
+    def do_GET(self):
+        status, body = ANSWERS.get(self.path, (404, {"kind": "Status"}))
+        self.send_response(status)
+        self.end_headers()
+        self.wfile.write(json.dumps(body).encode())
+
+
+def identity(folder):
+    """A certificate that has signed itself, and its key."""
+    command = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -addext subjectAltName=IP:127.0.0.1"
+    subprocess.run([*command.split(), "-out", "crt", "-keyout", "key"], cwd=folder, capture_output=True, check=True)
+    return folder / "crt", folder / "key"
+
+
+def coded(path):
+    return base64.b64encode(path.read_bytes()).decode()
+
+
+@pytest.fixture(scope="module")
+def api(tmp_path_factory):
+    """The cluster and the user for a server that asks for a client's certificate."""
+    certificate, key = identity(tmp_path_factory.mktemp("api"))
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate, key)
+    context.load_verify_locations(certificate)
+    context.verify_mode = ssl.CERT_REQUIRED
+    with HTTPServer(("127.0.0.1", 0), Api) as server:
+        server.socket = context.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield (
+            {"server": f"https://127.0.0.1:{server.server_port}", "certificate-authority-data": coded(certificate)},
+            {"client-certificate-data": coded(certificate), "client-key-data": coded(key)},
+        )
+        server.shutdown()
+
+
+def kubectl(folder, cluster, *users, server=None):
+    kubeconfig = {
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{"name": "c", "cluster": cluster}],
+        "contexts": [{"name": "u@c", "context": {"cluster": "c", "user": "u"}}],
+        "current-context": "u@c",
+        "users": [{"name": "u", "user": dict(user)} for user in users],
+    }
+    (folder / "admin.conf").write_text(yaml.safe_dump(kubeconfig))
+    runner = FakeRunner().on("kubectl", Result(0, json.dumps(OF_KUBECTL)))
+    return DirectKubectl(runner, str(folder / "admin.conf"), server)
+
+
+def test_objects_are_read_without_kubectl(tmp_path, api):
+    direct = kubectl(tmp_path, *api)
+    assert [direct.get("configmap", name, "shop") for name in ("a", "missing")] == [MAP, None]
+    assert direct.get_each("configmap", ["a", "missing"], "shop") == {"a": MAP}
+    assert [one["kind"] for one in direct.list("nodes,pods", "shop")] == ["Node", "Pod"]
+    assert json.loads(direct.raw(f"{MAPS}/a").stdout) == MAP
+
+
+def test_the_given_server_is_asked_instead_of_the_endpoint(tmp_path, api):
+    cluster, user = api
+    direct = kubectl(tmp_path, cluster | {"server": f"{cluster['server']}/elsewhere"}, user, server=cluster["server"])
+    assert direct.get("configmap", "a", "shop") == MAP
+
+
+@pytest.mark.parametrize("name", ["forbidden", "of-another-server"])
+def test_an_error_is_never_taken_for_a_missing_object(tmp_path, api, name):
+    direct = kubectl(tmp_path, *api)
+    assert direct.get("configmap", name, "shop") == OF_KUBECTL
+    assert list(direct.get_each("configmap", ["a", name], "shop")) == ["of-kubectl"]
+
+
+@pytest.mark.parametrize("question", [("nodes,services",), ("nodes", "", "a=b"), ("nodes", "", "", "a=b"), ("pods",)])
+def test_other_lists_are_for_kubectl(tmp_path, api, question):
+    assert kubectl(tmp_path, *api).list(*question) == OF_KUBECTL["items"]
+
+
+def test_other_kubeconfigs_are_for_kubectl(tmp_path, api):
+    cluster, user = api
+    for users in ([{"token": "x"}], [user, user], [user | {"as": "another"}], [user | {"client-key-data": "broken"}]):
+        assert kubectl(tmp_path, cluster, *users).get("configmap", "a", "shop") == OF_KUBECTL
+
+
+def test_a_server_of_another_authority_is_not_believed(tmp_path, api):
+    cluster, user = api
+    other = cluster | {"certificate-authority-data": coded(identity(tmp_path)[0])}
+    assert kubectl(tmp_path, other, user).get("configmap", "a", "shop") == OF_KUBECTL
