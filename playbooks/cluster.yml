@@ -18,41 +18,15 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  tasks:
-    - name: Know how the kernel has to be
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.node
-        tasks_from: settings
-        public: true
-
-    - name: Install the packages
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.kube_packages
-        rolespec_validate: false
-
-    - name: Prepare the kernel and the container runtime
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.container_runtime
-        rolespec_validate: false
-      vars:
-        container_runtime_node: "{{ __node_settings }}"
-      when: quorum_host.is_node
-
-# Not in the play above, where Ansible would begin a process for each skipped task on every other host.
-- name: Prepare the load balancers
-  hosts: "{{ groups['quorum_haproxy'] | default([]) }}"
-  gather_facts: false
-  become: true
-  any_errors_fatal: true
   vars:
     load_balancer_backends: "{{ quorum_plan.load_balancer.backends }}"
     load_balancer_port: "{{ quorum_plan.load_balancer.bind_port }}"
     load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vip else '' }}"
     load_balancer_address: "{{ quorum_host.node_ip }}"
   tasks:
-    - name: Prepare haproxy
+    - name: Prepare packages, kernel, container runtime and haproxy
       ansible.builtin.import_role:
-        name: quorum.kubernetes.load_balancer
+        name: quorum.kubernetes.host
         rolespec_validate: false
 
 - name: Let kubelets get certificates that add-ons can check

@@ -169,7 +169,6 @@ versions:
   sample: {"kubeadm": "1.37.1-1.1"}
 """
 
-import os
 import time
 
 from ansible.module_utils.basic import AnsibleModule
@@ -177,57 +176,36 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import apt, proxy
-from ..module_utils.host.apt import Package, Repository
+from ..module_utils.host import apt, options
 from ..module_utils.host.apt_removal import Removal, Unwanted
-from ..module_utils.host.packages import Apt
+from ..module_utils.host.packages import Apt, install
 
 
 def main() -> None:
     """Run the module."""
-    words = {"type": "list", "elements": "str", "default": []}
-    entries = {"type": "list", "elements": "dict", "default": []}
-    package = {"name": {"type": "str", "required": True}, "version": {"type": "str", "default": ""}}
-    repository = {
-        "name": {"type": "str", "required": True},
-        "uris": {"type": "list", "elements": "str", "required": True},
-        "suites": {"type": "list", "elements": "str", "default": ["/"]},
-        "components": words,
-        # The address and the fingerprint of a public key are no secrets.
-        "key_url": {"type": "str", "required": True, "no_log": False},
-        "key_fingerprint": {"type": "str", "required": True, "no_log": False},
-    }
     absent = {
         "name": {"type": "str", "required": True},
         "proof": {"type": "path", "required": True},
         "proof_line": {"type": "str", "default": apt.HEADER},
         "theirs": {"type": "str", "default": ""},
         "service": {"type": "str", "default": ""},
-        "leaves": {"type": "list", "elements": "path", "default": []},
+        "leaves": options.PATHS,
     }
     module = AnsibleModule(
         argument_spec={
-            "repositories": {**entries, "options": repository},
-            "packages": {**entries, "options": package},
-            "fetch": {**entries, "options": package},
-            "hold": words,
-            "absent": {**entries, "options": absent},
-            "absent_repositories": words,
+            **options.PACKAGES,
+            "absent": {**options.ENTRIES, "options": absent},
+            "absent_repositories": options.WORDS,
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
-            "lock_timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,
     )
     params = module.params
     host = Apt(SubprocessRunner(), module.check_mode, params["lock_timeout"], time.time())
-    repositories = [Repository(**entry) for entry in params["repositories"]]
-    urls = [url for one in repositories for url in (*one.uris, one.key_url)]
-    os.environ.update(proxy.environment(params["proxy"], urls))
-    packages, fetch = ([Package(**entry) for entry in params[option]] for option in ("packages", "fetch"))
     unwanted = [Unwanted(**entry) for entry in params["absent"]]
     try:
         host.remove(Removal(SubprocessRunner(), Disk()), unwanted, params["absent_repositories"])
-        seen = host.settle(repositories, packages, params["hold"], fetch)
+        seen = install(host, params, params["proxy"])
     except QuorumError as error:
         module.fail_json(msg=str(error), changes=host.changes)
     for warning in host.warnings:

@@ -97,10 +97,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd import snapshot_job, snapshots
+from ..module_utils.host import writeback
 
 
 def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
@@ -117,7 +119,8 @@ def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str
         etcdutl=params["etcdutl"],
         credentials=gateway.credentials,
     )
-    path, snapshot = snapshot_job.save(job, gateway, runner)
+    with writeback.in_portions(runner, Disk(), job.directory):
+        path, snapshot = snapshot_job.save(job, gateway, runner)
     return {"changed": True, "path": path, "snapshot": snapshot, "removed": snapshot_job.prune(job)}
 
 

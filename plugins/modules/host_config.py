@@ -180,92 +180,19 @@ services:
   sample: {"haproxy": ["reload"]}
 """
 
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import files as host_files
-from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.files import WantedFile
+from ..module_utils.host import options
+from ..module_utils.host.configuration import HostConfig, configure
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.services import WantedService
-
-
-def wanted_file(entry: dict[str, Any]) -> WantedFile:
-    """Read one entry of `files`."""
-    try:
-        return WantedFile(**{**entry, "mode": int(entry["mode"], 8)})
-    except ValueError as error:
-        raise QuorumError("E2408", f"mode {entry['mode']!r} of {entry['path']} is not octal") from error
-
-
-def left_files(files: list[WantedFile], purge: list[dict[str, str]]) -> list[str]:
-    """Leftovers: files that earlier runs wrote."""
-    wanted = {file.path for file in files}
-    return [path for entry in purge for path in host_files.left(entry["pattern"], entry["first_line"], wanted)]
-
-
-def is_theirs(entry: dict[str, str]) -> bool:
-    """Whether the file shows that the program serves others."""
-    return host_files.serves_others(host_files.read(entry["path"]).content or "", entry["pattern"])
-
-
-def configure(host: HostConfig, parameters: dict[str, Any]) -> None:
-    """Do all steps in the right order: sysctls need their kernel modules, services need their files."""
-    files = [wanted_file(entry) for entry in parameters["files"]]
-    services = [WantedService(**entry) for entry in parameters["services"]]
-    others = [entry["path"] for entry in parameters["theirs"] if is_theirs(entry)]
-    if others and files:
-        fix = "use another host for this, or move that file away if nobody needs it"
-        raise QuorumError("E2420", f"{others[0]} serves others too, and would be replaced", fix)
-    if others:
-        return
-    host.load_modules(parameters["kernel_modules"])
-    host.write_files(files)
-    host.remove_files([*parameters["absent"], *left_files(files, parameters["purge"])])
-    host.set_sysctls({name: str(value) for name, value in parameters["sysctls"].items()})
-    if parameters["swap_off"] is not None:
-        (host.turn_swap_off if parameters["swap_off"] else host.let_swap_be)()
-    host.settle_services(services)
 
 
 def main() -> None:
     """Run the module."""
-    paths = {"type": "list", "elements": "path", "default": []}
-    words = {"type": "list", "elements": "str", "default": []}
-    entries = {"type": "list", "elements": "dict", "default": []}
-    file = {
-        "path": {"type": "path", "required": True},
-        "content": {"type": "str", "required": True},
-        "mode": {"type": "str", "default": "0644"},
-        "owner": {"type": "str", "default": "root"},
-        "group": {"type": "str", "default": "root"},
-        "validate": words,
-    }
-    purge = {"pattern": {"type": "str", "required": True}, "first_line": {"type": "str", "required": True}}
-    theirs = {"path": {"type": "path", "required": True}, "pattern": {"type": "str", "required": True}}
-    service = {
-        "name": {"type": "str", "required": True},
-        "state": {"type": "str", "choices": ["started", "stopped"]},
-        "enabled": {"type": "bool"},
-        "restart_on": paths,
-        "reload_on": paths,
-    }
     module = AnsibleModule(
-        argument_spec={
-            "files": {**entries, "options": file},
-            "hidden": {**words, "no_log": True},
-            "absent": paths,
-            "purge": {**entries, "options": purge},
-            "theirs": {**entries, "options": theirs},
-            "kernel_modules": words,
-            "sysctls": {"type": "dict", "default": {}},
-            "swap_off": {"type": "bool"},
-            "services": {**entries, "options": service},
-        },
-        supports_check_mode=True,
+        argument_spec={**options.CONFIGURATION, "hidden": {**options.WORDS, "no_log": True}}, supports_check_mode=True
     )
     host = HostConfig(SubprocessRunner(), KernelView(), module.check_mode)
     try:

@@ -81,6 +81,7 @@ from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import kubeadm_copies, lost_data
+from ..module_utils.host import writeback
 from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, host_state, upgrade_plan
 from ..module_utils.kubeadm import upgrade as kubeadm_upgrade
 from ..module_utils.kubeadm.static_pods import Containers
@@ -175,7 +176,8 @@ def run(
     for attempt in range(1, TRIES + 1):
         remove_copies(disk, connect)
         argv = kubeadm_upgrade.command(seen, params["version"], command.config_path)
-        outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_help(runner, disk))
+        with writeback.in_portions(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
+            outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_help(runner, disk))
         if outcome.ok:
             remove_copies(disk, connect)
             return

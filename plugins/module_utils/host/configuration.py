@@ -10,6 +10,7 @@ import tempfile
 from collections.abc import Callable
 
 from ..core.errors import QuorumError
+from ..core.module import Json
 from ..core.paths import KUBELET_CONFIG
 from ..core.runner import RC_NOT_FOUND, Runner, run_checked
 from . import files as host_files
@@ -160,3 +161,41 @@ class HostConfig:
         fix = "systemd must run on this host"
         text = run_checked(self._runner, ["systemctl", *services.SHOW, name], "E2407", fix, timeout=30).stdout
         return services.parse_show(text, services.boot_time())
+
+
+def configure(host: HostConfig, parameters: Json) -> None:
+    """Do all steps in the right order: sysctls need their kernel modules, services need their files."""
+    files = [_wanted_file(entry) for entry in parameters["files"]]
+    services = [WantedService(**entry) for entry in parameters["services"]]
+    others = [entry["path"] for entry in parameters["theirs"] if _is_theirs(entry)]
+    if others and files:
+        fix = "use another host for this, or move that file away if nobody needs it"
+        raise QuorumError("E2420", f"{others[0]} serves others too, and would be replaced", fix)
+    if others:
+        return
+    host.load_modules(parameters["kernel_modules"])
+    host.write_files(files)
+    host.remove_files([*parameters["absent"], *_left_files(files, parameters["purge"])])
+    host.set_sysctls({name: str(value) for name, value in parameters["sysctls"].items()})
+    if parameters["swap_off"] is not None:
+        (host.turn_swap_off if parameters["swap_off"] else host.let_swap_be)()
+    host.settle_services(services)
+
+
+def _wanted_file(entry: Json) -> WantedFile:
+    """Read one entry of `files`."""
+    try:
+        return WantedFile(**{**entry, "mode": int(entry["mode"], 8)})
+    except ValueError as error:
+        raise QuorumError("E2408", f"mode {entry['mode']!r} of {entry['path']} is not octal") from error
+
+
+def _left_files(files: list[WantedFile], purge: list[dict[str, str]]) -> list[str]:
+    """Leftovers: files that earlier runs wrote."""
+    wanted = {file.path for file in files}
+    return [path for entry in purge for path in host_files.left(entry["pattern"], entry["first_line"], wanted)]
+
+
+def _is_theirs(entry: dict[str, str]) -> bool:
+    """Whether the file shows that the program serves others."""
+    return host_files.serves_others(host_files.read(entry["path"]).content or "", entry["pattern"])

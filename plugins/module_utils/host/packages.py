@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ..core.disk import Disk
+from ..core.module import Json
 from ..core.runner import Result, Runner
-from . import apt, apt_keys, apt_sources
+from . import apt, apt_keys, apt_sources, writeback
 from . import files as host_files
+from . import proxy as host_proxy
 from .apt import Installed, Package, Repository
 from .apt_locks import run_patiently, wait_for_locks
 from .apt_removal import Removal, Unwanted
@@ -143,7 +145,8 @@ class Apt:
 
     def _apt_get(self, arguments: list[str]) -> Result:
         options = ["--quiet", "--option=Acquire::Retries=3", f"--option=DPkg::Lock::Timeout={self._lock_timeout}"]
-        result = self._run(["apt-get", *options, *arguments])
+        with writeback.in_portions(self._runner, Disk(), "/usr", "/var/cache/apt"):
+            result = self._run(["apt-get", *options, *arguments])
         if not result.ok:
             raise apt.apt_error(f"apt-get {arguments[0]}", result, self._unfetched)
         self._unfetched += apt.unfetched(result)
@@ -161,3 +164,12 @@ class Apt:
         result = self._run(["apt-mark", "hold", *names])
         if not result.ok:
             raise apt.apt_error("apt-mark hold", result)
+
+
+def install(host: Apt, parameters: Json, proxy: Mapping[str, str]) -> dict[str, Installed]:
+    """Do what a task asks for, with downloads through this proxy. Returns what is installed afterwards."""
+    repositories = [Repository(**entry) for entry in parameters["repositories"]]
+    urls = [url for one in repositories for url in (*one.uris, one.key_url)]
+    os.environ.update(host_proxy.environment(proxy, urls))
+    packages, fetch = ([Package(**entry) for entry in parameters[option]] for option in ("packages", "fetch"))
+    return host.settle(repositories, packages, parameters["hold"], fetch)

@@ -312,7 +312,6 @@ class Cluster:
         more = {
             "planned": True,
             "first": host == self.first,
-            "haproxy": host in self.balancers,
             "load_balancer": self.initialized and host in self.balancers and (not self.builds or self._drains(host)),
             "etcd_snapshot": host in self.savers,
             **addons.groups(self.inventory, host, self.facts.get(host), host == self.first),

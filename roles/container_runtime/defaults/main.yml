@@ -4,6 +4,5 @@ container_runtime_images: "{{ quorum_host.missing_images | default([]) }}"
 container_runtime_pull_parallel: 3
 container_runtime_socket: unix:///run/containerd/containerd.sock
 container_runtime_is_node: "{{ quorum_host.state | default('') == 'complete' }}"
-container_runtime_node: {}
 container_runtime_mirrors: "{{ kube_registry_mirrors }}"
 container_runtime_config: "{{ kube_containerd_config }}"

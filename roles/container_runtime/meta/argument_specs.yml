@@ -24,10 +24,6 @@ argument_specs:
         type: bool
         default: false
         description: Whether the host is a node already. Then the role starts its kubelet if it does not run.
-      container_runtime_node:
-        type: dict
-        default: {}
-        description: What role node would do, which is done in the same call. C(cluster.yml) saves one on each host that way.
       container_runtime_mirrors:
         type: dict
         description: URLs of the mirrors of each registry, by its name. They are tried in this order, and the registry itself last.

@@ -45,3 +45,27 @@ __container_runtime_proxy_files:
       # Ansible managed (quorum.kubernetes)
       [Service]
       EnvironmentFile=-/etc/containerd/proxy.env
+__container_runtime_settings:
+  files: >-
+    {{ __container_runtime_files + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files)
+       + (__container_runtime_proxy_files if quorum_proxy else []) }}
+  # Removes mirrors and a proxy that are not in the inventory any more.
+  purge:
+    - pattern: /etc/containerd/certs.d/*/hosts.toml
+      first_line: &ours "# Ansible managed (quorum.kubernetes)"
+    - pattern: /etc/containerd/proxy.env
+      first_line: *ours
+    - pattern: /etc/systemd/system/containerd.service.d/proxy.conf
+      first_line: *ours
+  services:
+    - name: containerd
+      state: started
+      enabled: true
+      restart_on: [/etc/containerd/config.toml, /etc/containerd/proxy.env]
+    - name: kubelet
+      enabled: true
+      state: "{{ 'started' if container_runtime_is_node | bool else omit }}"
+__container_runtime_pulls:
+  images: "{{ container_runtime_images }}"
+  parallel: "{{ container_runtime_pull_parallel }}"
+  cri_socket: "{{ container_runtime_socket }}"

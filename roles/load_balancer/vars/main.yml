@@ -3,9 +3,11 @@
 __load_balancer_vip: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
 __load_balancer_everywhere: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
+# Ansible looks in the role of the task, which may be role host.
+__load_balancer_templates: ../load_balancer/templates
 __load_balancer_haproxy_files:
   - path: /etc/haproxy/haproxy.cfg
-    content: "{{ lookup('ansible.builtin.template', 'haproxy.cfg.j2') }}"
+    content: "{{ lookup('ansible.builtin.template', __load_balancer_templates ~ '/haproxy.cfg.j2') }}"
     validate: [haproxy, -c, -f, "%s"]
 __load_balancer_haproxy_services:
   - name: haproxy
@@ -14,10 +16,10 @@ __load_balancer_haproxy_services:
     reload_on: [/etc/haproxy/haproxy.cfg]
 __load_balancer_keepalived_files:
   - path: /etc/keepalived/check-haproxy
-    content: "{{ lookup('ansible.builtin.template', 'check-haproxy.j2') }}"
+    content: "{{ lookup('ansible.builtin.template', __load_balancer_templates ~ '/check-haproxy.j2') }}"
     mode: "0755"
   - path: /etc/keepalived/keepalived.conf
-    content: "{{ lookup('ansible.builtin.template', 'keepalived.conf.j2') }}"
+    content: "{{ lookup('ansible.builtin.template', __load_balancer_templates ~ '/keepalived.conf.j2') }}"
 __load_balancer_keepalived_services:
   - name: keepalived
     state: started
@@ -37,6 +39,11 @@ __load_balancer_keepalived_theirs:
 # Without a virtual address we do not configure keepalived, so it may serve others.
 __load_balancer_theirs: >-
   {{ __load_balancer_haproxy_theirs + (__load_balancer_keepalived_theirs if load_balancer_vip else []) }}
+__load_balancer_settings:
+  files: "{{ __load_balancer_files }}"
+  # With a plan the checks know better (E1052): sections of others may serve this API too.
+  theirs: "{{ [] if quorum_plan is defined else __load_balancer_theirs }}"
+  services: "{{ __load_balancer_services }}"
 __load_balancer_programs:
   haproxy: {files: "{{ __load_balancer_haproxy_files }}", theirs: "{{ __load_balancer_haproxy_theirs }}"}
   keepalived: {files: "{{ __load_balancer_keepalived_files }}", theirs: "{{ __load_balancer_keepalived_theirs }}"}

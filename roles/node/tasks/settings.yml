@@ -1,3 +1,3 @@
-# Without a task, so that a play knows the role's settings and hands them to container_runtime.
+# Without a task: role host only needs the variables of this role.
 ---
 []

@@ -45,7 +45,6 @@ __node_router_files:
       {% for name, value in __node_router_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}
-# Also for role container_runtime, which can do it in the same call.
 __node_settings:
   kernel_modules: "{{ __node_modules }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # in this order

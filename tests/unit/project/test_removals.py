@@ -28,7 +28,7 @@ ACTIONS = re.compile(
     r"|quorum\.kubernetes\.(cluster_restore|etcd_release|etcd_reset|etcd_restore|kubeadm_reset)"
 )
 #: Options of this collection's other modules that name what is written or goes.
-OPTIONS = {"absent", "files", "purge"}
+OPTIONS = {"absent", "configurations", "files", "purge"}
 
 #: The reason first, then the places that it holds for.
 IN_PYTHON: dict[str, tuple[str, ...]] = {
@@ -46,7 +46,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/configuration.py HostConfig.remove_files: os.unlink",
         "module_utils/host/files.py _set_attributes: os.chmod, shutil.chown",
         "module_utils/host/files.py replace: os.replace, os.unlink",
-        "modules/host_config.py configure: remove_files",
+        "module_utils/host/configuration.py configure: remove_files",
     ),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
         "module_utils/kubeadm/cleanup.py _end_pods: rmp",
@@ -161,7 +161,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "Names of this collection's or of Kubernetes' own.": (
         "addons/certificates.yml: Certificates | Approve what kubelets ask for, as long as an add-on checks them",
-        "container_runtime/main.yml: Configure containerd, and start the kubelet at boot",
+        "container_runtime/main.yml: Configure containerd, start the kubelet at boot, and pull the images",
         "node/main.yml: Configure the kernel for pods, and turn swap off",
     ),
     "Refused, or left alone, where the program serves others.": (
@@ -173,6 +173,9 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "The file that the user names for it.": (
         "control_plane/join_secrets.yml: Join secrets | Write kubeadm's configuration",
+    ),
+    "What the four roles say whose work it does.": (
+        "host/main.yml: Install packages, configure the host and pull images",
     ),
     "What the module says above.": (
         "backup/main.yml: Install etcdutl, which verifies the snapshot",

@@ -32,6 +32,7 @@ WITHOUT_TESTS = {
     "modules/check_report": "documentation alone: the action plugin of this name asks conditions",
     "modules/cluster_downloads": "documentation alone: the action plugin of this name asks plan/downloads",
     "modules/cluster_plan": "documentation alone: the action plugin of this name asks plan and checks",
+    "modules/container_images": "hands its options to host/pulls",
     "modules/validate_inventory": "documentation alone: the action plugin of this name asks checks",
 }
 

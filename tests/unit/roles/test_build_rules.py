@@ -188,9 +188,7 @@ def test_a_worker_of_a_new_cluster_keeps_its_settings_and_gets_no_key(action: st
     assert render("control_plane", "__control_plane_join_settings[__control_plane_joins_as]", **given) == expected
 
 
-def test_a_play_that_takes_settings_of_another_role_asks_for_them() -> None:
+def test_a_role_that_takes_settings_of_another_role_asks_for_them() -> None:
     """With private_role_vars nobody else sees them."""
-    settings = [
-        task for play in PLAYS for task in tasks_in([play]) if task.get(ROLE, {}).get("tasks_from") == "settings"
-    ]
-    assert [task[ROLE]["public"] for task in settings] == [True]
+    settings = [task for task in load(ROOT / "roles/host/tasks/main.yml") if ROLE in task]
+    assert [task[ROLE]["public"] for task in settings] == [True] * 4

@@ -42,8 +42,7 @@ def test_ipv6_is_forwarded_only_where_pods_have_it() -> None:
 
 def test_a_host_that_forwards_ipv6_keeps_the_routes_that_it_learned() -> None:
     given = {"node_pod_subnet": "10.244.0.0/16,fd00::/56", "node_router_interfaces": ["eth0", "eth1.7"]}
-    (task,) = load(ROOT / "roles/node/tasks/main.yml")
-    sysctls = render("node", task["quorum.kubernetes.host_config"]["sysctls"].strip("{} "), **given)
+    sysctls = render("node", "__node_settings.sysctls", **given)
     learned = ["net/ipv6/conf/eth0/accept_ra", "net/ipv6/conf/eth1.7/accept_ra"]
     assert list(sysctls)[:2] == learned, "the kernel forgets the routes when forwarding begins"
     assert [sysctls[name] for name in learned] == [2, 2]
@@ -83,8 +82,7 @@ def test_the_users_containerd_settings_are_merged() -> None:
 
 
 def test_what_is_removed_of_mirrors_is_what_the_filter_writes() -> None:
-    (configure, *_others) = load(ROOT / "roles/container_runtime/tasks/main.yml")
-    purge = configure["quorum.kubernetes.host_config"]["purge"][0]
+    purge = render("container_runtime", "__container_runtime_settings.purge[0]")
     folder = purge["pattern"].removesuffix("/*/hosts.toml")
     (file,) = registry_mirrors.hosts_files({"docker.io": ["http://mirror"]}, folder)
     assert file["content"].splitlines()[0] == purge["first_line"]
@@ -104,12 +102,31 @@ def test_containerd_uses_the_proxy_and_the_next_run_without_one_removes_it() -> 
         False,
         True,
     )
-    (configure, *_others) = load(ROOT / "roles/container_runtime/tasks/main.yml")
-    options = configure["quorum.kubernetes.host_config"]
-    assert render("container_runtime", options["hidden"].strip("{} "), **given) == [given["kube_http_proxy"]] * 2
-    assert render("container_runtime", options["hidden"].strip("{} ")) == []
-    purged = {entry["pattern"]: entry["first_line"] for entry in options["purge"]}
+    purge = render("container_runtime", "__container_runtime_settings.purge")
+    purged = {entry["pattern"]: entry["first_line"] for entry in purge}
     assert all(purged[file["path"]] == file["content"].splitlines()[0] for file in (settings, unit))
+
+
+@pytest.mark.parametrize("role", ["container_runtime", "host"])
+def test_a_task_that_writes_the_proxy_into_a_file_lets_its_module_hide_it(role):
+    task = load(ROOT / f"roles/{role}/tasks/main.yml")[-1]
+    assert task["quorum.kubernetes.host_setup"]["proxy"] == "{{ quorum_proxy }}"
+
+
+@pytest.mark.parametrize(
+    ("given", "now", "later"),
+    [
+        ({}, 7, 0),
+        ({"kube_packages_only": ["kubeadm"]}, 2, 0),
+        ({"kube_packages_only": ["kubeadm"], "kube_packages_fetch": True}, 2, 5),
+        ({"kube_packages_node": False}, 1, 0),
+    ],
+)
+def test_packages_are_installed_now_or_fetched_for_later(given, now, later):
+    given = {"kube_version": "1.37.1", "kube_packages_more": [{"name": "haproxy"}], **given}
+    wanted = render("kube_packages", "__kube_packages_settings", **given)
+    assert (len(wanted["packages"]), len(wanted.get("fetch", []))) == (now, later)
+    assert wanted["packages"][-1] == {"name": "haproxy"}
 
 
 def test_the_proxy_for_https_addresses_may_be_another_one() -> None:

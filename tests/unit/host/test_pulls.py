@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.modules import container_images
-from ansible_collections.quorum.kubernetes.plugins.modules.container_images import Images
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import pulls
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.pulls import Images
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
@@ -21,7 +21,7 @@ def _images(runner: FakeRunner) -> Images:
 def slept(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     """How long was slept, though nobody does."""
     seconds: list[float] = []
-    monkeypatch.setattr(container_images.time, "sleep", seconds.append)
+    monkeypatch.setattr(pulls.time, "sleep", seconds.append)
     return seconds
 
 
@@ -29,12 +29,6 @@ def test_a_pull_is_tried_again_after_a_pause(slept: list[float]) -> None:
     runner = FakeRunner().on("crictl pull a", Result(1, "", "reset"), Result(0))
     _images(runner).pull_all(["a"], parallel=2)
     assert (len(runner.calls), slept) == (2, [0.0, 5.0])
-
-
-def test_one_at_a_time_is_on_the_disk_before_the_next_begins(slept: list[float]) -> None:
-    runner = FakeRunner().on("crictl pull").on("sync")
-    _images(runner).pull_all(["a", "b"], parallel=1)
-    assert [line.split()[0] for line in runner.lines()] == ["crictl", "sync", "crictl", "sync"]
 
 
 def test_every_image_that_failed_is_named_and_each_cause_once(slept: list[float]) -> None:
@@ -47,3 +41,18 @@ def test_every_image_that_failed_is_named_and_each_cause_once(slept: list[float]
         runner.on(f"crictl pull {name}", Result(1, "", line.format(name)))
     with pytest.raises(QuorumError, match=r"pulled: bad, worse \(dial tcp: no such host\); gone \(not found\)\. Fix"):
         _images(runner).pull_all(["bad", "good", "worse", "gone"], parallel=2)
+
+
+TASK = {"images": ["a", "b"], "parallel": 1, "attempts": 1, "timeout": 60, "cri_socket": "unix:///run/x.sock"}
+
+
+def test_only_what_is_missing_is_pulled():
+    runner = FakeRunner().on("crictl images", Result(0, '{"images": [{"repoTags": ["a"]}]}')).on("crictl pull b")
+    assert pulls.pull_missing(runner, TASK, check_mode=False) == ["b"]
+    assert runner.lines()[-1].endswith("pull b")
+
+
+def test_a_silent_runtime_is_an_error_except_in_check_mode():
+    assert pulls.pull_missing(FakeRunner(), TASK, check_mode=True) == ["a", "b"]
+    with pytest.raises(QuorumError, match="E2421"):
+        pulls.pull_missing(FakeRunner(), TASK, check_mode=False)

@@ -1,0 +1,65 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The options of apt_packages, host_config and container_images, which host_setup takes all at once."""
+
+from __future__ import annotations
+
+WORDS = {"type": "list", "elements": "str", "default": []}
+PATHS = {"type": "list", "elements": "path", "default": []}
+ENTRIES = {"type": "list", "elements": "dict", "default": []}
+
+_TEXT = {"type": "str", "required": True}
+_PATH = {"type": "path", "required": True}
+
+_PACKAGE = {"name": _TEXT, "version": {"type": "str", "default": ""}}
+_REPOSITORY = {
+    "name": _TEXT,
+    "uris": {"type": "list", "elements": "str", "required": True},
+    "suites": {**WORDS, "default": ["/"]},
+    "components": WORDS,
+    # The address and the fingerprint of a public key are no secrets.
+    "key_url": {**_TEXT, "no_log": False},
+    "key_fingerprint": {**_TEXT, "no_log": False},
+}
+PACKAGES = {
+    "repositories": {**ENTRIES, "options": _REPOSITORY},
+    "packages": {**ENTRIES, "options": _PACKAGE},
+    "fetch": {**ENTRIES, "options": _PACKAGE},
+    "hold": WORDS,
+    "lock_timeout": {"type": "int", "default": 300},
+}
+
+_FILE = {
+    "path": _PATH,
+    "content": _TEXT,
+    "mode": {"type": "str", "default": "0644"},
+    "owner": {"type": "str", "default": "root"},
+    "group": {"type": "str", "default": "root"},
+    "validate": WORDS,
+}
+_SERVICE = {
+    "name": _TEXT,
+    "state": {"type": "str", "choices": ["started", "stopped"]},
+    "enabled": {"type": "bool"},
+    "restart_on": PATHS,
+    "reload_on": PATHS,
+}
+CONFIGURATION = {
+    "files": {**ENTRIES, "options": _FILE},
+    "absent": PATHS,
+    "purge": {**ENTRIES, "options": {"pattern": _TEXT, "first_line": _TEXT}},
+    "theirs": {**ENTRIES, "options": {"path": _PATH, "pattern": _TEXT}},
+    "kernel_modules": WORDS,
+    "sysctls": {"type": "dict", "default": {}},
+    "swap_off": {"type": "bool"},
+    "services": {**ENTRIES, "options": _SERVICE},
+}
+
+IMAGES = {
+    "images": {"type": "list", "elements": "str", "required": True},
+    "parallel": {"type": "int", "default": 3},
+    "attempts": {"type": "int", "default": 3},
+    "timeout": {"type": "int", "default": 600},
+    "cri_socket": {"type": "str", "default": "unix:///run/containerd/containerd.sock"},
+}

@@ -1,0 +1,33 @@
+---
+- name: Read the settings of packages
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.kube_packages
+    tasks_from: settings
+    public: true
+
+- name: Read the settings of the kernel
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.node
+    tasks_from: settings
+    public: true
+
+- name: Read the settings of containerd
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.container_runtime
+    tasks_from: settings
+    public: true
+
+- name: Read the settings of haproxy
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.load_balancer
+    tasks_from: settings
+    public: true
+
+- name: Install packages, configure the host and pull images
+  quorum.kubernetes.host_setup:
+    packages: "{{ __kube_packages_settings }}"
+    configurations: >-
+      {{ ([__node_settings, __container_runtime_settings] if host_is_node | bool else [])
+         + ([__load_balancer_settings] if host_has_load_balancer | bool else []) }}
+    images: "{{ __container_runtime_pulls if host_is_node | bool else {} }}"
+    proxy: "{{ quorum_proxy }}"

@@ -1,0 +1,3 @@
+# Without a task: role host only needs the variables of this role.
+---
+[]

@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The options of the modules that change a host are named as the classes that take them."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import options
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Package, Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import WantedService
+
+
+@pytest.mark.parametrize(
+    ("option", "taken_by"),
+    [
+        (options.PACKAGES["repositories"], Repository),
+        (options.PACKAGES["packages"], Package),
+        (options.PACKAGES["fetch"], Package),
+        (options.CONFIGURATION["files"], WantedFile),
+        (options.CONFIGURATION["services"], WantedService),
+    ],
+)
+def test_options_have_the_names_of_what_takes_them(option, taken_by):
+    assert set(option["options"]) == {field.name for field in fields(taken_by)}

@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""A living node flushes what it writes, portion by portion, and nothing else."""
+
+import threading
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import writeback
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+
+
+class Memory:
+    """A host with so many MiB that wait for the disk, one figure for each look."""
+
+    def __init__(self, *waiting, is_node=True):
+        self.waiting, self.is_node, self.all_seen = list(waiting), is_node, threading.Event()
+
+    def filled(self, _path):
+        return self.is_node
+
+    def read(self, _path):
+        if not self.waiting:
+            self.all_seen.set()
+            return ""
+        return f"Cached: 99999 kB\nDirty:   {self.waiting.pop(0) * 1024} kB\n"
+
+
+@pytest.mark.parametrize(
+    ("waiting", "flushes"),
+    [
+        pytest.param((0, 1, 3), 0, id="less than a portion"),
+        pytest.param((0, 2, 5, 0, 9, 0), 2, id="two portions"),
+        pytest.param((500, 500, 505, 501, 502), 1, id="much waits for another disk"),
+        pytest.param((500, 0, 5, 0), 1, id="the other disk has got it"),
+    ],
+)
+def test_each_portion_is_flushed(waiting, flushes):
+    runner, memory = FakeRunner(), Memory(*waiting)
+    with writeback.in_portions(runner, memory, "/usr", "/var"):
+        assert memory.all_seen.wait(30)
+    assert runner.lines() == ["sync --file-system /usr /var"] * flushes
+
+
+def test_a_new_host_is_not_slowed_down():
+    memory = Memory(0, 100, is_node=False)
+    with writeback.in_portions(FakeRunner(), memory, "/usr"):
+        assert memory.waiting == [0, 100]
+
+
+def test_it_ends_with_work_that_fails():
+    before = set(threading.enumerate())
+    with pytest.raises(OSError, match="full"), writeback.in_portions(FakeRunner(), Memory(), "/usr"):
+        raise OSError("full")
+    assert set(threading.enumerate()) <= before

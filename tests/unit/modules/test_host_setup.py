@@ -1,0 +1,94 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""One call does the work of three modules in their order, and says what it did also when it fails."""
+
+import json
+
+import pytest
+from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import packages
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
+from ansible_collections.quorum.kubernetes.plugins.modules import host_setup
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import GROUP, OWNER
+
+
+@pytest.fixture(autouse=True)
+def nobody_holds_apt(monkeypatch, tmp_path):
+    monkeypatch.setattr(packages, "wait_for_locks", lambda _seconds: None)
+    monkeypatch.setattr(packages, "JOURNAL", str(tmp_path / "none"))
+
+
+def writes(path, content="x", **more):
+    return {"files": [{"path": str(path), "content": content, "owner": OWNER, "group": GROUP, **more}]}
+
+
+def set_up(folder, runner, check_mode=False, **other):
+    params = {
+        "packages": {"packages": [{"name": "haproxy"}]},
+        "configurations": [writes(folder / "a"), writes(folder / "b", validate=["haproxy", "%s"])],
+        "images": {"images": ["pause:1"]},
+        "proxy": {},
+    }
+    return host_setup.set_up(params | other, check_mode, runner, KernelView(str(folder)))
+
+
+def working_host():
+    return FakeRunner().on("apt-get").on("haproxy").on("crictl pull").on("crictl images", Result(0, '{"images": []}'))
+
+
+def test_packages_come_before_their_settings_and_images_last(tmp_path):
+    runner = working_host()
+    result = set_up(tmp_path, runner)
+    assert result["changes"] == ["install haproxy", f"write {tmp_path}/a", f"write {tmp_path}/b", "pull pause:1"]
+    programs = [call.argv[0] for call in runner.calls if not call.line.startswith("dpkg")]
+    assert programs == ["apt-get", "apt-get", "haproxy", "crictl", "crictl"]
+    assert (result["changed"], len(result["diff"])) == (True, 3)
+
+
+def test_check_mode_on_a_bare_host_predicts_the_same(tmp_path):
+    predicted = set_up(tmp_path, FakeRunner(), check_mode=True)
+    assert list(tmp_path.iterdir()) == []
+    assert predicted == set_up(tmp_path, working_host())
+
+
+def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
+    runner = FakeRunner().on("apt-get install").on("apt-get update").on("haproxy", Result(1, "", "no such keyword"))
+    result = set_up(tmp_path, runner)
+    assert (result["failed"], result["code"]) == (True, "E2404")
+    assert result["changes"] == ["install haproxy", f"write {tmp_path}/a"]
+    assert [line for line in runner.lines() if "crictl" in line] == []
+
+
+@pytest.mark.parametrize(
+    ("wrong", "said"),
+    [
+        ({"images": {"parallel": "many"}}, "parallel"),
+        ({"configurations": [{"files": [{"path": "/x"}]}]}, "content"),
+        ({"configurations": [{"service": []}]}, "configurations.service"),
+    ],
+)
+def test_a_wrong_option_of_a_late_step_changes_nothing(tmp_path, wrong, said):
+    runner = working_host()
+    result = set_up(tmp_path, runner, **wrong)
+    assert (result["failed"], runner.calls) == (True, [])
+    assert said in result["msg"]
+
+
+def test_steps_that_are_left_out_run_no_program(tmp_path):
+    runner = FakeRunner()
+    result = set_up(tmp_path, runner, packages={}, configurations=[], images={})
+    assert (result["changed"], result.get("failed"), runner.calls) == (False, None, [])
+
+
+def test_the_password_of_the_proxy_is_not_shown(tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr(packages.os, "environ", {})
+    url = "http://me:hunter2@proxy.example.com"
+    given = {"configurations": [writes(tmp_path / "a", f"https_proxy={url}")], "proxy": {"https_proxy": url}}
+    with patch_module_args(given), pytest.raises(SystemExit):
+        host_setup.main()
+    printed = capsys.readouterr().out
+    assert json.loads(printed)["changed"]
+    assert "hunter2" not in printed
