@@ -23,7 +23,7 @@ def test_a_finished_cluster_is_left_as_it_is(tmp_path: Path) -> None:
 
 
 def test_a_module_that_the_hosts_do_not_know_ends_the_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delitem(simulation.ANSWERS, "apt_packages")
+    monkeypatch.delitem(simulation.ANSWERS, "host_setup")
     seen = scale.measure(tmp_path, HOSTS)
     assert not seen.good
-    assert "the simulation does not know apt_packages" in seen.cost.output
+    assert "the simulation does not know host_setup" in seen.cost.output
