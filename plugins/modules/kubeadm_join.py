@@ -63,6 +63,13 @@ options:
     description: Whether kubeadm runs etcd on the control planes.
     type: bool
     default: true
+  after:
+    description:
+      - Addresses of control planes that join at the same time, and whose members of etcd come first. This host makes
+        its certificates meanwhile. It waits at most two minutes for each.
+    type: list
+    elements: str
+    default: []
   timeout:
     description: Seconds after which C(kubeadm join) is stopped.
     type: int
@@ -116,8 +123,9 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand, Outcome, failure
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import lost_data
-from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_facts, host_state, kubelet
+from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_facts, host_state, kubelet, turns
 
 TITLE = "kubeadm join"
 
@@ -227,13 +235,26 @@ def run(
         return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
 
     deadline = clock() + PREDECESSOR_SECONDS
-    outcome = attempt()
+    with long_command.sequence(params["timeout"]):  # a next run must not clean this host while it waits
+        if has_member and params["after"]:
+            await_turn(params, long_command, text)
+        outcome = attempt()
     while not outcome.ok:
         if PREDECESSOR not in outcome.log or clock() > deadline:
             raise failure(TITLE, outcome, long_command.log_path, "E2111")
         sleep(PAUSE_SECONDS)
         cleanup.reset(runner, disk, long_command, cleanup.find(runner, disk), params["timeout"])
         outcome = attempt()
+
+
+def await_turn(params: Json, long_command: LongCommand, configuration: str) -> None:
+    """Make this host's certificates, and wait for the control planes before it."""
+    for phase in turns.EARLY_PHASES:
+        argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]
+        outcome = long_command.run(TITLE, argv, params["timeout"], configuration)
+        if not outcome.ok:
+            raise failure(TITLE, outcome, long_command.log_path, "E2111")
+    turns.wait_for(params["after"], etcd_client.HttpGateway(etcd_client.Credentials()))
 
 
 def main() -> None:
@@ -249,6 +270,7 @@ def main() -> None:
             "clean": {"type": "bool", "default": False},
             "forgotten": {"type": "bool", "default": False},
             "local_etcd": {"type": "bool", "default": True},
+            "after": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int", "default": 900},
         },
         supports_check_mode=True,

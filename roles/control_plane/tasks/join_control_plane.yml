@@ -57,6 +57,7 @@
         ignore_preflight_errors: "{{ __control_plane_join_settings[__control_plane_joins_as].ignore_preflight_errors }}"
         clean: "{{ control_plane_clean }}"
         forgotten: "{{ __control_plane_forgotten }}"
+        after: "{{ __control_plane_join_settings[__control_plane_joins_as].after }}"
         local_etcd: "{{ control_plane_local_etcd }}"
         timeout: "{{ __control_plane_join_settings[__control_plane_joins_as].timeout }}"
       # The token must be deleted even if the connection to this host is lost.

@@ -64,9 +64,14 @@ __control_plane_joins_as: "{{ 'worker' if quorum_host.action | default('') == 'j
 __control_plane_join_settings:
   worker:
     certificate_key: ""
+    after: []
     ignore_preflight_errors: "{{ worker_ignore_preflight_errors | default(control_plane_ignore_preflight_errors) }}"
     timeout: "{{ worker_timeout | default(control_plane_timeout) }}"
   control_plane:
     certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
     ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"
     timeout: "{{ control_plane_timeout }}"
+    # In the order in which Ansible begins. With few forks a host would else wait for one that cannot begin.
+    after: >-
+      {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
+         | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') if quorum_plan is defined else [] }}

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from tests.support import remote
 from tests.support.etcd import views
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
@@ -24,3 +25,13 @@ def test_every_member_follows_the_same_leader_without_alarms(inventory: Inventor
     assert len({view.leader for view in seen.values()}) == 1
     assert next(iter(seen.values())).leader != "0"
     assert {host: view.troubles for host, view in seen.items() if view.troubles} == {}
+
+
+def test_no_member_was_refused_while_the_cluster_was_built(inventory: Inventory) -> None:
+    """After a restart, etcd 3.7 would call each of them without end."""
+    script = (
+        "journalctl --unit etcd --output cat" if inventory.group("etcd") else "cat /var/log/pods/*_etcd-*/etcd/*.log"
+    )
+    log = remote.output(inventory.etcd_hosts[0], script)
+    assert "starting an etcd server" in log
+    assert log.count("Validation on configuration change failed") == 0

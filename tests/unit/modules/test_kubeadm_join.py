@@ -36,6 +36,7 @@ JOIN = {
     "clean": True,
     "forgotten": False,
     "local_etcd": True,
+    "after": [],
     "timeout": 60,
 }
 
@@ -212,3 +213,16 @@ def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     members[0]["is_learner"] = True
     join_host(host, command=command)
     assert [argv[1] for argv in command.started] == ["reset", "join"]
+
+
+@pytest.mark.parametrize(
+    ("local_etcd", "early"), [(True, ["download-certs", "certs", "kubeconfig", "10.0.0.12"]), (False, [])]
+)
+def test_a_member_of_etcd_makes_its_certificates_and_then_waits_for_its_turn(tmp_path, monkeypatch, local_etcd, early):
+    command = FakeLongCommand()
+    monkeypatch.setattr(kubeadm_join.turns, "wait_for", lambda after, _gateway: command.started.append([*after, ""]))
+    join_host(Host(tmp_path), command=command, after=["10.0.0.12"], local_etcd=local_etcd)
+    *before, last = command.started
+    assert [argv[-2] for argv in before] == early
+    assert last[:3] == ["kubeadm", "join", f"--config={command.config_path}"]
+    assert all(JOIN["ca_cert_hashes"][0] in text for text in command.configs)

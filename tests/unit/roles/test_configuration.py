@@ -72,3 +72,9 @@ def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
     tasks = tasks_in(load(ROOT / "roles/control_plane/tasks/secrets.yml"))
     (upload,) = [task for task in tasks if "quorum.kubernetes.kubeadm_certificate_key" in task]
     assert upload["run_once"] is True
+
+
+@pytest.mark.parametrize(("host", "after"), [("cp3", []), ("cp2", ["10.0.0.13"])])
+def test_control_planes_take_turns_in_the_order_of_the_play(host, after):
+    given = {"quorum_plan": world().plan(), "ansible_play_batch": ["w1", "cp3", "cp2"], "inventory_hostname": host}
+    assert render("control_plane", "__control_plane_join_settings.control_plane.after", **given) == after

@@ -1,0 +1,45 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Lets control planes that join at the same time add their members of etcd one after the other.
+
+etcd takes one learner at a time, and kubeadm would ask until it is taken. But each refused request stays in etcd's log.
+If etcd 3.7 restarts before its next snapshot, it takes each for a peer, and calls these without end (applyConfChange in
+etcdserver/server.go). That costs two members half a processor each.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+
+from ..core.addresses import join_host_port
+from ..core.errors import QuorumError
+from ..etcd import client as etcd_client
+
+#: Parts of kubeadm's phase control-plane-prepare that need no turn. They make the certificate with which etcd is asked.
+#: The join uses their files.
+EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
+TURN_SECONDS = 120.0
+POLL_SECONDS = 0.25
+CLIENT_PORT = 2379
+
+
+def wait_for(
+    addresses: Sequence[str],
+    gateway: etcd_client.Gateway,
+    clock: Callable[[], float] = time.monotonic,
+    sleep: Callable[[float], None] = time.sleep,
+) -> None:
+    """Wait until the members at these addresses vote. One that does not in time has failed, and says so itself."""
+    for address in addresses:
+        deadline = clock() + TURN_SECONDS
+        while not _votes(gateway, address) and clock() < deadline:
+            sleep(POLL_SECONDS)
+
+
+def _votes(gateway: etcd_client.Gateway, address: str) -> bool:
+    try:
+        return etcd_client.local_member(gateway, f"https://{join_host_port(address, CLIENT_PORT)}").healthy
+    except QuorumError:
+        return False
