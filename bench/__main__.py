@@ -14,7 +14,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench.builds import BuildError, Cost, by_playbook, by_script, images_of_a_cluster, summary
+from bench.builds import BuildError, Cost, by_ansible_alone, by_playbook, by_script, images_of_a_cluster, summary
 from tests.support.inventory import read_inventory
 from tests.support.nodes import ROOT
 
@@ -39,6 +39,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
     """Measure `pairs` pairs in alternating order. The script gets the images that the first playbook run fetched."""
     builds: list[Cost] = []
     second: list[Cost] = []
+    alone: list[Cost] = []
     scripts: list[Cost] = []
     images: dict[str, list[str]] = {}
 
@@ -46,6 +47,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         inventory = fresh()
         builds.append(by_playbook(inventory, folder, f"playbook-{number}"))
         second.append(by_playbook(inventory, folder, f"second-{number}"))
+        alone.append(by_ansible_alone(inventory, folder, f"alone-{number}", second[-1]))
         images.update(images or images_of_a_cluster(inventory))
         print(f"pair {number}: cluster.yml {builds[-1].seconds:.0f} s, again {second[-1].seconds:.0f} s", flush=True)
 
@@ -57,7 +59,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         for build in (playbook, script) if number % 2 else (script, playbook):
             build(number)
     lab("down")
-    return summary(builds, second, scripts)
+    return summary(builds, second, scripts, alone)
 
 
 def main() -> int:

@@ -19,6 +19,7 @@ from tests.support.inventory import Inventory, node_ip, tool
 from tests.support.nodes import ROOT
 
 BUILD_TIMEOUT = 900.0  # seconds for one build
+CLUSTER = ROOT / "playbooks" / "cluster.yml"
 FLANNEL = ROOT / "bench" / "kube-flannel.yml"
 
 
@@ -49,8 +50,8 @@ class BuildError(Exception):
     """A build failed; the text carries the end of what it printed."""
 
 
-def by_playbook(inventory: Path, folder: Path, name: str) -> Cost:
-    """Build with cluster.yml, as `make lab` does, and read what its callback counted."""
+def by_playbook(inventory: Path, folder: Path, name: str, playbook: Path = CLUSTER) -> Cost:
+    """Run a playbook, as `make lab` does, and read what its callback counted."""
     counts = folder / f"{name}.json"
     environment = dict(
         os.environ,
@@ -58,9 +59,22 @@ def by_playbook(inventory: Path, folder: Path, name: str) -> Cost:
         ANSIBLE_CALLBACKS_ENABLED="quorum.kubernetes.cost",
         QUORUM_COST_FILE=str(counts),
     )
-    command = [tool("ansible-playbook"), "-i", str(inventory), str(ROOT / "playbooks" / "cluster.yml")]
+    command = [tool("ansible-playbook"), "-i", str(inventory), str(playbook)]
     seconds = _timed(command, environment, folder / f"{name}.log")
     return Cost(seconds, json.loads(counts.read_text(encoding="utf-8")))
+
+
+def empty_plays(run: Cost) -> list[dict[str, object]]:
+    """Plays that call each host as often as this run did, with Ansible's module that does nothing."""
+    calls = run.counted["round_trips"]
+    play = {"become": True, "gather_facts": False, "tasks": [{"ansible.builtin.ping": None}]}
+    return [{"hosts": [host for host in calls if calls[host] > done], **play} for done in range(max(calls.values()))]
+
+
+def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
+    """What the round trips of a run cost without any work in them."""
+    playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run)))
+    return by_playbook(inventory, folder, name, playbook)
 
 
 def by_script(inventory: Inventory, folder: Path, name: str, images: dict[str, list[str]]) -> Cost:
@@ -164,7 +178,7 @@ def flannel_manifest(inventory: Inventory) -> str:
     return text
 
 
-def summary(builds: list[Cost], seconds: list[Cost], scripts: list[Cost]) -> list[str]:
+def summary(builds: list[Cost], seconds: list[Cost], scripts: list[Cost], alone: list[Cost]) -> list[str]:
     """The medians as lines for people."""
     ours, theirs = median(cost.seconds for cost in builds), median(cost.seconds for cost in scripts)
     return [
@@ -172,10 +186,11 @@ def summary(builds: list[Cost], seconds: list[Cost], scripts: list[Cost]) -> lis
         f"(medians of {len(builds)} pairs)",
         f"build: {median(cost.round_trips for cost in builds):.0f} round trips on the busiest host, "
         f"{median(cost.cpu_per_host for cost in builds):.2f} CPU-seconds of the controller a host",
-        f"second run: {median(cost.seconds for cost in seconds):.0f} s, "
+        f"second run: {median(cost.seconds for cost in seconds):.1f} s, "
         f"{median(cost.round_trips for cost in seconds):.0f} round trips on the busiest host, "
         f"{median(cost.cpu_per_host for cost in seconds):.2f} CPU-seconds of the controller a host, "
         f"{max(cost.changed for cost in seconds)} changes",
+        f"Ansible alone, with as many round trips that do nothing: {median(cost.seconds for cost in alone):.1f} s",
     ]
 
 

@@ -18,7 +18,7 @@ from lab.topology import TOPOLOGIES
 from tests.support import remote
 from tests.support.inventory import Host, node_name, read_inventory
 from tests.support.life import Life
-from tests.support.nodes import Lab
+from tests.support.nodes import Lab, as_one_machine
 from tests.support.watch import Watch
 
 TARGET = release_of(DEFAULT_KUBERNETES)
@@ -82,7 +82,7 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     with Watch(life.config) as watch:
         time.sleep(REST)
         rest = watch.seen()
-    with Watch(life.config) as watch:
+    with Watch(life.config) as watch, as_one_machine():
         begin = time.monotonic()
         WAYS[way](life)
         seconds = time.monotonic() - begin

@@ -9,7 +9,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from bench.builds import Cost, flannel_manifest, kubeadm_configuration, summary, write_settings
+from bench.builds import Cost, empty_plays, flannel_manifest, kubeadm_configuration, summary, write_settings
 from tests.support.inventory import Inventory, parse_inventory
 from tests.support.nodes import ROOT
 
@@ -79,7 +79,13 @@ def test_script_is_sound_shell() -> None:
 def test_summary_shows_medians() -> None:
     counted = {"round_trips": {"cp1": 20, "w1": 12}, "controller_cpu_seconds_per_host": 3.5, "changed": {"cp1": 0}}
     builds = [Cost(seconds, counted) for seconds in (90, 120, 100)]
-    lines = summary(builds, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)])
+    lines = summary(builds, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)], [Cost(7)])
     assert lines[0] == "build: cluster.yml 100 s, plain script 90 s, ratio 1.11 (medians of 3 pairs)"
     assert "20 round trips on the busiest host, 3.50 CPU-seconds" in lines[1]
     assert lines[2].endswith("0 changes")
+    assert lines[3].endswith("do nothing: 7.0 s")
+
+
+def test_ansible_alone_calls_each_host_as_often_as_the_run_did():
+    plays = empty_plays(Cost(0, {"round_trips": {"cp1": 3, "w1": 2}}))
+    assert [play["hosts"] for play in plays] == [["cp1", "w1"], ["cp1", "w1"], ["cp1"]]
