@@ -11,23 +11,8 @@
 - name: Look at the hosts
   ansible.builtin.import_playbook: steps/hosts.yml
 
-# All hosts fetch packages and images at the same time, so that later steps do not wait for them. Where roles run on all
-# hosts, Ansible does not check their arguments: that costs as much as a task, and modules check them too.
-- name: Prepare the hosts
-  hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer)$' if 'quorum_planned' in groups else [] }}"
-  gather_facts: false
-  become: true
-  any_errors_fatal: true
-  vars:
-    load_balancer_backends: "{{ quorum_plan.load_balancer.backends }}"
-    load_balancer_port: "{{ quorum_plan.load_balancer.bind_port }}"
-    load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vip else '' }}"
-    load_balancer_address: "{{ quorum_host.node_ip }}"
-  tasks:
-    - name: Prepare packages, kernel, container runtime and haproxy
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.host
-        rolespec_validate: false
+- name: Prepare packages, kernel, container runtime and load balancers
+  ansible.builtin.import_playbook: steps/prepare.yml
 
 - name: Let kubelets get certificates that add-ons can check
   ansible.builtin.import_playbook: steps/kubelet_certificates.yml
@@ -64,7 +49,7 @@
     - role: quorum.kubernetes.network
       when: not ansible_check_mode or quorum_plan.can_check_cluster
 
-# All at once, for there is nothing to lose yet: etcd takes one learner at a time, and kubeadm waits until it takes the next.
+# All at once, for there is nothing to lose yet. Only the members of etcd are added one after the other.
 - name: Join the other nodes of a new cluster
   hosts: "{{ groups['quorum_join_together'] | default([]) }}"
   gather_facts: false

@@ -83,12 +83,14 @@ changes:
   sample: ["install chrony", "write /etc/chrony/sources.d/site.sources", "restart chrony"]
 """
 
+import contextlib
 import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Json
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import options
@@ -97,6 +99,7 @@ from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.packages import Apt, install
 from ..module_utils.host.pulls import pull_missing
 
+EARLIER_RUN_SECONDS = 900
 STEPS = {
     "packages": {"type": "dict", "options": options.PACKAGES},
     "configurations": {**options.ENTRIES, "options": options.CONFIGURATION},
@@ -105,7 +108,7 @@ STEPS = {
 """Checked here and not by AnsibleModule, which would need the documentation of three modules once more."""
 
 
-def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView) -> Json:
+def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Json:
     """Do all steps. The result has `failed` and `msg` if one fails, and `warnings`."""
     checked = ArgumentSpecValidator(STEPS).validate({name: params[name] for name in STEPS})
     if checked.error_messages:
@@ -115,14 +118,19 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView) -
     host = HostConfig(runner, kernel, check_mode)
     pulled: list[str] = []
     result: Json = {}
+    # A module outlives a run that is killed. The next run must not pull images while this one restarts containerd.
+    pulls = steps["images"]["images"] and not check_mode
     try:
-        install(apt, steps["packages"], params["proxy"] if any(params["proxy"].values()) else {})
-        for configuration in steps["configurations"]:
-            configure(host, configuration)
-        if steps["images"]["images"]:
-            pulled = pull_missing(runner, steps["images"], check_mode)
+        with command.sequence(EARLIER_RUN_SECONDS) if pulls else contextlib.nullcontext():
+            install(apt, steps["packages"], params["proxy"] if any(params["proxy"].values()) else {})
+            for configuration in steps["configurations"]:
+                configure(host, configuration)
+            if steps["images"]["images"]:
+                pulled = pull_missing(runner, steps["images"], check_mode)
     except QuorumError as error:
-        result.update(failed=True, msg=str(error), code=error.code)
+        # Ansible neither counts nor shows the changes of a task that failed.
+        begun = "" if check_mode else "; ".join([*apt.changes, *host.changes])
+        result.update(failed=True, code=error.code, msg=f"{error} Steps up to here: {begun}." if begun else str(error))
     changes = [*apt.changes, *host.changes, *(f"pull {image}" for image in pulled)]
     return dict(result, changed=bool(changes), changes=changes, diff=apt.diff + host.diff, warnings=apt.warnings)
 
@@ -140,7 +148,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    result = set_up(module.params, module.check_mode, SubprocessRunner(), KernelView())
+    runner = SubprocessRunner()
+    result = set_up(module.params, module.check_mode, runner, KernelView(), LongCommand(runner))
     for warning in result.pop("warnings"):
         module.warn(warning)
     module.exit_json(**result)

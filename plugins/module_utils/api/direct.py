@@ -34,8 +34,9 @@ PATHS = {
     "daemonset": "/apis/apps/v1/namespaces/{}/daemonsets",
     "deployments.apps": "/apis/apps/v1/namespaces/{}/deployments",
 }
-#: KeyError is for another resource, ValueError for another kubeconfig or answer.
-_NO_SHORTCUT = (KeyError, ValueError, OSError, http.client.HTTPException)
+#: KeyError is for another resource, ValueError for another kubeconfig or answer, AttributeError for a Python
+#: without memfd_create.
+_NO_SHORTCUT = (AttributeError, KeyError, ValueError, OSError, http.client.HTTPException)
 
 _SETTING = re.compile(r"^[ -]*([\w-]+): *(.*)$", re.MULTILINE)
 _LOGIN = ("server", "certificate-authority-data", "client-certificate-data", "client-key-data")

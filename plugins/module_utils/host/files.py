@@ -19,6 +19,8 @@ from typing import Any
 
 from ..core.errors import QuorumError
 
+_LOGIN = re.compile(r"(?<=://)[^/\s]+(?=@)")
+
 
 @dataclass(frozen=True)
 class WantedFile:
@@ -59,8 +61,8 @@ def differs(wanted: WantedFile, seen: SeenFile) -> bool:
 
 
 def diff_of(wanted: WantedFile, seen: SeenFile) -> dict[str, str]:
-    """The entry of Ansible's diff for a file that changes."""
-    before, after = seen.content or "", wanted.content
+    """The entry of Ansible's diff for a file that changes, without the logins in URLs: no_log only knows new ones."""
+    before, after = (_LOGIN.sub("********", text) for text in (seen.content or "", wanted.content))
     if not content_differs(wanted, seen):
         before = f"owner {seen.owner}:{seen.group}, mode {seen.mode:04o}\n"
         after = f"owner {wanted.owner}:{wanted.group}, mode {wanted.mode:04o}\n"

@@ -312,6 +312,7 @@ class Cluster:
         more = {
             "planned": True,
             "first": host == self.first,
+            "keepalived": host in self.balancers and load_balancer.has_vip_on_nodes(self.inventory),
             "load_balancer": self.initialized and host in self.balancers and (not self.builds or self._drains(host)),
             "etcd_snapshot": host in self.savers,
             **addons.groups(self.inventory, host, self.facts.get(host), host == self.first),

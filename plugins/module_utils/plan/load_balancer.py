@@ -106,3 +106,8 @@ def vip_interface(inventory: Inventory, host: str, address: str, facts: Facts | 
         ):
             return interface, candidate.prefix
     return interface, wanted.max_prefixlen
+
+
+def has_vip_on_nodes(inventory: Inventory) -> bool:
+    """Whether keepalived runs on a node, where much else is prepared that may take long or fail."""
+    return bool(inventory.text("kube_api_vip")) and any(host in inventory.nodes for host in inventory.load_balancers)

@@ -28,13 +28,15 @@ __kube_packages_node_packages: >-
       {'name': 'cri-tools'}] }}
 # Packages of a node that are installed now. With kube_packages_fetch the others are downloaded.
 __kube_packages_now: "{{ kube_packages_only or __kube_packages_held }}"
-__kube_packages_settings: >-
+__kube_packages_wanted: >-
   {{ {'repositories': __kube_packages_node_repositories,
       'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + kube_packages_more,
       'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_now) if kube_packages_fetch | bool else [],
-      'hold': __kube_packages_held,
-      'lock_timeout': kube_packages_lock_timeout | int}
-     if kube_packages_node | bool else {'packages': kube_packages_more, 'lock_timeout': kube_packages_lock_timeout | int} }}
+      'hold': __kube_packages_held}
+     if kube_packages_node | bool else {'packages': kube_packages_more} }}
+__kube_packages_patience:
+  lock_timeout: "{{ kube_packages_lock_timeout }}"
+__kube_packages_settings: "{{ __kube_packages_wanted | combine(__kube_packages_patience) }}"
 
 # These files show that we installed the packages. They name the packages that the host had before, which stay.
 __kube_packages_of_kubernetes: /etc/apt/sources.list.d/kubernetes.sources

@@ -115,3 +115,8 @@ def test_a_server_of_another_authority_is_not_believed(tmp_path, api):
     cluster, user = api
     other = cluster | {"certificate-authority-data": coded(identity(tmp_path)[0])}
     assert kubectl(tmp_path, other, user).get("configmap", "a", "shop") == OF_KUBECTL
+
+
+def test_a_python_without_files_in_memory_uses_kubectl(tmp_path, api, monkeypatch):
+    monkeypatch.delattr("os.memfd_create")
+    assert kubectl(tmp_path, *api).get("configmap", "a", "shop") == OF_KUBECTL

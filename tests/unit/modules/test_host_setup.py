@@ -7,6 +7,8 @@ import json
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import packages
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
@@ -25,6 +27,10 @@ def writes(path, content="x", **more):
     return {"files": [{"path": str(path), "content": content, "owner": OWNER, "group": GROUP, **more}]}
 
 
+def long_command(folder):
+    return LongCommand(FakeRunner(), str(folder / "run"))
+
+
 def set_up(folder, runner, check_mode=False, **other):
     params = {
         "packages": {"packages": [{"name": "haproxy"}]},
@@ -32,7 +38,7 @@ def set_up(folder, runner, check_mode=False, **other):
         "images": {"images": ["pause:1"]},
         "proxy": {},
     }
-    return host_setup.set_up(params | other, check_mode, runner, KernelView(str(folder)))
+    return host_setup.set_up(params | other, check_mode, runner, KernelView(str(folder)), long_command(folder))
 
 
 def working_host():
@@ -59,6 +65,7 @@ def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
     result = set_up(tmp_path, runner)
     assert (result["failed"], result["code"]) == (True, "E2404")
     assert result["changes"] == ["install haproxy", f"write {tmp_path}/a"]
+    assert result["msg"].endswith(f"Steps up to here: install haproxy; write {tmp_path}/a.")
     assert [line for line in runner.lines() if "crictl" in line] == []
 
 
@@ -83,12 +90,23 @@ def test_steps_that_are_left_out_run_no_program(tmp_path):
     assert (result["changed"], result.get("failed"), runner.calls) == (False, None, [])
 
 
-def test_the_password_of_the_proxy_is_not_shown(tmp_path, capsys, monkeypatch):
+def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(packages.os, "environ", {})
+    (tmp_path / "a").write_text("https_proxy=http://me:hunter1@proxy.example.com")
     url = "http://me:hunter2@proxy.example.com"
     given = {"configurations": [writes(tmp_path / "a", f"https_proxy={url}")], "proxy": {"https_proxy": url}}
     with patch_module_args(given), pytest.raises(SystemExit):
         host_setup.main()
     printed = capsys.readouterr().out
     assert json.loads(printed)["changed"]
-    assert "hunter2" not in printed
+    assert "hunter" not in printed
+
+
+def test_the_next_run_waits_for_a_node_that_a_killed_run_still_prepares(tmp_path):
+    def meanwhile(*_call):
+        with pytest.raises(QuorumError, match="another run still works on this host"):
+            long_command(tmp_path).wait_for_running(0)
+        return Result(0)
+
+    assert "install haproxy" in set_up(tmp_path, working_host().on("apt-get install", meanwhile))["changes"]
+    assert not long_command(tmp_path).wait_for_running(0)

@@ -29,3 +29,11 @@ def test_local_load_balancers_run_on_every_node() -> None:
 def test_an_address_outside_the_subnet_stands_alone() -> None:
     balancer = behind_a_vip().set("kube_api_vip", "10.9.0.5").plan()["load_balancer"]
     assert balancer["vip_hosts"]["lb1"]["vip_prefix"] == 32
+
+
+def test_keepalived_has_a_play_of_its_own_where_it_runs_on_a_node():
+    def apart(made):
+        return [name for name, host in made.plan()["hosts"].items() if "quorum_keepalived" in host["groups"]]
+
+    assert apart(behind_a_vip()) == apart(world()) == []
+    assert sorted(apart(behind_a_vip().group("load_balancer", "lb1", "cp1"))) == ["cp1", "lb1"]

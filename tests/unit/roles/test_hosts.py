@@ -129,6 +129,11 @@ def test_packages_are_installed_now_or_fetched_for_later(given, now, later):
     assert wanted["packages"][-1] == {"name": "haproxy"}
 
 
+def test_a_time_that_is_no_number_reaches_the_module_which_refuses_it():
+    given = {"kube_version": "1.37.1", "kube_packages_lock_timeout": "10m"}
+    assert render("kube_packages", "__kube_packages_settings.lock_timeout", **given) == "10m"
+
+
 def test_the_proxy_for_https_addresses_may_be_another_one() -> None:
     given = {"kube_http_proxy": "http://a:1", "kube_https_proxy": "http://b:2"}
     plan = {"hosts": {"h1": {"no_proxy": "10.0.0.0/24"}}}
