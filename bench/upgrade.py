@@ -8,6 +8,7 @@ python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm]
 from __future__ import annotations
 
 import argparse
+import contextlib
 import tempfile
 import time
 from collections.abc import Callable
@@ -79,15 +80,19 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     life.name_control_planes(*life.every_control_plane)
     life.succeed("cluster.yml")
     life.ask_for(TARGET.kubernetes)
-    with Watch(life.config) as watch:
-        time.sleep(REST)
-        rest = watch.seen()
-    with Watch(life.config) as watch, as_one_machine():
-        begin = time.monotonic()
-        WAYS[way](life)
-        seconds = time.monotonic() - begin
-        life.wait_whole()
-        seen = watch.seen()
+    with contextlib.ExitStack() as stack:
+        # Machines of their own lose no processors to workers that unpack packages.
+        for name in {host.name for host in (*life.inventory.control_planes, *life.inventory.etcd_hosts)}:
+            stack.enter_context(lab.favoured(name))
+        with Watch(life.config) as watch:
+            time.sleep(REST)
+            rest = watch.seen()
+        with Watch(life.config) as watch, as_one_machine():
+            begin = time.monotonic()
+            WAYS[way](life)
+            seconds = time.monotonic() - begin
+            life.wait_whole()
+            seen = watch.seen()
     assert life.versions() == life.wanted_versions()
     longer = ", ".join(f"{kind} {gap:.2f} s" for kind, gap in seen.gaps_above(rest).items())
     return (
