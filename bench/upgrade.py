@@ -9,15 +9,18 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import json
 import tempfile
 import time
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
 from tests.support import remote
-from tests.support.inventory import Host, node_name, read_inventory
+from tests.support.inventory import Host, node_ip, node_name, read_inventory
+from tests.support.kube_api import KubeConfig
 from tests.support.life import Life
 from tests.support.nodes import Lab, as_one_machine
 from tests.support.watch import Watch
@@ -72,22 +75,34 @@ def _do(host: Host, script: str) -> None:
 WAYS: dict[str, Callable[[Life], None]] = {"upgrade.yml": by_playbook, "kubeadm": by_kubeadm}
 
 
+def build(life: Life) -> KubeConfig:
+    """Build the cluster; how clients reach it. Without load balancer hosts they use the haproxy of a worker."""
+    if life.inventory.load_balancers or len(life.inventory.control_planes) == 1:
+        life.succeed("cluster.yml")
+        return life.config
+    worker = node_ip(life.inventory.group("kube_node")[-1])
+    reachable = {"load_balancer_bind_addresses": ["*"], "kube_cert_extra_sans": [worker]}
+    life.succeed("cluster.yml", "-e", json.dumps(reachable))
+    port = life.inventory.variable("kube_local_load_balancer_port", 8443)
+    return replace(life.config, server=f"https://{worker}:{port}")
+
+
 def measure(lab: Lab, way: str, folder: Path) -> str:
     """Build the version before on fresh nodes, upgrade it, and say what clients saw before that and meanwhile."""
     lab.renew()
     lab.offer(BEFORE.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
     life.name_control_planes(*life.every_control_plane)
-    life.succeed("cluster.yml")
+    config = build(life)
     life.ask_for(TARGET.kubernetes)
     with contextlib.ExitStack() as stack:
         # Machines of their own lose no processors to workers that unpack packages.
         for name in {host.name for host in (*life.inventory.control_planes, *life.inventory.etcd_hosts)}:
             stack.enter_context(lab.favoured(name))
-        with Watch(life.config) as watch:
+        with Watch(config) as watch:
             time.sleep(REST)
             rest = watch.seen()
-        with Watch(life.config) as watch, as_one_machine():
+        with Watch(config) as watch, as_one_machine():
             begin = time.monotonic()
             WAYS[way](life)
             seconds = time.monotonic() - begin
