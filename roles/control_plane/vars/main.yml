@@ -74,4 +74,5 @@ __control_plane_join_settings:
     # In the order in which Ansible begins. With few forks a host would else wait for one that cannot begin.
     after: >-
       {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
-         | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') if quorum_plan is defined else [] }}
+         | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip')
+         if quorum_plan.hosts is defined else [] }}

@@ -185,7 +185,8 @@ def test_a_worker_of_a_new_cluster_keeps_its_settings_and_gets_no_key(action: st
         "control_plane_ignore_preflight_errors": ["Swap"],
         "worker_ignore_preflight_errors": ["Mem"],
     }
-    assert render("control_plane", "__control_plane_join_settings[__control_plane_joins_as]", **given) == expected
+    settings = render("control_plane", "__control_plane_join_settings[__control_plane_joins_as]", **given)
+    assert settings == {**expected, "after": []}, "without a plan nobody waits for a turn"
 
 
 def test_a_role_that_takes_settings_of_another_role_asks_for_them() -> None:
