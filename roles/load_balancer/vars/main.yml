@@ -42,7 +42,7 @@ __load_balancer_theirs: >-
 __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
   # With a plan the checks know better (E1052): sections of others may serve this API too.
-  theirs: "{{ [] if quorum_plan is defined else __load_balancer_theirs }}"
+  theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_theirs }}"
   services: "{{ __load_balancer_services }}"
 __load_balancer_programs:
   haproxy: {files: "{{ __load_balancer_haproxy_files }}", theirs: "{{ __load_balancer_haproxy_theirs }}"}
