@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from typing import Any
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
@@ -15,7 +16,7 @@ class FakeLongCommand(LongCommand):
     """Records what would run and answers at once."""
 
     def __init__(self, outcome: str = "success", log: str = "", running: bool = False) -> None:
-        super().__init__(FakeRunner(), "/nonexistent")
+        super().__init__(FakeRunner(), "/dev/null/run")  # even root can make nothing there
         self.outcome = Outcome(outcome, log)
         self.was_running = running
         self.outcomes: list[Outcome] = []
@@ -24,6 +25,9 @@ class FakeLongCommand(LongCommand):
 
     def wait_for_running(self, timeout: float) -> bool:
         return self.was_running
+
+    def sequence(self, timeout: float) -> Any:
+        return contextlib.nullcontext(self.was_running)
 
     def run(self, title: str, argv: Any, timeout: float, config: str = "", meanwhile: Any = None) -> Outcome:
         self.started.append(list(argv))

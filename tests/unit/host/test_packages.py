@@ -57,7 +57,7 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> Disk:
     monkeypatch.setattr(host_files, "read", fake.read)
     monkeypatch.setattr(host_files, "put", fake.put)
     monkeypatch.setattr(apt_locks, "LOCKS", ())
-    monkeypatch.setattr(packages, "JOURNAL", "/nonexistent")
+    monkeypatch.setattr(packages, "JOURNAL", "/proc/nonexistent")
     monkeypatch.setattr(apt_locks, "INTERVAL", 0.0)
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: TWO_KEYS)
     return fake

@@ -103,7 +103,7 @@ def test_kubectl_says_how_to_build_a_cluster_where_there_is_none(
 
     monkeypatch.setattr(cluster, "load", lambda _name: machines)
     monkeypatch.setattr(cluster, "try_podman", answer)
-    monkeypatch.setattr(Cluster, "folder", Path("/nonexistent"))
+    monkeypatch.setattr(Cluster, "folder", Path("/proc/nonexistent"))
     assert main(["kubectl", "--name", "demo", "--", "get", "nodes"]) == 1
     assert asked == [("exec", "quorum-demo-cp1", "test", "-e", "/etc/kubernetes/admin.conf")]
     assert "there is no Kubernetes on cp1 yet" in capsys.readouterr().err

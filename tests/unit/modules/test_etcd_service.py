@@ -88,7 +88,7 @@ class Host:
             "data_directory": str(self.folder / "data"),
             "bootstrap_file": str(self.bootstrap_file),
             "service": "etcd",
-            "restart_on": [str(self.config), "/nonexistent"],
+            "restart_on": [str(self.config), "/proc/nonexistent"],
             "timeout": 0,
             "control_planes": None,
             **given,

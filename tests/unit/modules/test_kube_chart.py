@@ -75,7 +75,7 @@ def test_a_second_run_compares_without_a_download(params: dict[str, Any]) -> Non
 def test_check_mode_leaves_nothing_on_the_host(params: dict[str, Any]) -> None:
     assert converge(params, FakeRunner().on("diff", Result(1, "+x\n")), check=True)["changed"]
     assert not os.path.exists(charts.STORE)
-    assert converge({**params, "kubeconfig": "/nonexistent"}, FakeRunner(), check=True)["changed"]
+    assert converge({**params, "kubeconfig": "/proc/nonexistent"}, FakeRunner(), check=True)["changed"]
 
 
 def test_helm_says_what_is_wrong_with_the_values(params: dict[str, Any]) -> None:
