@@ -93,7 +93,7 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Json
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import options
+from ..module_utils.host import files, options
 from ..module_utils.host.configuration import HostConfig, configure
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.packages import Apt, install
@@ -106,6 +106,14 @@ STEPS = {
     "images": {"type": "dict", "options": {**options.IMAGES, "images": options.WORDS}},
 }
 """Checked here and not by AnsibleModule, which would need the documentation of three modules once more."""
+
+
+class Module(AnsibleModule):
+    """Ansible guesses passwords before it hides `no_log` values in syslog, and then misses a URL with a token."""
+
+    def log(self, msg: str, log_args: Json | None = None) -> None:
+        """Log the line, without the fields that repeat it."""
+        super().log(files.without_logins(msg))
 
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Json:
@@ -139,7 +147,7 @@ def main() -> None:
     """Run the module."""
     url = {"type": "str", "default": "", "no_log": True}  # it may have a password
     proxy = {"http_proxy": url, "https_proxy": url, "no_proxy": {"type": "str", "default": ""}}
-    module = AnsibleModule(
+    module = Module(
         argument_spec={
             "packages": {"type": "dict", "default": {}},
             "configurations": options.ENTRIES,

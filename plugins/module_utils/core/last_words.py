@@ -19,7 +19,7 @@ _SIGNS = (
 )
 # Programs write what they should not: passwords in URLs and settings, tokens.
 _SECRETS = (
-    (re.compile(r"(://[^/\s:@]*:)[^/\s@]+@"), r"\1…@"),
+    (re.compile(r"(://(?:[^/\s:@]*:)?)[^/\s]+@"), r"\1…@"),
     (re.compile(r"((?:passw\w*|token|secret|api_?key)[\"']?\s*[=:]\s*|\bbearer\s+)[^\s,;]+", re.IGNORECASE), r"\1…"),
 )
 _KLOG = re.compile(r"^[IWEF]\d{4} [\d:.]+ +\d+ \S+:\d+\] ")

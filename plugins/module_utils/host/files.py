@@ -45,6 +45,11 @@ class SeenFile:
     group: str = ""
 
 
+def without_logins(text: str) -> str:
+    """The text without the names, passwords and tokens in its URLs."""
+    return _LOGIN.sub("********", text)
+
+
 def content_differs(wanted: WantedFile, seen: SeenFile) -> bool:
     """Whether the text has to be written."""
     return wanted.content != seen.content
@@ -62,7 +67,7 @@ def differs(wanted: WantedFile, seen: SeenFile) -> bool:
 
 def diff_of(wanted: WantedFile, seen: SeenFile) -> dict[str, str]:
     """The entry of Ansible's diff for a file that changes, without the logins in URLs: no_log only knows new ones."""
-    before, after = (_LOGIN.sub("********", text) for text in (seen.content or "", wanted.content))
+    before, after = without_logins(seen.content or ""), without_logins(wanted.content)
     if not content_differs(wanted, seen):
         before = f"owner {seen.owner}:{seen.group}, mode {seen.mode:04o}\n"
         after = f"owner {wanted.owner}:{wanted.group}, mode {wanted.mode:04o}\n"

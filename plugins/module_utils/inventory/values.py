@@ -14,7 +14,7 @@ _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})")
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
-_PASSWORD = re.compile(r"://[^\s/@]*:[^\s/]*@")
+_LOGIN = re.compile(r"://[^\s/]+@")
 _WITH_COMMAS = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
@@ -40,8 +40,8 @@ class WrongType(Exception):
 
 
 def show(value: object, limit: int = 60) -> str:
-    """A value for a message: text in quotes, on one line, at most `limit` characters, no passwords of URLs."""
-    shown = _PASSWORD.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
+    """A value for a message: text in quotes, on one line, at most `limit` characters, no logins of URLs."""
+    shown = _LOGIN.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
     shown = " ".join(shown.split())
     return shown if len(shown) <= limit else shown[: limit - 3] + "..."
 

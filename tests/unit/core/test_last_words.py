@@ -44,6 +44,8 @@ def test_text_of_others_stays_text() -> None:
 @pytest.mark.parametrize(
     ("text", "shown"),
     [
+        ("dial http://hunter2@proxy:80 failed", "dial http://…@proxy:80 failed"),
+        ("dial http://me:hun@ter2@proxy failed", "dial http://me:…@proxy failed"),
         ("dial postgres://app:hunter2@db/shop failed", "dial postgres://app:…@db/shop failed"),
         ('login {"password": "hunter2", "user": "app"}', 'login {"password": …, "user": "app"}'),
         ("Authorization: Bearer abc.def refused", "Authorization: Bearer … refused"),

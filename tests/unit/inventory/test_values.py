@@ -12,6 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variab
 
 def test_a_message_does_not_show_the_password_of_a_url() -> None:
     assert values.show("http://me:p@ss@mirror:80/x") == "'http://(hidden)@mirror:80/x'"
+    assert values.show("http://token@mirror") == "'http://(hidden)@mirror'"
     assert values.show({"a": ["http://:secret@mirror"]}) == "{'a': ['http://(hidden)@mirror']}"
     assert values.show("https://mirror:80/a:b@c") == "'https://mirror:80/a:b@c'"
 

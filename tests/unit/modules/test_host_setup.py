@@ -4,6 +4,7 @@
 """One call does the work of three modules in their order, and says what it did also when it fails."""
 
 import json
+import syslog
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
@@ -100,6 +101,19 @@ def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, ca
     printed = capsys.readouterr().out
     assert json.loads(printed)["changed"]
     assert "hunter" not in printed
+
+
+@pytest.mark.parametrize("url", ["http://me:hunter2@proxy:3128", "http://hunter2@proxy:3128"])
+def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatch):
+    logged = []
+    monkeypatch.setattr(packages.os, "environ", {})
+    monkeypatch.setattr(syslog, "syslog", lambda _level, line: logged.append(line))
+    files = writes(tmp_path / "a", f"http_proxy={url}\nhttps_proxy={url}")
+    given = {"configurations": [files], "proxy": {"http_proxy": url, "https_proxy": url}}
+    with patch_module_args(given), pytest.raises(SystemExit):
+        host_setup.main()
+    assert str(tmp_path) in logged[0]
+    assert "hunter" not in logged[0]
 
 
 def test_the_next_run_waits_for_a_node_that_a_killed_run_still_prepares(tmp_path):
