@@ -61,8 +61,11 @@
       control_plane_action: join_control_plane
 
 # Copying the data of a living cluster may take minutes. Each waits until etcd is healthy with the one before.
+# A host whose old member or learner is left comes first, because etcd is not healthy with that.
 - name: Join the other control planes
-  hosts: "{{ groups['quorum_join_control_plane'] | default([]) | difference(groups['quorum_join_together'] | default([])) }}"
+  hosts: >-
+    {{ (groups['quorum_replaced'] | default([]) + groups['quorum_join_control_plane'] | default([])) | unique
+       | reject('in', groups['quorum_join_together'] | default([])) }}
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -73,7 +76,7 @@
       control_plane_action: join_control_plane
 
 - name: Join the workers
-  hosts: "{{ groups['quorum_join_worker'] | default([]) | difference(groups['quorum_join_together'] | default([])) }}"
+  hosts: "{{ groups['quorum_join_worker'] | default([]) | difference(groups['quorum_join_together'] | default([])) | sort }}"
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -15,7 +15,7 @@
   tags: [always]
   vars:
     maintenance_control_planes: "{{ groups['kube_control_plane'] }}"
-    maintenance_nodes: "{{ groups['kube_control_plane'] | union(groups['kube_node'] | default([])) }}"
+    maintenance_nodes: "{{ (groups['kube_control_plane'] + groups['kube_node'] | default([])) | unique }}"
   tasks:
     - name: Check the names of the hosts
       ansible.builtin.import_role:

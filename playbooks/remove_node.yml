@@ -16,7 +16,7 @@
         name: quorum.kubernetes.remove_node
         tasks_from: check
       vars:
-        remove_node_nodes: "{{ groups['kube_control_plane'] | default([]) | union(groups['kube_node'] | default([])) }}"
+        remove_node_nodes: "{{ (groups['kube_control_plane'] | default([]) + groups['kube_node'] | default([])) | unique }}"
 
 # Dead hosts are removed too, so they need not answer.
 - name: Look at the hosts, of which some may be dead

@@ -19,7 +19,7 @@
   become: true
   any_errors_fatal: true
   vars:
-    __hosts: "{{ groups['kube_control_plane'] | union(groups['etcd'] | default([])) }}"
+    __hosts: "{{ (groups['kube_control_plane'] + groups['etcd'] | default([])) | unique }}"
     __states: "{{ quorum_plan.hosts | dict2items }}"
     # The CA of the living cluster, or of the workers of a lost one.
     __infos: "{{ groups['all'] | map('extract', hostvars, '__preflight_info') | select('defined') }}"
@@ -29,7 +29,7 @@
   roles:
     - role: quorum.kubernetes.restore
       restore_ca_cert_hash: "{{ ([quorum_plan.ca_cert_hash] + __pins) | select | first | default('') }}"
-      restore_silent_hosts: "{{ __hosts | intersect(__silent) }}"
+      restore_silent_hosts: "{{ __hosts | select('in', __silent) }}"
       restore_data_directory: "{{ __etcd_data if inventory_hostname in groups['etcd'] | default([]) else '/var/lib/etcd' }}"
       restore_can_keep_etcd: "{{ quorum_plan.etcd.external and not quorum_plan.initialized }}"
 
@@ -87,7 +87,7 @@
   any_errors_fatal: true
   vars:
     __complete: "{{ quorum_plan.hosts | dict2items | selectattr('value.state', 'equalto', 'complete') | map(attribute='key') }}"
-    __whole: "{{ groups['kube_control_plane'] | intersect(__complete) }}"
+    __whole: "{{ groups['kube_control_plane'] | select('in', __complete) }}"
     __hosts: "{{ __whole if quorum_plan.initialized else [quorum_plan.first_control_plane] }}"
     __names: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_name') }}"
     __addresses: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_ip') }}"

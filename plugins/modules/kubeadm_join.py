@@ -66,7 +66,7 @@ options:
   after:
     description:
       - Addresses of control planes that join at the same time, and whose members of etcd come first. This host makes
-        its certificates meanwhile. It waits at most two minutes for each.
+        its certificates meanwhile. It fails if one of them does not vote after five minutes.
     type: list
     elements: str
     default: []

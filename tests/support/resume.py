@@ -31,6 +31,7 @@ ALL = (*FOURTH, "w2")
 ETCD_MANIFEST = "[ -e /etc/kubernetes/manifests/etcd.yaml ]"
 ETCD_STARTED = "[ -e /var/lib/etcd/member ]"
 INIT_IS_OVER = "[ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] && ! pgrep -x kubeadm"
+WAITS_FOR_ITS_TURN = "[ -e /etc/kubernetes/scheduler.conf ]"
 PULLING = 'for p in $(pgrep -x crictl); do grep -qz pull "/proc/$p/cmdline" && exit 0; done; false'
 
 
@@ -40,7 +41,8 @@ class Point:
 
     `hosts` take part in the run. The moment has come when the shell condition `when` holds on `node`. `strike` is
     TERM or KILL of the playbook with all its workers, or RESTART: the node loses its power and starts again.
-    `usual` points are part of `make test-long`, the others of `make test-resume-all`.
+    `usual` points are part of `make test-long`, the others of `make test-resume-all`. With `together` the run
+    builds all hosts, which then join at the same time.
     """
 
     name: str
@@ -49,11 +51,12 @@ class Point:
     when: str
     strike: str
     usual: bool = True
+    together: bool = False
 
     @property
     def before(self) -> tuple[str, ...]:
         """The hosts that must be a cluster before the run; none where the run makes the first control plane."""
-        return () if self.node == "cp1" else self.hosts[:-1]
+        return () if self.node == "cp1" or self.together else self.hosts[:-1]
 
 
 POINTS = (
@@ -63,6 +66,8 @@ POINTS = (
     Point("TERM-after-init-and-before-the-network", FIRST, "cp1", INIT_IS_OVER, "TERM"),
     Point("KILL-when-a-join-has-added-the-etcd-member", SECOND, "cp2", ETCD_MANIFEST, "KILL"),
     Point("RESTART-when-a-join-has-started-etcd", THIRD, "cp3", ETCD_STARTED, "RESTART"),
+    Point("KILL-while-a-join-waits-for-its-turn", THIRD, "cp3", WAITS_FOR_ITS_TURN, "KILL", together=True),
+    Point("RESTART-of-an-awaited-learner", THIRD, "cp2", ETCD_MANIFEST, "RESTART", usual=False, together=True),
     Point("RESTART-while-dpkg-works-on-a-worker", FOURTH, "w1", "pgrep -x dpkg", "RESTART"),
     Point("TERM-while-images-are-pulled-on-a-worker", ALL, "w2", PULLING, "TERM"),
     Point("KILL-while-a-worker-joins", ALL, "w2", "[ -e /etc/kubernetes/bootstrap-kubelet.conf ]", "KILL", usual=False),

@@ -20,7 +20,7 @@ from ..etcd import client as etcd_client
 #: Parts of kubeadm's phase control-plane-prepare that need no turn. They make the certificate with which etcd is asked.
 #: The join uses their files.
 EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
-TURN_SECONDS = 120.0
+TURN_SECONDS = 300.0
 POLL_SECONDS = 0.25
 CLIENT_PORT = 2379
 
@@ -31,10 +31,13 @@ def wait_for(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> None:
-    """Wait until the members at these addresses vote. One that does not in time has failed, and says so itself."""
+    """Wait until the members at these addresses vote. QuorumError if one does not in time."""
     for address in addresses:
         deadline = clock() + TURN_SECONDS
-        while not _votes(gateway, address) and clock() < deadline:
+        while not _votes(gateway, address):
+            if clock() >= deadline:
+                wrong = f"this host has not joined, because etcd on {address} does not vote after {TURN_SECONDS:g} s"
+                raise QuorumError("E2125", wrong, "correct what the run says of that control plane, and run again")
             sleep(POLL_SECONDS)
 
 

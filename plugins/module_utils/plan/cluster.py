@@ -319,6 +319,7 @@ class Cluster:
         }
         if self.builds:
             more.update(move_control_plane=host in self.moving, old_endpoint=host in self.outdated)
+            more["replaced"] = host in replaced_control_planes(self.inventory, self.facts)
             more["join_together"] = self._joins_together(action)
         actions = [action] if self.builds else []
         return [f"quorum_{name}" for name in (*actions, *(name for name, is_in in more.items() if is_in))]

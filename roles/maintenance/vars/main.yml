@@ -1,6 +1,6 @@
 ---
-__maintenance_hosts: "{{ ([maintenance_hosts] | flatten | join(',')).split(',') | map('trim') | select }}"
-__maintenance_unknown: "{{ __maintenance_hosts | difference(maintenance_nodes) }}"
-__maintenance_chosen_control_planes: "{{ __maintenance_hosts | intersect(maintenance_control_planes) }}"
+__maintenance_hosts: "{{ ([maintenance_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
+__maintenance_unknown: "{{ __maintenance_hosts | reject('in', maintenance_nodes) }}"
+__maintenance_chosen_control_planes: "{{ __maintenance_hosts | select('in', maintenance_control_planes) }}"
 __maintenance_is_control_plane: "{{ inventory_hostname in maintenance_control_planes }}"
 __maintenance_example: "{{ maintenance_nodes | last | default('w1') }}"

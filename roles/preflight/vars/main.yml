@@ -23,4 +23,4 @@ __preflight_names: >-
 __preflight_refusals: >-
   {{ preflight_control_planes | map('extract', hostvars) | selectattr('__preflight_lock.code', 'defined')
      | map(attribute='__preflight_lock.msg') | list }}
-__preflight_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
+__preflight_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"

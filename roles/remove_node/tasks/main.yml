@@ -14,7 +14,7 @@
     name: "{{ __remove_node_todo.name }}"
     state: drained
   delegate_to: "{{ item }}"
-  loop: "{{ remove_node_load_balancers | intersect(__remove_node_todo.balancers) }}"
+  loop: "{{ remove_node_load_balancers | select('in', __remove_node_todo.balancers) }}"
   when: __remove_node_todo.kind == 'control_plane'
 
 - name: Remove its etcd member

@@ -1,6 +1,6 @@
 ---
-__remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select }}"
-__remove_node_unknown: "{{ __remove_node_hosts | difference(remove_node_nodes) }}"
+__remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
+__remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
 __remove_node_speaker: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
 # Null on workers, empty on a host that did not answer.
 __remove_node_api: "{{ (__preflight_info.host | default({})).cluster | default({}, true) }}"

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import t
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
 
-@pytest.mark.parametrize(("first", "second", "waited"), [(0, 0, 0), (10, 25, 25), (100, 200, 200), (9999, 0, 120)])
+@pytest.mark.parametrize(("first", "second", "waited"), [(0, 0, 0), (10, 25, 25), (250, 500, 500)])
 def test_each_member_before_has_its_own_time(monkeypatch, first, second, waited):
     clock = FakeClock()
     promoted = {"https://10.0.0.12:2379": first, "https://[fd00::13]:2379": second}
@@ -25,3 +25,11 @@ def test_each_member_before_has_its_own_time(monkeypatch, first, second, waited)
     monkeypatch.setattr(turns.etcd_client, "local_member", local_member)
     turns.wait_for(["10.0.0.12", "fd00::13"], None, clock, clock.sleep)
     assert sum(clock.slept) == waited
+
+
+def test_nobody_asks_for_a_second_learner_when_the_time_is_over(monkeypatch):
+    clock = FakeClock()
+    monkeypatch.setattr(turns.etcd_client, "local_member", lambda *_: SimpleNamespace(healthy=False))
+    with pytest.raises(QuorumError, match=r"E2125 .* 10\.0\.0\.12 "):
+        turns.wait_for(["10.0.0.12", "10.0.0.13"], None, clock, clock.sleep)
+    assert sum(clock.slept) == 300

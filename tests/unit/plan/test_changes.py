@@ -38,8 +38,10 @@ def test_a_lost_member_of_etcd_is_replaced_before_any_other_restarts() -> None:
     made.facts["cp2"]["kubeadm"].update(state="none", role=None)
     assert change(made) == {"cp2": "join_control_plane"}
     assert made.plan()["postponed"] == ["cp1", "cp3"]
+    assert "quorum_replaced" in made.plan()["hosts"]["cp2"]["groups"]
     for cluster in clusters(made):
         cluster["etcd"]["members"].pop(1)
+    assert "quorum_replaced" not in str(made.plan()["hosts"])
     assert change(made) == {"cp1": "change_control_plane", "cp2": "join_control_plane", "cp3": "change_control_plane"}
     assert made.plan()["postponed"] == []
 

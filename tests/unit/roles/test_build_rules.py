@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import jinja2
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, plays, tasks_in
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, plays, tasks_in, texts
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
@@ -51,6 +52,17 @@ def test_every_play_has_its_place() -> None:
     places = [_place(name) for name in names]
     assert places == sorted(places)
     assert (places[0], places[-1]) == (0, len(PLAYS) - 1)
+
+
+def test_a_control_plane_whose_old_member_is_left_joins_first():
+    hosts = PLAYS[_place("Join the other control planes")]["hosts"].strip("{} ")
+    groups = {"quorum_join_control_plane": ["cp5", "cp2", "cp3", "cp4"], "quorum_replaced": ["cp3"]}
+    assert render("control_plane", hosts, groups=groups) == ["cp3", "cp5", "cp2", "cp4"]
+
+
+def test_no_order_is_left_to_the_filters_for_sets():
+    by_chance = re.compile(r"\| (difference|intersect|union)\((?!.*\| (sort|length))")
+    assert [name for name, text in texts(".yml") if by_chance.search(text)] == []
 
 
 def test_control_planes_join_a_living_cluster_one_by_one() -> None:

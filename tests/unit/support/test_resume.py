@@ -27,5 +27,5 @@ def test_points_are_chosen_by_name() -> None:
 def test_each_stage_adds_one_host_to_the_one_before() -> None:
     for point in POINTS:
         assert point.hosts == ALL[: len(point.hosts)]
-        assert point.hosts[-1] == point.node
+        assert point.hosts[-1] == point.node or point.together
         assert point.before in ((), point.hosts[:-1])
