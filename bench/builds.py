@@ -17,6 +17,7 @@ from typing import Any
 
 from tests.support.inventory import Inventory, node_ip, tool
 from tests.support.nodes import ROOT
+from tests.support.pace import empty_plays
 
 BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"
@@ -64,16 +65,9 @@ def by_playbook(inventory: Path, folder: Path, name: str, playbook: Path = CLUST
     return Cost(seconds, json.loads(counts.read_text(encoding="utf-8")))
 
 
-def empty_plays(run: Cost) -> list[dict[str, object]]:
-    """Plays that call each host as often as this run did, with Ansible's module that does nothing."""
-    calls = run.counted["round_trips"]
-    play = {"become": True, "gather_facts": False, "tasks": [{"ansible.builtin.ping": None}]}
-    return [{"hosts": [host for host in calls if calls[host] > done], **play} for done in range(max(calls.values()))]
-
-
 def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
     """What the round trips of a run cost without any work in them."""
-    playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run)))
+    playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run.counted["round_trips"])))
     return by_playbook(inventory, folder, name, playbook)
 
 

@@ -12,7 +12,7 @@ import math
 import time
 from dataclasses import dataclass
 
-from tests.support import remote
+from tests.support import pace, remote
 from tests.support.inventory import Host
 from tests.support.kube_api import KubeConfig
 from tests.support.probe import ApiProbe, Request
@@ -21,7 +21,7 @@ from tests.support.waiting import PATIENCE
 from tests.support.workload import NAMESPACE, Workload
 
 NOTICE = 20.0  # seconds in which clients and kubelets may meet the member that has lost its data
-REPAIR = 120.0  # seconds within which cluster.yml brings it back
+REPAIR = 120.0  # seconds within which cluster.yml brings it back, on a machine of the usual pace
 
 STACKED = "/var/lib/etcd"
 # As after a power cut: no container of Kubernetes is left when the kubelet begins.
@@ -62,9 +62,12 @@ class Noticed:
     killed_pods: int
     repair: float
     errors: str = ""
+    slowness: float = 1.0
 
     def __str__(self) -> str:
         repair = f"not repaired: {self.errors}" if self.errors else f"repaired after {self.repair:.0f} s"
+        if self.slowness > 1:
+            repair += f" on a machine where Ansible alone takes {self.slowness:.1f} times as long as usual"
         return (
             f"{self.wrong_answers} answers from a wrong cluster, {self.lost_writes} acknowledged writes lost, "
             f"{self.killed_pods} pods killed, {repair}"
@@ -95,7 +98,9 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
         if not errors:
             site.wait_whole()
         killed = _gone(pods, remote.on_all(workers, CONTAINERS))
-    return Noticed(len(probe.wrong), len(writer.lost()), killed, math.inf if errors else outcome.seconds, errors)
+    repair = math.inf if errors else outcome.seconds
+    slowness = pace.slowness(site.inventory, site.folder) if REPAIR < repair < math.inf else 1.0
+    return Noticed(len(probe.wrong), len(writer.lost()), killed, repair, errors, slowness)
 
 
 def _gone(before: dict[str, str], after: dict[str, str]) -> int:
@@ -105,4 +110,4 @@ def _gone(before: dict[str, str], after: dict[str, str]) -> int:
 def assert_unnoticed(noticed: Noticed) -> None:
     """Nobody may notice it, and the repair has its limit."""
     assert (noticed.wrong_answers, noticed.lost_writes, noticed.killed_pods) == (0, 0, 0), str(noticed)
-    assert noticed.repair <= REPAIR * PATIENCE, str(noticed)
+    assert noticed.repair <= REPAIR * max(PATIENCE, noticed.slowness), str(noticed)

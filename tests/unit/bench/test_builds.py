@@ -9,9 +9,10 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from bench.builds import Cost, empty_plays, flannel_manifest, kubeadm_configuration, summary, write_settings
+from bench.builds import Cost, flannel_manifest, kubeadm_configuration, summary, write_settings
 from tests.support.inventory import Inventory, parse_inventory
 from tests.support.nodes import ROOT
+from tests.support.pace import empty_plays
 
 VARIABLES: dict[str, Any] = {
     "ansible_user": "admin",
@@ -87,5 +88,5 @@ def test_summary_shows_medians() -> None:
 
 
 def test_ansible_alone_calls_each_host_as_often_as_the_run_did():
-    plays = empty_plays(Cost(0, {"round_trips": {"cp1": 3, "w1": 2}}))
+    plays = empty_plays({"cp1": 3, "w1": 2})
     assert [play["hosts"] for play in plays] == [["cp1", "w1"], ["cp1", "w1"], ["cp1"]]
