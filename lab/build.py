@@ -16,6 +16,7 @@ from lab.sources import Component
 
 MINIMUM_GO = (1, 26)
 _ATTEMPTS = 3
+_SELDOM_COLLECT = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}  # the compiler spends much of its time on its garbage
 _DOWNLOAD_TROUBLE = re.compile(r"dial tcp|timeout|connection (reset|refused)|unexpected EOF|: 50[234]\b|TLS handshake")
 
 
@@ -77,6 +78,7 @@ def source(component: Component, module: str) -> Path:
 def _build(component: Component, target: Path) -> None:
     with step(f"Build {component.name} {component.version}", slow=True), new_directory(target) as work:
         argv = ["go", "build", "-trimpath", "-buildvcs=false", "-ldflags", component.linker_flags]
+        argv += ["-gcflags=all=-dwarf=false"]  # the linker would drop it
         argv += ["-tags", component.tags] if component.tags else []
         _go_build([*argv, "-o", f"{work}/", *component.packages], component)
         for built, wanted in component.rename.items():
@@ -85,7 +87,7 @@ def _build(component: Component, target: Path) -> None:
 
 def _go_build(argv: list[str], component: Component) -> None:
     """Run `go build`, again where a download broke off: what Go has already, it keeps."""
-    environment = {"CGO_ENABLED": "1" if component.cgo else "0", **go_environment(component.module)}
+    environment = {"CGO_ENABLED": "1" if component.cgo else "0", **_SELDOM_COLLECT, **go_environment(component.module)}
     for number in range(1, _ATTEMPTS + 1):
         result = attempt(bound(argv), cwd=component.module, env=environment)
         if result.returncode == 0:

@@ -93,6 +93,7 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
 # mypy keeps wrong answers about files that come and go, so its cache is not used. It needs one name for
 # a module, so plugins are named through the link, the rest through the clone.
 _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/support", "tests/clusters", "bench")
+_UNIT = (PYTHON, "-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 
 GATES: tuple[Gate, ...] = (
     Gate("ruff-format", "lint", "Python is laid out alike", ("ruff", "format", "--check", "--diff", "."), 2),
@@ -100,7 +101,7 @@ GATES: tuple[Gate, ...] = (
     Gate("yamllint", "lint", "YAML is laid out alike", ("yamllint", "--strict", "."), 2),
     Gate("mypy", "lint", "types hold, strictly", ("mypy", "--no-incremental", *_TYPED), 5),
     Gate("ansible-lint", "lint", "Ansible content meets the production profile", ("ansible-lint", "--nocolor"), 8),
-    Gate("unit", "unit", "everything pure gives known answers", (PYTHON, "-m", "pytest", "tests/unit", "-q"), 20),
+    Gate("unit", "unit", "everything pure gives known answers", _UNIT, 20),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
     Gate("sanity", "sanity", "plugins meet Ansible's own conventions", (PYTHON, "-m", "tools.sanity"), 12),
     Gate(

@@ -27,7 +27,7 @@ from tools.tool_versions import print_versions
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "build" / "logs"
-BUDGET = 80.0  # minutes; `make test` ends within 70 on two quiet cores, and slower machines need more
+BUDGET = 87.0  # minutes; `make test` ends within 70 on two quiet cores, and slower machines need more
 TAIL_LINES = 80
 FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # how pytest and Ansible begin the lines that say what is wrong
 PASSED, PASSED_AGAIN, TIMEOUT = "passed", "passed at a second attempt", "timeout"
