@@ -108,7 +108,7 @@ STEPS = {
 """Checked here and not by AnsibleModule, which would need the documentation of three modules once more."""
 
 
-class Module(AnsibleModule):
+class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
     """Ansible guesses passwords before it hides `no_log` values in syslog, and then misses a URL with a token."""
 
     def log(self, msg: str, log_args: Json | None = None) -> None:
