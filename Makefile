@@ -56,7 +56,7 @@ lint: venv  ## Run ruff, mypy, yamllint and ansible-lint
 sanity: venv  ## Run ansible-test sanity on what the artefact ships
 	@$(GATES) sanity
 
-bench: venv  ## Compare cluster.yml with a hand-written parallel script, on equal fresh nodes
+bench: venv  ## Compare cluster.yml with a hand-written parallel script, on equal fresh nodes; measure later runs
 	@.venv/bin/python -m bench
 
 bench-upgrade: venv  ## Compare what clients see of upgrade.yml, and of kubeadm's documented procedure
@@ -65,11 +65,11 @@ bench-upgrade: venv  ## Compare what clients see of upgrade.yml, and of kubeadm'
 bench-validator: venv  ## Measure the check of inventories with 50 and with 1,000 hosts: seconds and memory
 	@.venv/bin/python -m bench.validator
 
-bench-scale: venv  ## Measure cluster.yml on 50, 200 and 1,000 simulated hosts where nothing has to change
-	@.venv/bin/python -m bench.scale
-
 bench-backup: venv  ## Measure the memory that a backup and a restore of 300 MiB take
 	@.venv/bin/python -m bench.backup
+
+bench-scale: venv bench-validator bench-backup  ## Those two, then cluster.yml on 50, 200 and 1,000 simulated hosts
+	@.venv/bin/python -m bench.scale
 
 docs: venv  ## Write the pages that are made from the code again (variables, errors)
 	@.venv/bin/python -m tools.decisions

@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Build the ha topology on fresh, equal nodes by cluster.yml and by a plain script, in turns, and compare.
 
+On the last cluster it also measures how long changed settings take.
+
 python -m bench [--pairs 5]
 """
 
@@ -14,7 +16,16 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench.builds import BuildError, Cost, by_ansible_alone, by_playbook, by_script, images_of_a_cluster, summary
+from bench.builds import (
+    BuildError,
+    Cost,
+    by_ansible_alone,
+    by_playbook,
+    by_script,
+    changed_settings,
+    images_of_a_cluster,
+    summary,
+)
 from tests.support.inventory import read_inventory
 from tests.support.nodes import ROOT
 
@@ -41,6 +52,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
     second: list[Cost] = []
     alone: list[Cost] = []
     scripts: list[Cost] = []
+    settings: list[str] = []
     images: dict[str, list[str]] = {}
 
     def playbook(number: int) -> None:
@@ -50,6 +62,8 @@ def compare(pairs: int, folder: Path) -> list[str]:
         alone.append(by_ansible_alone(inventory, folder, f"alone-{number}", second[-1]))
         images.update(images or images_of_a_cluster(inventory))
         print(f"pair {number}: cluster.yml {builds[-1].seconds:.0f} s, again {second[-1].seconds:.0f} s", flush=True)
+        if number == pairs:
+            settings.extend(changed_settings(read_inventory(inventory), folder, second[-1]))
 
     def script(number: int) -> None:
         scripts.append(by_script(read_inventory(fresh()), folder, f"script-{number}", images))
@@ -59,7 +73,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         for build in (playbook, script) if number % 2 else (script, playbook):
             build(number)
     lab("down")
-    return summary(builds, second, scripts, alone)
+    return [*summary(builds, second, scripts, alone), *settings]
 
 
 def main() -> int:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The two ways to build the same cluster, each measured from outside."""
+"""The two ways to build the same cluster, and later runs on it, each measured from outside."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import shlex
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
@@ -22,6 +23,12 @@ from tests.support.pace import empty_plays
 BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"
 FLANNEL = ROOT / "bench" / "kube-flannel.yml"
+SETTINGS: dict[str, dict[str, object]] = {
+    "etcd": {
+        "kube_cluster_configuration": {"etcd": {"local": {"extraArgs": [{"name": "log-level", "value": "warn"}]}}}
+    },
+    "the API server": {"kube_apiserver_extra_args": [{"name": "event-ttl", "value": "2h"}]},
+}
 
 
 @dataclass(frozen=True)
@@ -51,7 +58,7 @@ class BuildError(Exception):
     """A build failed; the text carries the end of what it printed."""
 
 
-def by_playbook(inventory: Path, folder: Path, name: str, playbook: Path = CLUSTER) -> Cost:
+def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playbook: Path = CLUSTER) -> Cost:
     """Run a playbook, as `make lab` does, and read what its callback counted."""
     counts = folder / f"{name}.json"
     environment = dict(
@@ -60,7 +67,7 @@ def by_playbook(inventory: Path, folder: Path, name: str, playbook: Path = CLUST
         ANSIBLE_CALLBACKS_ENABLED="quorum.kubernetes.cost",
         QUORUM_COST_FILE=str(counts),
     )
-    command = [tool("ansible-playbook"), "-i", str(inventory), str(playbook)]
+    command = [tool("ansible-playbook"), "-i", str(inventory), str(playbook), *arguments]
     seconds = _timed(command, environment, folder / f"{name}.log")
     return Cost(seconds, json.loads(counts.read_text(encoding="utf-8")))
 
@@ -68,7 +75,20 @@ def by_playbook(inventory: Path, folder: Path, name: str, playbook: Path = CLUST
 def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
     """What the round trips of a run cost without any work in them."""
     playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run.counted["round_trips"])))
-    return by_playbook(inventory, folder, name, playbook)
+    return by_playbook(inventory, folder, name, playbook=playbook)
+
+
+def changed_settings(inventory: Inventory, folder: Path, unchanged: Cost) -> Iterator[str]:
+    """Apply one setting after the other, and say how much longer than a run without changes each took."""
+    variables: dict[str, object] = {}
+    planes = [host.name for host in inventory.control_planes]
+    for number, (component, setting) in enumerate(SETTINGS.items()):
+        variables |= setting
+        run = by_playbook(inventory.path, folder, f"setting-{number}", f"--extra-vars={json.dumps(variables)}")
+        if not all(map(run.counted["changed"].get, planes)):
+            raise BuildError(f"a new argument of {component} did not change every control plane")
+        each = (run.seconds - unchanged.seconds) / len(planes)
+        yield f"a new argument of {component}: {each:.0f} s a control plane, {run.seconds:.0f} s for the whole run"
 
 
 def by_script(inventory: Inventory, folder: Path, name: str, images: dict[str, list[str]]) -> Cost:

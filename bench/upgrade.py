@@ -3,6 +3,8 @@
 """Upgrade a cluster by upgrade.yml, and equal nodes by kubeadm's documented procedure; what do clients see?
 
 python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm]
+
+Without --topology it measures `ha` so, and upgrade.yml on the other kinds of highly available clusters.
 """
 
 from __future__ import annotations
@@ -28,6 +30,7 @@ from tests.support.watch import Watch
 TARGET = release_of(DEFAULT_KUBERNETES)
 BEFORE = release_of("before")
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
+OTHER_KINDS = ("local-lb", "external-etcd")
 REST = 60.0  # seconds in which clients are watched before the upgrade
 
 # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
@@ -116,20 +119,26 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     )
 
 
+def runs(topology: str | None, ways: list[str] | None) -> list[tuple[str, str]]:
+    """Each topology and way to measure."""
+    chosen = ways or list(WAYS)
+    others = OTHER_KINDS if topology is None and "upgrade.yml" in chosen else ()
+    return [*((topology or "ha", way) for way in chosen), *((other, "upgrade.yml") for other in others)]
+
+
 def main() -> None:
     """Measure and print. What failed stays as it is, to be looked at."""
     parser = argparse.ArgumentParser(prog="python -m bench.upgrade", description=__doc__)
-    parser.add_argument("--topology", choices=TOPOLOGIES, default="ha")
+    parser.add_argument("--topology", choices=TOPOLOGIES)
     parser.add_argument("--way", action="append", choices=WAYS, help="both when none is named")
     chosen = parser.parse_args()
-    lab = Lab(chosen.topology, "bench-upgrade")
     root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
     print(f"logs: {root}", flush=True)
-    for way in chosen.way or WAYS:
-        folder = root / way
-        folder.mkdir()
-        print(f"figure: {measure(lab, way, folder)}", flush=True)
-    lab.down()
+    for topology, way in runs(chosen.topology, chosen.way):
+        lab, folder = Lab(topology, "bench-upgrade"), root / topology / way
+        folder.mkdir(parents=True)
+        print(f"figure: {topology}, {measure(lab, way, folder)}", flush=True)
+        lab.down()
 
 
 if __name__ == "__main__":

@@ -9,7 +9,18 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from bench.builds import Cost, flannel_manifest, kubeadm_configuration, summary, write_settings
+import pytest
+
+from bench import builds
+from bench.builds import (
+    BuildError,
+    Cost,
+    changed_settings,
+    flannel_manifest,
+    kubeadm_configuration,
+    summary,
+    write_settings,
+)
 from tests.support.inventory import Inventory, parse_inventory
 from tests.support.nodes import ROOT
 from tests.support.pace import empty_plays
@@ -79,8 +90,8 @@ def test_script_is_sound_shell() -> None:
 
 def test_summary_shows_medians() -> None:
     counted = {"round_trips": {"cp1": 20, "w1": 12}, "controller_cpu_seconds_per_host": 3.5, "changed": {"cp1": 0}}
-    builds = [Cost(seconds, counted) for seconds in (90, 120, 100)]
-    lines = summary(builds, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)], [Cost(7)])
+    built = [Cost(seconds, counted) for seconds in (90, 120, 100)]
+    lines = summary(built, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)], [Cost(7)])
     assert lines[0] == "build: cluster.yml 100 s, plain script 90 s, ratio 1.11 (medians of 3 pairs)"
     assert "20 round trips on the busiest host, 3.50 CPU-seconds" in lines[1]
     assert lines[2].endswith("0 changes")
@@ -90,3 +101,22 @@ def test_summary_shows_medians() -> None:
 def test_ansible_alone_calls_each_host_as_often_as_the_run_did():
     plays = empty_plays({"cp1": 3, "w1": 2})
     assert [play["hosts"] for play in plays] == [["cp1", "w1"], ["cp1", "w1"], ["cp1"]]
+
+
+def test_each_run_adds_one_setting_and_control_planes_share_its_extra_time(monkeypatch, tmp_path):
+    given = []
+
+    def run(_inventory, _folder, _name, variables):
+        given.append(list(json.loads(variables.partition("=")[2])))
+        return Cost(70, {"changed": {"cp1": 2, "cp2": 1, "cp3": 1}})
+
+    monkeypatch.setattr(builds, "by_playbook", run)
+    lines = list(changed_settings(_inventory(), tmp_path, Cost(10)))
+    assert given == [["kube_cluster_configuration"], ["kube_cluster_configuration", "kube_apiserver_extra_args"]]
+    assert lines[0] == "a new argument of etcd: 20 s a control plane, 70 s for the whole run"
+
+
+def test_a_setting_that_changed_nothing_gives_no_figure(monkeypatch, tmp_path):
+    monkeypatch.setattr(builds, "by_playbook", lambda *_all: Cost(11, {"changed": {"cp1": 1, "cp2": 0}}))
+    with pytest.raises(BuildError, match="did not change every control plane"):
+        list(changed_settings(_inventory(), tmp_path, Cost(10)))

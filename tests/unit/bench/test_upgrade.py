@@ -42,3 +42,16 @@ def test_the_scripts_are_sound_and_a_command_that_is_cut_off_is_given_again(scri
     third = f"sleep() {{ :; }}\n{upgrade.AGAIN}\nn=0\nthird() {{ n=$((n + 1)); [ $n = 3 ]; }}\nagain third\necho $n"
     done = subprocess.run(["sh", "-ec", third], capture_output=True, text=True, timeout=10, check=True)
     assert done.stdout.strip() == "3"
+
+
+@pytest.mark.parametrize(
+    ("topology", "ways", "expected"),
+    [
+        (None, None, ["ha upgrade.yml", "ha kubeadm", "local-lb upgrade.yml", "external-etcd upgrade.yml"]),
+        (None, ["kubeadm"], ["ha kubeadm"]),
+        ("life", None, ["life upgrade.yml", "life kubeadm"]),
+        ("ha", ["upgrade.yml"], ["ha upgrade.yml"]),
+    ],
+)
+def test_every_kind_of_cluster_is_measured_unless_one_is_named(topology, ways, expected):
+    assert [" ".join(run) for run in upgrade.runs(topology, ways)] == expected
