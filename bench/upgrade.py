@@ -11,25 +11,30 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import http.client
 import json
 import tempfile
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
+from bench.precedence import servers_first
+from lab.podman import listed
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
 from tests.support import remote
 from tests.support.inventory import Host, node_ip, node_name, read_inventory
 from tests.support.kube_api import KubeConfig
 from tests.support.life import Life
-from tests.support.nodes import Lab, as_one_machine
+from tests.support.nodes import Lab
 from tests.support.watch import Watch
 
 TARGET = release_of(DEFAULT_KUBERNETES)
 BEFORE = release_of("before")
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
+API_PORT = 6443
 OTHER_KINDS = ("local-lb", "external-etcd")
 REST = 60.0  # seconds in which clients are watched before the upgrade
 
@@ -90,6 +95,15 @@ def build(life: Life) -> KubeConfig:
     return replace(life.config, server=f"https://{worker}:{port}")
 
 
+def is_ready(config: KubeConfig, address: str) -> bool:
+    """Whether the API server at this address says so."""
+    connection = http.client.HTTPSConnection(address, API_PORT, timeout=1, context=config.trust())
+    with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
+        connection.request("GET", "/readyz")
+        return connection.getresponse().status == http.client.OK
+    return False
+
+
 def measure(lab: Lab, way: str, folder: Path) -> str:
     """Build the version before on fresh nodes, upgrade it, and say what clients saw before that and meanwhile."""
     lab.renew()
@@ -98,14 +112,12 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     life.name_control_planes(*life.every_control_plane)
     config = build(life)
     life.ask_for(TARGET.kubernetes)
-    with contextlib.ExitStack() as stack:
-        # Machines of their own lose no processors to workers that unpack packages.
-        for name in {host.name for host in (*life.inventory.control_planes, *life.inventory.etcd_hosts)}:
-            stack.enter_context(lab.favoured(name))
+    containers = [str(found["Id"]) for found in listed(("ps",), lab.name)]
+    with servers_first(containers, partial(is_ready, config)) as first:
         with Watch(config) as watch:
             time.sleep(REST)
             rest = watch.seen()
-        with Watch(config) as watch, as_one_machine():
+        with Watch(config) as watch:
             begin = time.monotonic()
             WAYS[way](life)
             seconds = time.monotonic() - begin
@@ -115,7 +127,7 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     longer = ", ".join(f"{kind} {gap:.2f} s" for kind, gap in seen.gaps_above(rest).items())
     return (
         f"{way}: {BEFORE.kubernetes} to {TARGET.kubernetes} in {seconds:.0f} s: {seen}; "
-        f"longest gaps above those at rest: {longer}"
+        f"longest gaps above those at rest: {longer}{'' if first else '; servers had no precedence'}"
     )
 
 

@@ -5,10 +5,8 @@
 from __future__ import annotations
 
 import contextlib
-import re
 import subprocess
 import sys
-import threading
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -18,30 +16,6 @@ from lab.nodes import container_name
 
 ROOT = Path(__file__).resolve().parents[2]
 FAVOURED, EQUAL = 8192, 1024  # shares of the processors, which all machines of the lab use
-CONTROLLER = 128  # beside the 1,024 that all machines have together
-CPU_GROUPS = Path("/sys/fs/cgroup/cpu")
-
-
-@contextlib.contextmanager
-def as_one_machine() -> Iterator[None]:
-    """Give this thread, and the programs that it starts, the processors of about one machine of the lab.
-
-    With cgroup v1 each of Ansible's workers otherwise gets as much as the whole cluster, being a session.
-    """
-    if not (CPU_GROUPS / "cpu.shares").exists():
-        yield
-        return
-    own = re.search(r"[:,]cpu\b[^:]*:/(.*)", Path("/proc/thread-self/cgroup").read_text(encoding="utf-8"))
-    group = CPU_GROUPS / "quorum-controller"
-    group.mkdir(exist_ok=True)
-    (group / "cpu.shares").write_text(str(CONTROLLER))
-    (group / "tasks").write_text(str(threading.get_native_id()))
-    try:
-        yield
-    finally:
-        (CPU_GROUPS / (own[1] if own else "") / "tasks").write_text(str(threading.get_native_id()))
-        with contextlib.suppress(OSError):  # connections of ssh may last
-            group.rmdir()
 
 
 class LabError(Exception):
