@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Clients and the servers of one cluster get the processors first, and the work of an upgrade never does."""
+
+from __future__ import annotations
+
+import os
+import shutil
+
+import pytest
+
+from bench import precedence
+from bench.precedence import GROUP, Precedence, servers_first
+
+NODE = "libpod_parent/libpod-c0ffee/system.slice"
+OWN = os.getpid()
+
+
+class Kernel:
+    """Processes in a folder like /proc, and the groups that they are in."""
+
+    def __init__(self, folder):
+        self._folder = folder
+        self.groups = {}
+
+    def start(self, pid, name, group, *arguments):
+        (self._folder / str(pid)).mkdir()
+        (self._folder / str(pid) / "comm").write_text(f"{name}\n")
+        (self._folder / str(pid) / "cmdline").write_text("\0".join((name, *arguments, "")))
+        self.move(pid, group)
+
+    def kill(self, pid):
+        shutil.rmtree(self._folder / str(pid))
+        del self.groups[pid]
+
+    def move(self, pid, group):
+        if not (self._folder / str(pid)).exists():
+            return False
+        (self._folder / str(pid) / "cgroup").write_text(f"3:cpuset:/other\n2:cpuacct:/other\n1:cpu:/{group}\n")
+        self.groups[pid] = group
+        return True
+
+    def first(self):
+        return {pid for pid, group in self.groups.items() if group == GROUP}
+
+
+@pytest.fixture
+def kernel(monkeypatch, tmp_path):
+    made = Kernel(tmp_path)
+    monkeypatch.setattr(precedence, "PROCESSES", tmp_path)
+    monkeypatch.setattr(precedence, "_move", made.move)
+    monkeypatch.setattr(precedence, "_inside", made.first)
+    made.start(OWN, "python", "session")
+    return made
+
+
+def test_only_the_clients_and_the_servers_of_this_cluster_come_first(kernel):
+    kernel.start(1, "etcd", NODE)
+    kernel.start(2, "haproxy", NODE)
+    kernel.start(3, "kubeadm", NODE)
+    kernel.start(4, "etcd", "libpod_parent/libpod-0dd/system.slice")
+    kernel.start(5, "haproxy", "system.slice")
+    Precedence(["c0ffee"], bool).sort()
+    assert kernel.first() == {OWN, 1, 2}
+
+
+def test_an_api_server_comes_first_once_it_is_ready(kernel):
+    ready = set()
+    sorter = Precedence(["c0ffee"], ready.__contains__)
+    kernel.start(1, "kube-apiserver", NODE, "--advertise-address=192.0.2.21", "--secure-port=6443")
+    sorter.sort()
+    assert kernel.first() == {OWN}
+    ready.add("192.0.2.21")
+    sorter.sort()
+    assert kernel.first() == {OWN, 1}
+
+
+def test_what_the_measurement_starts_goes_out_also_with_the_number_of_a_server_that_ended(kernel):
+    sorter = Precedence(["c0ffee"], bool)
+    kernel.start(1, "etcd", NODE)
+    sorter.sort()
+    kernel.kill(1)
+    sorter.sort()
+    kernel.start(1, "ansible-playboo", GROUP)
+    sorter.sort()
+    assert kernel.groups == {OWN: GROUP, 1: "session"}
+
+
+def test_at_the_end_every_process_is_where_it_was(kernel):
+    sorter = Precedence(["c0ffee"], bool)
+    kernel.start(1, "etcd", NODE)
+    sorter.sort()
+    sorter.sort()
+    kernel.start(2, "ssh", GROUP)
+    sorter.end()
+    assert kernel.groups == {OWN: "session", 1: NODE, 2: "session"}
+
+
+def test_without_shares_the_measurement_is_told_so(monkeypatch, tmp_path):
+    monkeypatch.setattr(precedence, "CPU_GROUPS", tmp_path)
+    with servers_first([], bool) as first:
+        assert first is False
+    assert list(tmp_path.iterdir()) == []
