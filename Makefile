@@ -68,7 +68,7 @@ bench-validator: venv  ## Measure the check of inventories with 50 and with 1,00
 bench-backup: venv  ## Measure the memory that a backup and a restore of 300 MiB take
 	@.venv/bin/python -m bench.backup
 
-bench-scale: venv bench-validator bench-backup  ## Those two, then cluster.yml on 50, 200 and 1,000 simulated hosts
+bench-scale: venv bench-validator bench-backup  ## Run bench-validator and bench-backup, and measure cluster.yml on 50, 200 and 1,000 simulated hosts
 	@.venv/bin/python -m bench.scale
 
 docs: venv  ## Write the pages that are made from the code again (variables, errors)

@@ -4,7 +4,7 @@
 
 python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm]
 
-Without --topology it measures `ha` so, and upgrade.yml on the other kinds of highly available clusters.
+Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
 """
 
 from __future__ import annotations
