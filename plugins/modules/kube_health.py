@@ -60,6 +60,7 @@ options:
       - Whether to wait until the kubelet has restarted this host's static pods. After an upgrade to another minor
         version it restarts all of them, some seconds after its own start.
       - An old API server that the kubelet replaces is ended after five seconds, and not after thirty.
+      - A scheduler or controller manager that ended without its API server starts again as soon as that is ready.
     type: bool
     default: false
   timeout:
@@ -173,13 +174,14 @@ def etcd_reasons(disk: Disk) -> list[str]:
 
 
 def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
-    """Static pods of this host that do not run as its kubelet wants them. An old API server that ends is ended soon."""
+    """Static pods of this host that do not run as its kubelet wants them. Cuts the kubelet's waits short."""
     manifests = host_state.static_pods(disk.filled)
     try:
         wanted, running = kubelet.pods(disk), containers.running()
         if not check_mode:
             old = static_pods.of_component(kubelet.replaced(wanted, running), paths.API_SERVER)
             containers.end([str(one.get("id")) for one in old], static_pods.API_SERVER_SECONDS)
+            containers.hurry(kubelet.paused(wanted, running))
         return kubelet.unsettled(wanted, running, manifests)
     except QuorumError as error:
         return [error.seen]

@@ -73,6 +73,7 @@ changes:
 
 import contextlib
 import http.client
+import os
 import shlex
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -98,6 +99,7 @@ from ..module_utils.kubeadm import (
     drift,
     kubeconfigs,
     kubelet,
+    manifests,
     static_pods,
 )
 from ..module_utils.kubeadm.drift import Configuration
@@ -167,20 +169,7 @@ class Host:
             flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), wanted.kubelet_args)
             self._kubelet(paths.KUBELET_FLAGS, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
         else:
-            # The kubelet asks the API server who may read its pods, and caches the answer for five minutes. So ask it
-            # once before the change: then it still answers if the new setting stops the API server.
-            with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
-                kubelet.pods(self._disk)
-            containers = static_pods.Containers(self._runner)
-            if part == drift.ETCD:
-                lost_data.protect(self._disk)
-                # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
-                run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-                containers.close_connections()
-            with self._put_back(f"{paths.MANIFESTS}/{part}.yaml"):
-                self._phase(PHASES[part], wanted)
-                containers.make_way(part)
-                self._wait(lambda: self._pod_lacks(part))
+            self._static_pod(part, wanted)
 
     def await_endpoint(self, wanted: Configuration) -> None:
         """Wait until an API server of this cluster answers at the endpoint, as clients will find it there."""
@@ -193,6 +182,24 @@ class Host:
 
         fix = "let it lead to the API servers, or correct the endpoint; the old one still works; then run again"
         wait_until(lacks, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, interval=1.0, sleep=self._sleep)
+
+    def _static_pod(self, name: str, wanted: Configuration) -> None:
+        """Give a static pod its new manifest. Nothing ends before kubeadm has shown that it can make it."""
+        # The kubelet asks the API server who may read its pods, and caches the answer for five minutes. So ask it once
+        # before the change: then it still answers if the new setting stops the API server.
+        with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
+            kubelet.pods(self._disk)
+        if name == drift.ETCD:
+            lost_data.protect(self._disk)
+            # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
+            run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
+        self._try_phase(PHASES[name], wanted)
+        containers = static_pods.Containers(self._runner)
+        pods = manifests.Manifests(self._disk, Kubectl(self._runner, paths.KUBELET_CONF), containers, self._sleep)
+        with self._put_back(manifests.path_of(name)):
+            pods.replace(name, lambda: self._phase(PHASES[name], wanted))
+            settings = self.running().components[name]
+            self._wait(lambda: self._pod_lacks(name, settings))
 
     def _cluster_info(self, wanted: Configuration) -> None:
         """Let hosts that join learn the endpoint. The controller manager signs the ConfigMap again for each token."""
@@ -254,11 +261,21 @@ class Host:
         self._script(steps, self._text(wanted))
 
     def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
-        self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
+        self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config, "kubeadm")
 
     def _phase(self, phase: Sequence[str], wanted: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
-        self._run(argv, self._text(wanted))
+        self._run(argv, self._text(wanted), " ".join(argv[:5]))
+
+    def _try_phase(self, phase: Sequence[str], wanted: Configuration) -> None:
+        """Let a phase write into a directory that is removed again."""
+        scratch, kubeadm = self._disk.path(SCRATCH), ["kubeadm", "init", "phase", *phase]
+        tried = ["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm, f"--config={self._command.config_path}"]
+        os.makedirs(scratch, mode=0o700, exist_ok=True)
+        try:
+            self._run([*tried, "--dry-run"], self._text(wanted), " ".join(kubeadm))
+        finally:
+            self._disk.clear(SCRATCH)
 
     def _text(self, wanted: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
@@ -266,8 +283,7 @@ class Host:
         found = [init, *(one for one in (wanted.cluster, wanted.kubelet, wanted.proxy) if one)]
         return documents.to_text(lost_data.with_patches(found) if self._disk.exists(lost_data.PATCHES) else found)
 
-    def _run(self, argv: list[str], config: str) -> None:
-        title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])
+    def _run(self, argv: list[str], config: str, title: str) -> None:
         outcome = self._command.run(title, argv, KUBEADM_SECONDS, config=config)
         if not outcome.ok:
             raise failure(title, outcome, self._command.log_path, "E2571")
@@ -279,21 +295,20 @@ class Host:
         try:
             yield
         except QuorumError:
-            with open(self._disk.path(path), "w") as stream:
-                stream.write(before)
+            manifests.rewrite(self._disk, path, before)
             then()
             raise
 
     def _wait(self, lacks: Callable[[], list[str]], fix: str = kubelet.PUT_BACK) -> None:
-        wait_until(lacks, list, self._timeout, "E2572", fix, interval=1.0, sleep=self._sleep)
+        wait_until(lacks, list, self._timeout, "E2572", fix, sleep=self._sleep)
 
     def _certificate_lacks(self, wanted: Configuration) -> list[str]:
         lacking = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), wanted)
         return [f"the certificate that the API server shows has no {name}" for name in lacking]
 
-    def _pod_lacks(self, name: str) -> list[str]:
+    def _pod_lacks(self, name: str, settings: Sequence[str]) -> list[str]:
         try:
-            return kubelet.not_serving(kubelet.pods(self._disk), name, self.running().components[name])
+            return kubelet.not_serving(kubelet.pods(self._disk), name, settings)
         except (OSError, ValueError, http.client.HTTPException) as error:
             return [f"the kubelet does not say how {name} is: {error}"]
 

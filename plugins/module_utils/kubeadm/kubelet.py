@@ -124,8 +124,7 @@ def not_serving(wanted: Sequence[Json], name: str, settings: Sequence[str]) -> l
     pod = next((one for one in wanted if from_file(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
         return [f"the kubelet has not read the manifest of {name} yet"]
-    statuses = (pod.get("status") or {}).get("containerStatuses") or []
-    status: Json = next((one for one in statuses if one.get("name") == name), {})
+    status = _status(pod, name)
     if status.get("ready") or ("running" in (status.get("state") or {}) and answers(pod, name)):
         return []
     if status.get("restartCount", 0) >= HOPELESS_RESTARTS:
@@ -171,6 +170,29 @@ def replaced(wanted: Sequence[Json], containers: Sequence[Json]) -> list[Json]:
     pods = {(pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in wanted if from_file(pod)}
     found = [(one, pods.get((_label(one, "namespace"), _label(one, "name")))) for one in containers]
     return [one for one, pod in found if pod and pod["metadata"].get("uid") != _label(one, "uid")]
+
+
+def paused(wanted: Sequence[Json], containers: Sequence[Json]) -> list[str]:
+    """The UIDs of the pods that the kubelet starts only after a pause, although their API server is ready again.
+
+    A scheduler or controller manager that leads ends when the API server beside it is away for ten seconds. From the
+    second time on the kubelet makes pauses, which grow to minutes. Arguments as for `unsettled`.
+    """
+    pods = {name: pod for pod in wanted if from_file(pod) for name in _containers(pod) if name in paths.COMPONENTS}
+    api_server = pods.pop(paths.API_SERVER, None)
+    running = {_name(one) for one in containers}  # newer than what the kubelet says
+    waiting = [pod["metadata"]["uid"] for name, pod in pods.items() if name not in running and _has_ended(pod, name)]
+    return waiting if waiting and api_server and answers(api_server, paths.API_SERVER) else []
+
+
+def _has_ended(pod: Json, name: str) -> bool:
+    state = _status(pod, name).get("state") or {}
+    return (state.get("waiting") or {}).get("reason") == "CrashLoopBackOff" or "terminated" in state
+
+
+def _status(pod: Json, name: str) -> Json:
+    statuses = (pod.get("status") or {}).get("containerStatuses") or []
+    return next((one for one in statuses if one.get("name") == name), {})
 
 
 def _label(container: Json, key: str) -> str | None:

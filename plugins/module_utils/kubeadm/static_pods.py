@@ -65,11 +65,16 @@ class Containers:
     def __init__(self, runner: Runner, sleep: Callable[[float], None] = time.sleep) -> None:
         self._runner = runner
         self._sleep = sleep
+        self._hurried: set[str] = set()
 
     def running(self) -> list[Json]:
         """All running containers."""
         argv = [*CRICTL, "ps", "--output", "json"]
         return parse(run_checked(self._runner, argv, "E2541", FIX, timeout=60).stdout)
+
+    def runs(self, name: str) -> bool:
+        """Whether a container of this component runs."""
+        return bool(self._ids(name))
 
     def stop(self, names: Sequence[str], grace: int) -> None:
         """Stop the containers of these components in this order; each is killed after `grace` seconds."""
@@ -81,6 +86,14 @@ class Containers:
         """Stop these containers; each is killed after `grace` seconds."""
         for identifier in identifiers:
             self._runner.run([*CRICTL, "stop", "--timeout", str(grace), identifier], timeout=grace + 60.0)
+
+    def hurry(self, pods: Sequence[str]) -> None:
+        """Have the kubelet start the pods with these UIDs without a pause, but each only once. Their logs stay."""
+        for uid in set(pods) - self._hurried:
+            self._hurried.add(uid)
+            listed = self._runner.run([*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60)
+            if listed.ok and listed.stdout.split():
+                self._runner.run([*CRICTL, "rmp", "--force", *listed.stdout.split()], timeout=60)
 
     def close_connections(self) -> None:
         """End the API server while it can still ask etcd, so that no client loses a request over a kept connection.
@@ -107,7 +120,7 @@ class Containers:
         After this second end the kubelet waits for ten seconds. In these it starts etcd.
         """
         for _try in range(KEEP_AWAY_TRIES):
-            if self._ids(paths.API_SERVER):
+            if self.runs(paths.API_SERVER):
                 self.stop([paths.API_SERVER], 1)
                 break
             self._sleep(KEEP_AWAY_INTERVAL)

@@ -113,3 +113,24 @@ def test_a_kubelet_that_nobody_answers_for_is_not_healthy(tmp_path: Path) -> Non
 
 def test_a_pod_without_such_a_container_does_not_answer() -> None:
     assert kubelet.answers({"spec": {"containers": [{"name": "other"}]}}, "coredns") is False
+
+
+BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
+
+
+@pytest.mark.parametrize(
+    ("name", "state", "runs", "api_ready", "paused"),
+    [
+        ("kube-scheduler", BACK_OFF, False, True, True),
+        ("kube-controller-manager", {"terminated": {}}, False, True, True),
+        ("kube-scheduler", BACK_OFF, False, False, False),  # it would end again
+        ("kube-scheduler", BACK_OFF, True, True, False),  # the kubelet has not seen it yet
+        ("kube-scheduler", {"waiting": {"reason": "ContainerCreating"}}, False, True, False),
+        ("etcd", BACK_OFF, False, True, False),
+    ],
+)
+def test_what_ended_without_its_api_server_need_not_wait(monkeypatch, name, state, runs, api_ready, paused):
+    monkeypatch.setattr(kubelet, "answers", lambda _pod, asked: api_ready and asked == "kube-apiserver")
+    ended = {**pod("7", name), "status": {"containerStatuses": [{"name": name, "state": state}]}}
+    running = [API, *[container(name, uid="7")] * runs]
+    assert kubelet.paused([WANTED[0], ended], running) == ["7"] * paused

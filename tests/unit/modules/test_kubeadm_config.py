@@ -27,8 +27,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import KEPT, of_documents
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, read_yaml
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, annotate, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import WITH_NAMES
 
 Json = dict[str, Any]
@@ -70,7 +69,7 @@ class Fake:
         self.broken, self.restarts = "", 0
         self.clock = FakeClock()
         self.runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", self._maps)
-        self.runner.on("systemctl restart kubelet.service")
+        self.runner.on("systemctl restart kubelet.service").on("annotate --local", annotate)
         for name in ("kube-apiserver", "kube-scheduler"):
             self.write_pod(pod(name, f"--bind={name}", "--advertise-address=10.0.0.11"))
         self.host.write(paths.KUBELET_CONFIG, json.dumps(KUBELET)).write(f"{paths.PKI}/apiserver.crt", WITH_NAMES)
@@ -135,6 +134,8 @@ class Fake:
         return Result(0, json.dumps({"items": items}))
 
     def _run(self, _title: str, argv: list[str], _timeout: float, config: str = "") -> Outcome:
+        if "--dry-run" in argv:
+            return Outcome("success")
         self.ran.append(argv)
         if config.startswith(("KUBELET_KUBEADM_ARGS=", "clusters:")):
             files = (paths.KUBELET_FLAGS, *kubeconfigs.FILES.values())
@@ -299,17 +300,16 @@ def test_a_phase_that_fails_is_said_with_kubeadms_reason(fake: Fake, monkeypatch
     monkeypatch.setattr(fake.changer._command, "run", lambda *_unused, **_more: failed)
     with pytest.raises(QuorumError, match=r"E2571 kubeadm init phase control-plane scheduler failed.*no space left"):
         fake.change(SCHEDULER)
+    assert not any("annotate" in line or "crictl" in line for line in fake.runner.lines()), "nothing has ended for it"
+    assert not fake.host.disk.exists(module.SCRATCH)
 
 
 def test_a_member_of_etcd_is_protected_and_systemd_knows_its_file(fake: Fake) -> None:
     fake.write_pod(pod("etcd", "--name=cp1"))
-    api_server = Result(0, json.dumps({"containers": [container("kube-apiserver")]}))
-    fake.runner.on("systemctl daemon-reload").on("crictl ps", api_server).on("crictl stop")
+    fake.runner.on("systemctl daemon-reload")
     assert list(fake.change()["changes"]) == ["etcd"]
     assert fake.host.disk.filled(lost_data.DISK_FIRST)
     assert "systemctl daemon-reload" in fake.runner.lines(), "else the next run reports a change"
-    stops = [line.split()[-2] for line in fake.runner.lines() if " stop " in line]
-    assert stops == ["5", "1", "1"], "it answers what it was asked while etcd lives, and then makes way for the new one"
 
 
 OLD, NEW = "10.0.0.9:6443", "10.0.0.100:6443"

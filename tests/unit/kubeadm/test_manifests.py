@@ -1,0 +1,132 @@
+"""A static pod gets its new manifest when the old pod is gone, and the host has a manifest that runs at any moment."""
+
+import json
+import stat
+
+import pytest
+import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import manifests, static_pods
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, annotate, kubectl_of
+
+API, ETCD, SCHEDULER = NAMES = ("kube-apiserver", "etcd", "kube-scheduler")
+
+
+def manifest(name, *arguments):
+    return "# by hand\n" + yaml.safe_dump({"metadata": {"name": name}, "spec": {"command": list(arguments)}})
+
+
+class Kubelet:
+    """Ends a pod whose manifest changed. The next one starts at once if the old one is gone, and else after a pause."""
+
+    def __init__(self, root, ends_in=1.0):
+        self.host, self.clock, self.events = Host(root), FakeClock(), []
+        for name in NAMES:
+            self.host.write(manifests.path_of(name), manifest(name))
+        self._ends_in = {API: 30.0, ETCD: ends_in, SCHEDULER: ends_in}
+        self._read = {name: manifest(name) for name in NAMES}
+        self._running, self._ends, self._starts, self._clean = set(NAMES), {}, {}, {}
+        self.runner = FakeRunner().on("annotate --local", annotate)
+        self.runner.on("crictl ps", self._list).on("crictl stop", self._stop)
+        containers = static_pods.Containers(self.runner)
+        self.manifests = manifests.Manifests(self.host.disk, kubectl_of(self.runner), containers, self.sleep)
+
+    def text(self, name):
+        return self.host.disk.read(manifests.path_of(name))
+
+    def change(self, name):
+        self.manifests.replace(name, lambda: self.host.write(manifests.path_of(name), manifest(name, "--v=4")))
+        self.sleep(0)
+
+    def sleep(self, seconds):
+        self._look()
+        self.clock.sleep(seconds)
+        self._look()
+
+    def _look(self):
+        now = self.clock()
+        for name in NAMES:
+            assert yaml.safe_load(self.text(name))["metadata"]["name"] == name
+            if self.text(name) != self._read[name]:
+                self._read[name] = self.text(name)
+                if name in self._running:
+                    self._ends.setdefault(name, now + self._ends_in[name])
+                self._starts[name] = now + (10 if name in self._running or now < self._clean[name] else 0)
+            if self._ends.get(name, now + 1) <= now:
+                self._clean[name] = self._ends.pop(name) + 1.5
+                self._running.remove(name)
+                self.events.append(f"{name} ends")
+            held = name == ETCD and API in self._running  # the kubelet asks it first, and without etcd gets no answer
+            if self._starts.get(name, now + 1) <= now and name not in self._running and not held:
+                del self._starts[name]
+                self._running.add(name)
+                self.events.append(f"{'stand-in of ' * (manifests.ANNOTATION in self.text(name))}{name} starts")
+
+    def _list(self, _argv, _stdin):
+        self._look()
+        return Result(0, json.dumps({"containers": [container(name, identifier=name) for name in self._running]}))
+
+    def _stop(self, argv, _stdin):
+        self._ends[argv[-1]] = self.clock() + int(argv[-2])
+        self.sleep(int(argv[-2]))
+        return Result(0)
+
+
+@pytest.mark.parametrize(
+    ("name", "events", "seconds"),
+    [
+        (SCHEDULER, ["kube-scheduler ends", "kube-scheduler starts"], 4),
+        (API, ["kube-apiserver ends", "kube-apiserver starts"], 8),
+        (ETCD, ["kube-apiserver ends", "etcd ends", "etcd starts", "kube-apiserver starts"], 9),
+    ],
+)
+def test_the_new_pod_starts_without_the_kubelets_pause_and_other_manifests_stay(tmp_path, name, events, seconds):
+    kubelet = Kubelet(tmp_path)
+    begun = kubelet.clock()
+    kubelet.change(name)
+    assert kubelet.events == events
+    assert kubelet.clock() - begun < seconds
+    assert [kubelet.text(one) for one in NAMES] == [manifest(one, *["--v=4"] * (one == name)) for one in NAMES]
+
+
+def test_a_manifest_that_cannot_be_written_leaves_all_as_they_were(tmp_path):
+    kubelet = Kubelet(tmp_path)
+    path = tmp_path / manifests.path_of(ETCD).lstrip("/")
+    path.chmod(0o640)
+
+    def fail():
+        raise QuorumError("E2571", "no space left")
+
+    with pytest.raises(QuorumError, match="no space left"):
+        kubelet.manifests.replace(ETCD, fail)
+    assert [kubelet.text(name) for name in NAMES] == [manifest(name) for name in NAMES]
+    assert stat.S_IMODE(path.stat().st_mode) == 0o640
+    assert len(list(path.parent.iterdir())) == len(NAMES)
+
+
+def test_after_an_interruption_the_old_settings_run(tmp_path):
+    kubelet, left = Kubelet(tmp_path), []
+    kubelet.manifests.replace(ETCD, lambda: left.extend(yaml.safe_load(kubelet.text(name)) for name in NAMES))
+    assert [manifests.ANNOTATION in one["metadata"].pop("annotations", {}) for one in left] == [True, True, False]
+    assert left == [yaml.safe_load(manifest(name)) for name in NAMES]
+
+
+def test_an_api_server_that_starts_while_etcd_is_away_is_ended_again(tmp_path):
+    kubelet = Kubelet(tmp_path, ends_in=6.0)
+    kubelet.change(ETCD)
+    assert kubelet.events[1:5] == [
+        "stand-in of kube-apiserver starts",
+        "etcd ends",
+        "kube-apiserver ends",
+        "etcd starts",
+    ]
+
+
+def test_without_the_container_runtime_the_manifest_is_written_all_the_same(tmp_path):
+    kubelet = Kubelet(tmp_path)
+    kubelet.runner.on("crictl ps --output", Result(1, "", "connection refused"))
+    kubelet.change(ETCD)
+    assert (kubelet.text(ETCD), kubelet.text(API)) == (manifest(ETCD, "--v=4"), manifest(API))
