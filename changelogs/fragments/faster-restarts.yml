@@ -4,5 +4,5 @@ minor_changes:
   - "cluster.yml - the control planes of a new cluster join at the same time."
   - "cluster.yml - a new or repaired control plane has its pods up to half a minute sooner."
   - "upgrade.yml - a control plane is upgraded in about half the time."
-  - "cluster.yml - a static pod with new settings starts without the kubelet's pause of 10 to 15 s, and none ends before kubeadm has accepted them."
-  - "kube_health - a scheduler or controller manager that ended without its API server starts again as soon as that is ready."
+  - "cluster.yml - a static pod with new settings starts without the kubelet's pause of 10 to 15 s."
+  - "kube_health - a scheduler or controller manager that has ended starts again as soon as the API server is ready."

@@ -60,7 +60,7 @@ options:
       - Whether to wait until the kubelet has restarted this host's static pods. After an upgrade to another minor
         version it restarts all of them, some seconds after its own start.
       - An old API server that the kubelet replaces is ended after five seconds, and not after thirty.
-      - A scheduler or controller manager that ended without its API server starts again as soon as that is ready.
+      - A scheduler or controller manager that has ended starts again as soon as the API server is ready, once.
     type: bool
     default: false
   timeout:

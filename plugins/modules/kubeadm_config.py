@@ -73,7 +73,6 @@ changes:
 
 import contextlib
 import http.client
-import os
 import shlex
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -126,6 +125,7 @@ PHASES = {
 }
 # On the same file system as the real one, so that a finished certificate is moved in one step.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
+TRIAL = f"{paths.KUBEADM_SCRATCH}/quorum-trial"
 
 
 class Host:
@@ -194,8 +194,7 @@ class Host:
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
         self._try_phase(PHASES[name], wanted)
-        containers = static_pods.Containers(self._runner)
-        pods = manifests.Manifests(self._disk, Kubectl(self._runner, paths.KUBELET_CONF), containers, self._sleep)
+        pods = manifests.Manifests(self._disk, static_pods.Containers(self._runner), self._sleep)
         with self._put_back(manifests.path_of(name)):
             pods.replace(name, lambda: self._phase(PHASES[name], wanted))
             settings = self.running().components[name]
@@ -261,21 +260,18 @@ class Host:
         self._script(steps, self._text(wanted))
 
     def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
-        self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config, "kubeadm")
+        self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
 
     def _phase(self, phase: Sequence[str], wanted: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
-        self._run(argv, self._text(wanted), " ".join(argv[:5]))
+        self._run(argv, self._text(wanted))
 
     def _try_phase(self, phase: Sequence[str], wanted: Configuration) -> None:
         """Let a phase write into a directory that is removed again."""
-        scratch, kubeadm = self._disk.path(SCRATCH), ["kubeadm", "init", "phase", *phase]
-        tried = ["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm, f"--config={self._command.config_path}"]
-        os.makedirs(scratch, mode=0o700, exist_ok=True)
-        try:
-            self._run([*tried, "--dry-run"], self._text(wanted), " ".join(kubeadm))
-        finally:
-            self._disk.clear(SCRATCH)
+        scratch, kubeadm = self._disk.path(TRIAL), ["kubeadm", "init", "phase", *phase]
+        trial = [f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm, f"--config={self._command.config_path}", "--dry-run"]
+        steps = [["mkdir", "-p", "-m", "700", scratch], ["env", *trial], ["rm", "-rf", scratch]]
+        self._script(steps, self._text(wanted))
 
     def _text(self, wanted: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
@@ -283,7 +279,8 @@ class Host:
         found = [init, *(one for one in (wanted.cluster, wanted.kubelet, wanted.proxy) if one)]
         return documents.to_text(lost_data.with_patches(found) if self._disk.exists(lost_data.PATCHES) else found)
 
-    def _run(self, argv: list[str], config: str, title: str) -> None:
+    def _run(self, argv: list[str], config: str) -> None:
+        title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])
         outcome = self._command.run(title, argv, KUBEADM_SECONDS, config=config)
         if not outcome.ok:
             raise failure(title, outcome, self._command.log_path, "E2571")
@@ -295,7 +292,8 @@ class Host:
         try:
             yield
         except QuorumError:
-            manifests.rewrite(self._disk, path, before)
+            with open(self._disk.path(path), "w") as stream:
+                stream.write(before)
             then()
             raise
 

@@ -180,8 +180,9 @@ def paused(wanted: Sequence[Json], containers: Sequence[Json]) -> list[str]:
     """
     pods = {name: pod for pod in wanted if from_file(pod) for name in _containers(pod) if name in paths.COMPONENTS}
     api_server = pods.pop(paths.API_SERVER, None)
-    running = {_name(one) for one in containers}  # newer than what the kubelet says
-    waiting = [pod["metadata"]["uid"] for name, pod in pods.items() if name not in running and _has_ended(pod, name)]
+    running = {_label(one, "uid") for one in containers}  # newer than what the kubelet says
+    ended = [pod["metadata"]["uid"] for name, pod in pods.items() if _has_ended(pod, name)]
+    waiting = [uid for uid in ended if uid not in running]
     return waiting if waiting and api_server and answers(api_server, paths.API_SERVER) else []
 
 

@@ -1,34 +1,37 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Ends a static pod, so that the pod of its next manifest starts at once.
+"""Replaces a static pod so that the new one starts as soon as the old one is gone.
 
 A changed manifest makes the kubelet end the old pod. It finds that the new one cannot start yet, and looks again only
-10 to 15 s later (allowPodStart in the kubelet). So a stand-in does this waiting: the old manifest with one more
-annotation. The real manifest replaces it when the old pod is gone. After an interruption the stand-in runs as the old
-pod did, whereas a manifest that was moved away would stay missing.
+10 to 15 s later (allowPodStart in the kubelet). So a stand-in does this waiting: the old manifest with one more line,
+which has no effect on the pod. The real manifest replaces it when the old pod is gone. After an interruption the
+stand-in runs as the old pod did, whereas a manifest that was moved away would stay missing.
 """
 
 from __future__ import annotations
 
 import contextlib
-import shutil
+import os
+import re
 import time
 from collections.abc import Callable, Iterator
-from datetime import datetime, timezone
 
-from ..api.kubectl import Kubectl
 from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..host import files
-from . import static_pods
 from .drift import ETCD
+from .static_pods import Containers
 
-ANNOTATION = "kubectl.kubernetes.io/restartedAt"
 TRIES, INTERVAL = 60, 0.2
 # The kubelet looks at containers once a second, and then unmounts the pod's volumes. It tells nobody when it is done.
 CLEANUP_SECONDS = 2.0
+
+# Kubernetes ignores this field of an object that has a name. For the kubelet it makes another pod all the same.
+_LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
+_LEFT = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
+_METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
 
 
 def path_of(name: str) -> str:
@@ -36,23 +39,21 @@ def path_of(name: str) -> str:
     return f"{paths.MANIFESTS}/{name}.yaml"
 
 
-class Manifests:
-    """The static pods of this host."""
+def stand_in_of(manifest: str, number: int) -> str:
+    """The manifest of another pod that does the same. A manifest that is not laid out as kubeadm's stays as it is."""
+    return _METADATA.sub(lambda found: f"{found[0]}{found[1]}{_LINE.format(number)}\n", manifest, count=1)
 
-    def __init__(
-        self,
-        disk: Disk,
-        kubectl: Kubectl,
-        containers: static_pods.Containers,
-        sleep: Callable[[float], None] = time.sleep,
-    ) -> None:
+
+class Manifests:
+    """The static pods of this host. Whatever fails here only makes a change slower."""
+
+    def __init__(self, disk: Disk, containers: Containers, sleep: Callable[[float], None] = time.sleep) -> None:
         self._disk = disk
-        self._kubectl = kubectl
         self._containers = containers
         self._sleep = sleep
 
     def replace(self, name: str, write: Callable[[], None]) -> None:
-        """End the pod of a component, and `write` its new manifest. If that fails, the old one is back.
+        """End the pod of a component, and `write` its new manifest. If that writes nothing, the old one is back.
 
         The API server goes before etcd and comes back after it. It would hold all requests meanwhile, also the one that
         the kubelet makes before it starts etcd.
@@ -79,21 +80,19 @@ class Manifests:
 
     @contextlib.contextmanager
     def _stand_in(self, name: str) -> Iterator[None]:
-        path = path_of(name)
-        before, now = self._disk.read(path), datetime.now(timezone.utc).isoformat()
-        annotate = ["annotate", "--local", "--overwrite", "-f", "-", "-o", "yaml", f"{ANNOTATION}={now}"]
-        stand_in = self._kubectl.checked(annotate, stdin=before).stdout
-        rewrite(self._disk, path, stand_in)
+        path = self._disk.path(path_of(name))
+        own = _LEFT.sub("", self._disk.read(path_of(name)))
+        stand_in = stand_in_of(own, time.time_ns())
+        _rewrite(path, stand_in)
         try:
             if name == paths.API_SERVER:
                 self._containers.close_connections()
             yield
         finally:
-            if self._disk.read(path) == stand_in:
-                rewrite(self._disk, path, before)
+            if self._disk.read(path_of(name)) == stand_in:
+                _rewrite(path, own)
 
     def _await(self, condition: Callable[[], bool]) -> None:
-        """Wait for some seconds at most. After them, or without the container runtime, the change is only slower."""
         with contextlib.suppress(QuorumError):
             for _try in range(TRIES):
                 if condition():
@@ -101,7 +100,9 @@ class Manifests:
                 self._sleep(INTERVAL)
 
 
-def rewrite(disk: Disk, path: str, text: str) -> None:
-    """Give a file another text in one step. Its mode stays."""
-    real = disk.path(path)
-    files.replace(real, text.encode(), lambda new: shutil.copymode(real, new))
+def _rewrite(path: str, text: str) -> None:
+    """Give a file another text in one step. Owner and mode stay. A link is left alone: nobody watches its target."""
+    with contextlib.suppress(OSError, QuorumError):
+        seen = files.read(path)
+        if seen.content and not os.path.islink(path):
+            files.put(files.WantedFile(path, text, seen.mode, seen.owner, seen.group), seen)

@@ -88,7 +88,7 @@ class Containers:
             self._runner.run([*CRICTL, "stop", "--timeout", str(grace), identifier], timeout=grace + 60.0)
 
     def hurry(self, pods: Sequence[str]) -> None:
-        """Have the kubelet start the pods with these UIDs without a pause, but each only once. Their logs stay."""
+        """Have the kubelet start the pods with these UIDs without a pause, but each only once. Log files stay."""
         for uid in set(pods) - self._hurried:
             self._hurried.add(uid)
             listed = self._runner.run([*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60)
@@ -98,7 +98,7 @@ class Containers:
     def close_connections(self) -> None:
         """End the API server while it can still ask etcd, so that no client loses a request over a kept connection.
 
-        It answers what it was asked, and closes each connection. The kubelet starts it again at once.
+        It answers what it was asked, and closes each connection. If its manifest is the same, it starts again at once.
         """
         with contextlib.suppress(QuorumError):  # then they end with etcd
             self.stop([paths.API_SERVER], API_SERVER_SECONDS)

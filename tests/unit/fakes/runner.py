@@ -76,13 +76,6 @@ def read_yaml(_argv: list[str], stdin: str | None) -> Result:
     return Result(0, "\n".join(json.dumps(one) for one in yaml.safe_load_all(stdin or "")))
 
 
-def annotate(argv: list[str], stdin: str | None) -> Result:
-    """kubectl that adds an annotation to a manifest: ``fake.on("annotate --local", annotate)``."""
-    found, (key, value) = yaml.safe_load(stdin or ""), argv[-1].split("=")
-    found["metadata"].setdefault("annotations", {})[key] = value
-    return Result(0, yaml.safe_dump(found))
-
-
 def _in_order(words: list[str], argv: list[str]) -> bool:
     remaining = iter(argv)
     return all(word in remaining for word in words)

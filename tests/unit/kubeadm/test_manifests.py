@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import manifests, static_pods
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, annotate, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 API, ETCD, SCHEDULER = NAMES = ("kube-apiserver", "etcd", "kube-scheduler")
 
@@ -22,17 +22,16 @@ def manifest(name, *arguments):
 class Kubelet:
     """Ends a pod whose manifest changed. The next one starts at once if the old one is gone, and else after a pause."""
 
-    def __init__(self, root, ends_in=1.0):
+    def __init__(self, root, texts=None, ends_in=1.0):
         self.host, self.clock, self.events = Host(root), FakeClock(), []
-        for name in NAMES:
-            self.host.write(manifests.path_of(name), manifest(name))
+        self._read = dict(texts or {name: manifest(name) for name in NAMES})
+        for name, text in self._read.items():
+            self.host.write(manifests.path_of(name), text)
         self._ends_in = {API: 30.0, ETCD: ends_in, SCHEDULER: ends_in}
-        self._read = {name: manifest(name) for name in NAMES}
         self._running, self._ends, self._starts, self._clean = set(NAMES), {}, {}, {}
-        self.runner = FakeRunner().on("annotate --local", annotate)
-        self.runner.on("crictl ps", self._list).on("crictl stop", self._stop)
+        self.runner = FakeRunner().on("crictl ps", self._list).on("crictl stop", self._stop)
         containers = static_pods.Containers(self.runner)
-        self.manifests = manifests.Manifests(self.host.disk, kubectl_of(self.runner), containers, self.sleep)
+        self.manifests = manifests.Manifests(self.host.disk, containers, self.sleep)
 
     def text(self, name):
         return self.host.disk.read(manifests.path_of(name))
@@ -63,7 +62,7 @@ class Kubelet:
             if self._starts.get(name, now + 1) <= now and name not in self._running and not held:
                 del self._starts[name]
                 self._running.add(name)
-                self.events.append(f"{'stand-in of ' * (manifests.ANNOTATION in self.text(name))}{name} starts")
+                self.events.append(f"{'stand-in of ' * ('generateName' in self.text(name))}{name} starts")
 
     def _list(self, _argv, _stdin):
         self._look()
@@ -107,11 +106,41 @@ def test_a_manifest_that_cannot_be_written_leaves_all_as_they_were(tmp_path):
     assert len(list(path.parent.iterdir())) == len(NAMES)
 
 
-def test_after_an_interruption_the_old_settings_run(tmp_path):
-    kubelet, left = Kubelet(tmp_path), []
-    kubelet.manifests.replace(ETCD, lambda: left.extend(yaml.safe_load(kubelet.text(name)) for name in NAMES))
-    assert [manifests.ANNOTATION in one["metadata"].pop("annotations", {}) for one in left] == [True, True, False]
-    assert left == [yaml.safe_load(manifest(name)) for name in NAMES]
+def test_after_an_interruption_the_old_settings_run_and_the_next_change_leaves_no_trace(tmp_path):
+    kubelet, left = Kubelet(tmp_path / "first"), {}
+    kubelet.manifests.replace(ETCD, lambda: left.update({name: kubelet.text(name) for name in NAMES}))
+    pods = [yaml.safe_load(text) for text in left.values()]
+    assert [bool(one["metadata"].pop("generateName", "")) for one in pods] == [True, True, False]
+    assert pods == [yaml.safe_load(manifest(name)) for name in NAMES]
+
+    again = Kubelet(tmp_path / "again", left)
+    again.change(ETCD)
+    assert again.events == ["kube-apiserver ends", "etcd ends", "etcd starts", "kube-apiserver starts"]
+    assert again.text(API) == manifest(API)
+
+
+@pytest.mark.parametrize(
+    ("text", "has_one"),
+    [
+        ("kind: Pod\nmetadata:\n    name: a\nspec:\n  metadata:\n    name: b\n", True),
+        ('{"kind": "Pod", "metadata": {"name": "a"}}', False),
+        ("metadata: {name: a}\nspec: {}\n", False),
+        ("metadata:\n     # mine\n  name: a\n", False),
+    ],
+)
+def test_a_stand_in_differs_in_one_field_or_not_at_all(text, has_one):
+    expected = yaml.safe_load(text)
+    expected["metadata"].update({"generateName": "quorum-7-"} if has_one else {})
+    assert yaml.safe_load(manifests.stand_in_of(text, 7)) == expected
+
+
+def test_a_manifest_that_is_a_link_stays_one(tmp_path):
+    kubelet = Kubelet(tmp_path)
+    path = tmp_path / manifests.path_of(API).lstrip("/")
+    path.symlink_to(path.rename(tmp_path / "mine.yaml"))
+    kubelet.change(ETCD)
+    assert path.is_symlink()
+    assert (kubelet.text(ETCD), kubelet.text(API)) == (manifest(ETCD, "--v=4"), manifest(API))
 
 
 def test_an_api_server_that_starts_while_etcd_is_away_is_ended_again(tmp_path):

@@ -184,3 +184,16 @@ def test_the_cause_is_what_a_check_would_name_first() -> None:
     assert action.cause_of(world.cluster).startswith(
         "Cause: w1: containerd does not run: ended 3 minutes ago: signal 15."
     )
+
+
+@pytest.mark.parametrize("check", [False, True])
+def test_a_scheduler_that_waits_for_the_kubelet_is_started_but_not_in_check_mode(tmp_path, monkeypatch, check):
+    status = {"containerStatuses": [{"name": "kube-scheduler", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}]}
+    pods = [static_pod("1", "kube-apiserver"), {**static_pod("2", "kube-scheduler"), "status": status}]
+    monkeypatch.setattr(kubelet, "pods", lambda _disk: pods)
+    monkeypatch.setattr(kubelet, "answers", lambda *_unused: True)
+    running = Result(0, json.dumps({"containers": [container("kube-apiserver", uid="1")]}))
+    runner = FakeRunner().on("crictl ps", running).on("crictl pods", Result(0, "sandbox\n")).on("crictl rmp")
+    reasons = kube_health.static_pod_reasons(Host(tmp_path).disk, static_pods.Containers(runner), check)
+    assert reasons == ["the kubelet starts kube-scheduler again"]
+    assert sum(line.endswith("rmp --force sandbox") for line in runner.lines()) == (0 if check else 1)

@@ -27,7 +27,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import KEPT, of_documents
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, annotate, read_yaml
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import WITH_NAMES
 
 Json = dict[str, Any]
@@ -65,11 +65,12 @@ class Fake:
         self.host = Host(root)
         self.kept = {"kubeadm-config": CLUSTER, "kubelet-config": KUBELET}
         self.ran: list[list[str]] = []
+        self.tried: list[str] = []
         self.given: Json = {}
         self.broken, self.restarts = "", 0
         self.clock = FakeClock()
         self.runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", self._maps)
-        self.runner.on("systemctl restart kubelet.service").on("annotate --local", annotate)
+        self.runner.on("systemctl restart kubelet.service")
         for name in ("kube-apiserver", "kube-scheduler"):
             self.write_pod(pod(name, f"--bind={name}", "--advertise-address=10.0.0.11"))
         self.host.write(paths.KUBELET_CONFIG, json.dumps(KUBELET)).write(f"{paths.PKI}/apiserver.crt", WITH_NAMES)
@@ -134,7 +135,8 @@ class Fake:
         return Result(0, json.dumps({"items": items}))
 
     def _run(self, _title: str, argv: list[str], _timeout: float, config: str = "") -> Outcome:
-        if "--dry-run" in argv:
+        if "--dry-run" in argv[-1]:
+            self.tried.append(argv[-1])
             return Outcome("success")
         self.ran.append(argv)
         if config.startswith(("KUBELET_KUBEADM_ARGS=", "clusters:")):
@@ -298,10 +300,34 @@ def test_a_worker_asks_for_nothing_that_only_a_control_plane_knows(fake: Fake) -
 def test_a_phase_that_fails_is_said_with_kubeadms_reason(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
     failed = Outcome("exit-code", "error execution phase control-plane/scheduler: no space left\n")
     monkeypatch.setattr(fake.changer._command, "run", lambda *_unused, **_more: failed)
+    with pytest.raises(QuorumError, match=r"E2571 kubeadm failed: control-plane/scheduler: no space left"):
+        fake.change(SCHEDULER)
+    assert not any("crictl" in line for line in fake.runner.lines()), "nothing has ended for it"
+
+
+def test_a_phase_is_tried_in_a_directory_that_goes_again(fake: Fake) -> None:
+    fake.change(SCHEDULER)
+    (script,) = fake.tried
+    _make, trial, remove = script.split(" && ")
+    folder = fake.host.disk.path(module.TRIAL)
+    assert trial.startswith(f"env KUBEADM_INIT_DRYRUN_DIR={folder} kubeadm init phase control-plane scheduler ")
+    assert remove == f"rm -rf {folder}"
+
+
+def test_a_manifest_that_kubeadm_leaves_empty_is_put_back(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
+    path = f"{paths.MANIFESTS}/kube-scheduler.yaml"
+    before = fake.host.disk.read(path)
+
+    def run(_title, argv, _timeout, config=""):
+        if "--dry-run" in argv[-1]:
+            return Outcome("success")
+        fake.host.write(path, "")
+        return Outcome("exit-code", "error: no space left")
+
+    monkeypatch.setattr(fake.changer._command, "run", run)
     with pytest.raises(QuorumError, match=r"E2571 kubeadm init phase control-plane scheduler failed.*no space left"):
         fake.change(SCHEDULER)
-    assert not any("annotate" in line or "crictl" in line for line in fake.runner.lines()), "nothing has ended for it"
-    assert not fake.host.disk.exists(module.SCRATCH)
+    assert fake.host.disk.read(path) == before
 
 
 def test_a_member_of_etcd_is_protected_and_systemd_knows_its_file(fake: Fake) -> None:

@@ -132,6 +132,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/kernel.py KernelView.set_sysctl: open",
         "module_utils/api/kubectl.py Kubectl.delete: delete",
     ),
+    "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
+        "module_utils/kubeadm/static_pods.py Containers.hurry: rmp",
+    ),
     "Objects that the cluster has noted as those of an add-on, without volumes, namespaces and definitions.": (
         "module_utils/api/addons.py delete: delete",
     ),
