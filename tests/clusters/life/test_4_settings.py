@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Fourth chapter, continued: etcd gets a new argument and loses it again, one control plane after the other."""
+
+from __future__ import annotations
+
+import json
+
+from tests.support.figures import Figure
+from tests.support.life import Life
+from tests.support.remote import on_all
+from tests.support.watch import MAY_FAIL
+
+ETCD = {"etcd": {"local": {"extraArgs": [{"name": "log-level", "value": "warn"}]}}}
+OTHER_MANIFESTS = "sha256sum /etc/kubernetes/manifests/kube-*.yaml"
+RUNS_WITH_IT = "pgrep --count --full '^etcd .*--log-level=warn' || true"
+
+
+def test_nobody_notices_a_new_argument_of_etcd(life: Life, figure: Figure) -> None:
+    control_planes = life.inventory.control_planes
+    others = on_all(control_planes, OTHER_MANIFESTS)
+    for variables, members in (({"kube_cluster_configuration": ETCD}, "1"), ({}, "0")):
+        outcome, seen = life.watched("cluster.yml", f"--extra-vars={json.dumps(variables)}")
+        figure(f"etcd changed on {len(control_planes)} control planes in {outcome.seconds:.0f} s: {seen}")
+        assert {count.strip() for count in on_all(control_planes, RUNS_WITH_IT).values()} == {members}
+        assert on_all(control_planes, OTHER_MANIFESTS) == others
+        assert seen.lost == ()
+        assert seen.failed_of_4000 <= MAY_FAIL
+    life.unchanged("cluster.yml")
