@@ -20,6 +20,7 @@ from bench.builds import (
     BuildError,
     Cost,
     by_ansible_alone,
+    by_looking_alone,
     by_playbook,
     by_script,
     changed_settings,
@@ -51,6 +52,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
     builds: list[Cost] = []
     second: list[Cost] = []
     alone: list[Cost] = []
+    looks: list[Cost] = []
     scripts: list[Cost] = []
     settings: list[str] = []
     images: dict[str, list[str]] = {}
@@ -60,6 +62,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         builds.append(by_playbook(inventory, folder, f"playbook-{number}"))
         second.append(by_playbook(inventory, folder, f"second-{number}"))
         alone.append(by_ansible_alone(inventory, folder, f"alone-{number}", second[-1]))
+        looks.append(by_looking_alone(inventory, folder, f"look-{number}"))
         images.update(images or images_of_a_cluster(inventory))
         print(f"pair {number}: cluster.yml {builds[-1].seconds:.0f} s, again {second[-1].seconds:.0f} s", flush=True)
         if number == pairs:
@@ -73,7 +76,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         for build in (playbook, script) if number % 2 else (script, playbook):
             build(number)
     lab("down")
-    return [*summary(builds, second, scripts, alone), *settings]
+    return [*summary(builds, second, scripts, alone, looks), *settings]
 
 
 def main() -> int:

@@ -23,6 +23,7 @@ from tests.support.pace import empty_plays
 BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"
 FLANNEL = ROOT / "bench" / "kube-flannel.yml"
+LOOKING = ("inventory", "hosts", "unlock")
 SETTINGS: dict[str, dict[str, object]] = {
     "etcd": {
         "kube_cluster_configuration": {"etcd": {"local": {"extraArgs": [{"name": "log-level", "value": "warn"}]}}}
@@ -76,6 +77,12 @@ def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cos
     """What the round trips of a run cost without any work in them."""
     playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run.counted["round_trips"])))
     return by_playbook(inventory, folder, name, playbook=playbook)
+
+
+def by_looking_alone(inventory: Path, folder: Path, name: str) -> Cost:
+    """What no run can do without: check the inventory, ask the hosts, make the plan, and take and release the lock."""
+    steps = [{"import_playbook": str(CLUSTER.parent / "steps" / f"{step}.yml")} for step in LOOKING]
+    return by_playbook(inventory, folder, name, playbook=_write(folder / f"{name}.yml", json.dumps(steps)))
 
 
 def changed_settings(inventory: Inventory, folder: Path, unchanged: Cost) -> Iterator[str]:
@@ -192,7 +199,9 @@ def flannel_manifest(inventory: Inventory) -> str:
     return text
 
 
-def summary(builds: list[Cost], seconds: list[Cost], scripts: list[Cost], alone: list[Cost]) -> list[str]:
+def summary(
+    builds: list[Cost], seconds: list[Cost], scripts: list[Cost], alone: list[Cost], looks: list[Cost]
+) -> list[str]:
     """The medians as lines for people."""
     ours, theirs = median(cost.seconds for cost in builds), median(cost.seconds for cost in scripts)
     return [
@@ -205,6 +214,7 @@ def summary(builds: list[Cost], seconds: list[Cost], scripts: list[Cost], alone:
         f"{median(cost.cpu_per_host for cost in seconds):.2f} CPU-seconds of the controller a host, "
         f"{max(cost.changed for cost in seconds)} changes",
         f"Ansible alone, with as many round trips that do nothing: {median(cost.seconds for cost in alone):.1f} s",
+        f"only the checks, the facts, the plan and the lock: {median(cost.seconds for cost in looks):.1f} s",
     ]
 
 

@@ -91,11 +91,12 @@ def test_script_is_sound_shell() -> None:
 def test_summary_shows_medians() -> None:
     counted = {"round_trips": {"cp1": 20, "w1": 12}, "controller_cpu_seconds_per_host": 3.5, "changed": {"cp1": 0}}
     built = [Cost(seconds, counted) for seconds in (90, 120, 100)]
-    lines = summary(built, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)], [Cost(7)])
+    lines = summary(built, [Cost(15, counted)], [Cost(seconds) for seconds in (100, 80, 90)], [Cost(7)], [Cost(9)])
     assert lines[0] == "build: cluster.yml 100 s, plain script 90 s, ratio 1.11 (medians of 3 pairs)"
     assert "20 round trips on the busiest host, 3.50 CPU-seconds" in lines[1]
     assert lines[2].endswith("0 changes")
     assert lines[3].endswith("do nothing: 7.0 s")
+    assert lines[4].endswith("the lock: 9.0 s")
 
 
 def test_ansible_alone_calls_each_host_as_often_as_the_run_did():
