@@ -162,15 +162,13 @@ __network_flannel_objects:
               # So that a changed flannel goes from node to node. There is no livenessProbe: the port opens when the API server
               # has answered, and while that is away flannel is to wait, not to be restarted.
               readinessProbe:
-                httpGet: &health
+                httpGet:
                   host: 127.0.0.1
                   path: "{{ '/readyz' if __network_flannel_tells_routes else '/healthz' }}"
                   port: "{{ __network_flannel_health_port }}"
-              # flannel needs about a second, and without this probe the kubelet would ask again after 10 s. It never fails.
-              startupProbe:
-                httpGet: *health
+                # flannel needs about a second. After a startupProbe the kubelet may still wait a whole period.
                 periodSeconds: 1
-                failureThreshold: 2147483647
+                failureThreshold: 30
               resources:
                 requests:
                   cpu: 100m
