@@ -4,6 +4,7 @@ minor_changes:
   - "cluster.yml - a run does not ask a host again for what its facts have shown: images, labels, tokens and the kubeconfig."
   - "admin_kubeconfig - brings the administrator's kubeconfig to the controller."
   - "host_setup, role host - packages, settings and images of a host in one call."
+  - "kube_apply, cluster_addons - objects are applied without fetching the schemas of the whole API."
 bugfixes:
   - "cluster.yml - `--diff` does not show the old password of a proxy."
   - "cost - a task that was skipped counts as no round trip."

@@ -33,8 +33,8 @@ SERVER_SIDE = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MA
 def stream(objects: Sequence[Json], manifests: Sequence[str]) -> str:
     """One stream for kubectl: first the manifests (YAML or JSON), then the objects; "" if there are none."""
     parts = [text.strip("\n") for text in manifests if text.strip()]
-    if objects:
-        parts.append(json.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
+    # For a List kubectl would fetch the schemas of the whole API, which takes seconds in a new cluster.
+    parts += [json.dumps(one) for one in objects]
     return "".join(f"---\n{part}\n" for part in parts)
 
 

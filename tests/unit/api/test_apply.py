@@ -16,9 +16,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeCl
 
 def test_the_stream_keeps_the_order_and_ends_with_the_objects() -> None:
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
-    text = apply.stream([namespace], ["a: 1\n\n", "  \n", "b: 2"])
+    text = apply.stream([namespace, namespace], ["a: 1\n\n", "  \n", "b: 2"])
     assert text.split("---\n")[1:3] == ["a: 1\n", "b: 2\n"]
-    assert json.loads(text.split("---\n")[3]) == {"apiVersion": "v1", "kind": "List", "items": [namespace]}
+    assert [json.loads(one) for one in text.split("---\n")[3:]] == [namespace, namespace]
 
 
 def difference(answer: Result) -> str:

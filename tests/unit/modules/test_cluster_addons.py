@@ -89,7 +89,8 @@ def converge(runner: FakeRunner, folder: Path, check: bool = False, **chosen: di
 def sent(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
     """Return the objects that the last kubectl call with this word got."""
     text = next(call.stdin for call in reversed(runner.calls) if f" {word} " in call.line)
-    return list(json.loads((text or "").removeprefix("---\n"))["items"])
+    documents = [json.loads(one) for one in (text or "").split("---\n") if one]
+    return [item for one in documents for item in one.get("items", [one])]
 
 
 def test_a_new_add_on_is_noted_and_applied_in_one_call(tmp_path: Path) -> None:
