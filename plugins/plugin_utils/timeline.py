@@ -103,10 +103,10 @@ class Timeline:
         if task is None:
             return []
         seconds = self._now() - task.started
-        changed = task.hosts(CHANGED)
-        if not changed and (seconds < SLOW_TASK or not task.done):
+        if not task.hosts(CHANGED) and (seconds < SLOW_TASK or not task.done):
             return []
-        outcome = f"changed {host_list(changed)}" if changed else "nothing to change"
+        states = [state for state in (FAILED, UNREACHABLE, CHANGED) if task.hosts(state)]
+        outcome = ", ".join(f"{state} {host_list(task.hosts(state))}" for state in states) or "nothing to change"
         return [f"{duration(seconds):>13}  {task.title}: {outcome}"]
 
     def begin(self, host: str, identity: str) -> None:

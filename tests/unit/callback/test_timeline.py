@@ -72,6 +72,22 @@ def test_a_slow_task_has_a_line(timeline: Timeline, clock: Clock) -> None:
     assert timeline.end_task() == ["        7.0 s  A: nothing to change"]
 
 
+@pytest.mark.parametrize(
+    ("states", "outcome"),
+    [
+        ({"cp1": FAILED, "cp2": OK}, "failed cp1"),
+        ({"cp1": UNREACHABLE, "cp2": CHANGED}, "unreachable cp1, changed cp2"),
+    ],
+)
+def test_a_task_that_failed_does_not_say_that_there_was_nothing_to_change(timeline, clock, states, outcome):
+    timeline.start_phase("Prepare")
+    timeline.start_task("1", "A")
+    clock.time += 7
+    for host, state in states.items():
+        timeline.finish(host, "1", state)
+    assert timeline.end_task() == [f"        7.0 s  A: {outcome}"]
+
+
 def test_a_phase_ends_with_the_state_of_its_hosts(timeline: Timeline, clock: Clock) -> None:
     timeline.start_phase("Prepare")
     timeline.start_task("1", "A")
