@@ -123,9 +123,8 @@ PHASES = {
     "kube-controller-manager": ["control-plane", "controller-manager"],
     "kube-scheduler": ["control-plane", "scheduler"],
 }
-# On the same file system as the real one, so that a finished certificate is moved in one step.
-SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
-TRIAL = f"{paths.KUBEADM_SCRATCH}/quorum-trial"
+# On the same file system as the certificates, so that a finished one is moved in one step.
+SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-settings"
 
 
 class Host:
@@ -138,12 +137,14 @@ class Host:
         command: LongCommand,
         timeout: float,
         sleep: Callable[[float], None] = time.sleep,
+        clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._runner = runner
         self._disk = disk
         self._command = command
         self._timeout = timeout
         self._sleep = sleep
+        self._clock = clock
 
     def running(self) -> drift.Running:
         """What this host runs with."""
@@ -194,8 +195,9 @@ class Host:
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
         self._try_phase(PHASES[name], wanted)
-        pods = manifests.Manifests(self._disk, static_pods.Containers(self._runner), self._sleep)
-        with self._put_back(manifests.path_of(name)):
+        containers = static_pods.Containers(self._runner, self._sleep)
+        pods = manifests.Manifests(self._disk, containers, self._sleep, self._clock)
+        with self._put_back(paths.manifest(name)):
             pods.replace(name, lambda: self._phase(PHASES[name], wanted))
             settings = self.running().components[name]
             self._wait(lambda: self._pod_lacks(name, settings))
@@ -225,14 +227,9 @@ class Host:
         scratch, pki = self._disk.path(SCRATCH), self._disk.path(paths.PKI)
         elsewhere = replace(wanted, cluster={**wanted.cluster, "certificatesDir": scratch})
         kubeadm = ["kubeadm", "init", "phase", "certs", "apiserver", f"--config={self._command.config_path}"]
-        steps = [["rm", "-rf", scratch], ["mkdir", "-p", "-m", "700", scratch]]
-        steps += [["ln", "-s", f"{pki}/{name}", scratch] for name in ("ca.crt", "ca.key")]
-        steps += [
-            kubeadm,
-            *(["mv", f"{scratch}/apiserver.{end}", pki] for end in ("key", "crt")),
-            ["rm", "-rf", scratch],
-        ]
-        self._script(steps, self._text(elsewhere))
+        links = [["ln", "-s", f"{pki}/{name}", scratch] for name in ("ca.crt", "ca.key")]
+        moves = [["mv", f"{scratch}/apiserver.{end}", pki] for end in ("key", "crt")]
+        self._with_scratch([*links, kubeadm, *moves], self._text(elsewhere))
 
     def _kubelet(self, path: str, write: Sequence[Sequence[str]], config: str = "") -> None:
         """Write a file of the kubelet, restart the kubelet and wait until it is healthy.
@@ -262,16 +259,23 @@ class Host:
     def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
         self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
 
+    def _with_scratch(self, steps: Sequence[Sequence[str]], config: str) -> None:
+        """Run steps that write into SCRATCH. It is empty before them, and gone after them even if one fails."""
+        scratch = self._disk.path(SCRATCH)
+        remove = ["rm", "-rf", scratch]
+        begin = [["trap", shlex.join(remove), "EXIT"], remove, ["mkdir", "-p", "-m", "700", scratch]]
+        self._script([*begin, *steps], config)
+
     def _phase(self, phase: Sequence[str], wanted: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
         self._run(argv, self._text(wanted))
 
     def _try_phase(self, phase: Sequence[str], wanted: Configuration) -> None:
         """Let a phase write into a directory that is removed again."""
-        scratch, kubeadm = self._disk.path(TRIAL), ["kubeadm", "init", "phase", *phase]
-        trial = [f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm, f"--config={self._command.config_path}", "--dry-run"]
-        steps = [["mkdir", "-p", "-m", "700", scratch], ["env", *trial], ["rm", "-rf", scratch]]
-        self._script(steps, self._text(wanted))
+        kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
+        self._with_scratch(
+            [["env", f"KUBEADM_INIT_DRYRUN_DIR={self._disk.path(SCRATCH)}", *kubeadm]], self._text(wanted)
+        )
 
     def _text(self, wanted: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)

@@ -100,7 +100,7 @@ _KUBELET = re.compile(r"Kubernetes v(\S+)")
 def look(runner: Runner, disk: Disk) -> kubeadm_upgrade.Seen:
     """The versions on this host."""
     manifests = {
-        name: kubeadm_upgrade.manifest_tag(disk.read(f"{paths.MANIFESTS}/{name}.yaml"))
+        name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
         for name in host_state.static_pods(disk.filled)
     }
     kubelet = _KUBELET.search(runner.run(["kubelet", "--version"], timeout=20).stdout)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ..core.paths import COMPONENTS
+from ..core.paths import COMPONENTS, MANIFESTS
 from ..inventory.accepted import KINDS, gone_since
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
@@ -23,7 +23,6 @@ KUBELET = "kubelet"
 
 _CONFIGURATION = "kube_cluster_configuration"
 _KUBELET_CONFIG = "kube_kubelet_config"
-_MANIFESTS = "/etc/kubernetes/manifests"
 _PARTS = ("kube", "system")  # the kubelet can reserve resources for each
 _FLAG = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*", re.IGNORECASE)
 _VARIABLES = {
@@ -256,8 +255,8 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _kubelet_problems(configured: Mapping[str, object]) -> Iterator[tuple[str, str, str]]:
-    if configured.get("staticPodPath", _MANIFESTS) != _MANIFESTS:
-        yield "staticPodPath", f"is not {_MANIFESTS}, where kubeadm puts the control plane", "leave it out"
+    if configured.get("staticPodPath", MANIFESTS) != MANIFESTS:
+        yield "staticPodPath", f"is not {MANIFESTS}, where kubeadm puts the control plane", "leave it out"
     if configured.get("enableServer") is False:
         yield "enableServer", "keeps API servers from asking kubelets, for logs among others", "leave it out"
     if configured.get("registerNode") is False:

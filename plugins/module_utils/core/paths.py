@@ -61,3 +61,8 @@ ALL_FILES = tuple(
         ]
     )
 )
+
+
+def manifest(component: str) -> str:
+    """The file of a static pod."""
+    return f"{MANIFESTS}/{component}.yaml"

@@ -65,7 +65,7 @@ def texts(maps: Sequence[Json]) -> dict[str, str]:
 def running(kubectl: Kubectl, disk: Disk) -> Running:
     """What this host runs with; QuorumError if it cannot be read. Asks no API server."""
     pods = host_state.static_pods(disk.filled)
-    texts = [disk.read(f"{paths.MANIFESTS}/{name}.yaml") for name in pods]
+    texts = [disk.read(paths.manifest(name)) for name in pods]
     found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
     return Running(

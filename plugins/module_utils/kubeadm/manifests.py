@@ -20,11 +20,12 @@ from collections.abc import Callable, Iterator
 from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
+from ..core.waiter import wait_until
 from ..host import files
 from .drift import ETCD
 from .static_pods import Containers
 
-TRIES, INTERVAL = 60, 0.2
+WAIT_SECONDS, INTERVAL = 15.0, 0.2
 # The kubelet looks at containers once a second, and then unmounts the pod's volumes. It tells nobody when it is done.
 CLEANUP_SECONDS = 2.0
 
@@ -32,11 +33,6 @@ CLEANUP_SECONDS = 2.0
 _LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
 _LEFT = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
 _METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
-
-
-def path_of(name: str) -> str:
-    """The manifest of a component."""
-    return f"{paths.MANIFESTS}/{name}.yaml"
 
 
 def stand_in_of(manifest: str, number: int) -> str:
@@ -47,10 +43,13 @@ def stand_in_of(manifest: str, number: int) -> str:
 class Manifests:
     """The static pods of this host. Whatever fails here only makes a change slower."""
 
-    def __init__(self, disk: Disk, containers: Containers, sleep: Callable[[float], None] = time.sleep) -> None:
+    def __init__(
+        self, disk: Disk, containers: Containers, sleep: Callable[[float], None], clock: Callable[[], float]
+    ) -> None:
         self._disk = disk
         self._containers = containers
         self._sleep = sleep
+        self._clock = clock
 
     def replace(self, name: str, write: Callable[[], None]) -> None:
         """End the pod of a component, and `write` its new manifest. If that writes nothing, the old one is back.
@@ -58,12 +57,20 @@ class Manifests:
         The API server goes before etcd and comes back after it. It would hold all requests meanwhile, also the one that
         the kubelet makes before it starts etcd.
         """
-        if name != ETCD:
+        if not all(map(self._takes_stand_in, [name, paths.API_SERVER] if name == ETCD else [name])):
+            write()
+            self._containers.make_way(name)
+        elif name == ETCD:
+            with self._stand_in(paths.API_SERVER):
+                self._replace(name, write)
+                self._await(lambda: self._runs_alone(name))
+        else:
             self._replace(name, write)
-            return
-        with self._stand_in(paths.API_SERVER):
-            self._replace(name, write)
-            self._await(lambda: self._runs_alone(name))
+
+    def _takes_stand_in(self, name: str) -> bool:
+        """A link does not, because the kubelet does not watch its target."""
+        path = paths.manifest(name)
+        return not os.path.islink(self._disk.path(path)) and bool(_METADATA.search(self._disk.read(path)))
 
     def _replace(self, name: str, write: Callable[[], None]) -> None:
         with self._stand_in(name):
@@ -80,8 +87,8 @@ class Manifests:
 
     @contextlib.contextmanager
     def _stand_in(self, name: str) -> Iterator[None]:
-        path = self._disk.path(path_of(name))
-        own = _LEFT.sub("", self._disk.read(path_of(name)))
+        path = self._disk.path(paths.manifest(name))
+        own = _LEFT.sub("", self._disk.read(paths.manifest(name)))
         stand_in = stand_in_of(own, time.time_ns())
         _rewrite(path, stand_in)
         try:
@@ -89,20 +96,20 @@ class Manifests:
                 self._containers.close_connections()
             yield
         finally:
-            if self._disk.read(path_of(name)) == stand_in:
+            if self._disk.read(paths.manifest(name)) == stand_in:
                 _rewrite(path, own)
 
     def _await(self, condition: Callable[[], bool]) -> None:
+        def lacks(holds: bool) -> list[str]:
+            return [] if holds else ["the kubelet is slow"]
+
         with contextlib.suppress(QuorumError):
-            for _try in range(TRIES):
-                if condition():
-                    return
-                self._sleep(INTERVAL)
+            wait_until(condition, lacks, WAIT_SECONDS, "E2572", "", INTERVAL, self._clock, self._sleep)
 
 
 def _rewrite(path: str, text: str) -> None:
-    """Give a file another text in one step. Owner and mode stay. A link is left alone: nobody watches its target."""
+    """Give a file another text in one step. Owner and mode stay."""
     with contextlib.suppress(OSError, QuorumError):
         seen = files.read(path)
-        if seen.content and not os.path.islink(path):
+        if seen.content:
             files.put(files.WantedFile(path, text, seen.mode, seen.owner, seen.group), seen)

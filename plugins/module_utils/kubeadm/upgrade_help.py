@@ -40,4 +40,4 @@ class UpgradeHelp:
             kubelet.restart(self._runner)
 
     def _read(self) -> dict[str, str]:
-        return {name: self._disk.read(f"{paths.MANIFESTS}/{name}.yaml") for name in API_SERVER_GRACE}
+        return {name: self._disk.read(paths.manifest(name)) for name in API_SERVER_GRACE}

@@ -5,6 +5,7 @@ import stat
 
 import pytest
 import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import manifests, static_pods
@@ -26,18 +27,18 @@ class Kubelet:
         self.host, self.clock, self.events = Host(root), FakeClock(), []
         self._read = dict(texts or {name: manifest(name) for name in NAMES})
         for name, text in self._read.items():
-            self.host.write(manifests.path_of(name), text)
+            self.host.write(paths.manifest(name), text)
         self._ends_in = {API: 30.0, ETCD: ends_in, SCHEDULER: ends_in}
         self._running, self._ends, self._starts, self._clean = set(NAMES), {}, {}, {}
         self.runner = FakeRunner().on("crictl ps", self._list).on("crictl stop", self._stop)
-        containers = static_pods.Containers(self.runner)
-        self.manifests = manifests.Manifests(self.host.disk, containers, self.sleep)
+        containers = static_pods.Containers(self.runner, self.sleep)
+        self.manifests = manifests.Manifests(self.host.disk, containers, self.sleep, self.clock)
 
     def text(self, name):
-        return self.host.disk.read(manifests.path_of(name))
+        return self.host.disk.read(paths.manifest(name))
 
     def change(self, name):
-        self.manifests.replace(name, lambda: self.host.write(manifests.path_of(name), manifest(name, "--v=4")))
+        self.manifests.replace(name, lambda: self.host.write(paths.manifest(name), manifest(name, "--v=4")))
         self.sleep(0)
 
     def sleep(self, seconds):
@@ -93,7 +94,7 @@ def test_the_new_pod_starts_without_the_kubelets_pause_and_other_manifests_stay(
 
 def test_a_manifest_that_cannot_be_written_leaves_all_as_they_were(tmp_path):
     kubelet = Kubelet(tmp_path)
-    path = tmp_path / manifests.path_of(ETCD).lstrip("/")
+    path = tmp_path / paths.manifest(ETCD).lstrip("/")
     path.chmod(0o640)
 
     def fail():
@@ -134,9 +135,18 @@ def test_a_stand_in_differs_in_one_field_or_not_at_all(text, has_one):
     assert yaml.safe_load(manifests.stand_in_of(text, 7)) == expected
 
 
+def test_without_a_stand_in_the_manifest_is_written_at_once_and_the_old_api_server_is_ended(tmp_path):
+    texts = {name: json.dumps({"metadata": {"name": name}}) for name in NAMES}
+    kubelet, written = Kubelet(tmp_path, texts), []
+    begun = kubelet.clock()
+    kubelet.manifests.replace(API, lambda: written.append((kubelet.clock() - begun, list(kubelet.events))))
+    assert written == [(0, [])]
+    assert kubelet.events == ["kube-apiserver ends"]
+
+
 def test_a_manifest_that_is_a_link_stays_one(tmp_path):
     kubelet = Kubelet(tmp_path)
-    path = tmp_path / manifests.path_of(API).lstrip("/")
+    path = tmp_path / paths.manifest(API).lstrip("/")
     path.symlink_to(path.rename(tmp_path / "mine.yaml"))
     kubelet.change(ETCD)
     assert path.is_symlink()

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -80,7 +81,7 @@ class Fake:
         monkeypatch.setattr(kubelet, "pods", lambda _disk: [self._seen(name) for name in self.manifests()])
         monkeypatch.setattr(kubelet, "unhealthy", lambda _disk: "status 500" if self.broken == "kubelet" else "")
         monkeypatch.setattr(config_facts, "names_not_shown", lambda *_unused: [])
-        self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep)
+        self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
 
     def manifests(self) -> list[str]:
         """Components with a manifest."""
@@ -305,13 +306,21 @@ def test_a_phase_that_fails_is_said_with_kubeadms_reason(fake: Fake, monkeypatch
     assert not any("crictl" in line for line in fake.runner.lines()), "nothing has ended for it"
 
 
-def test_a_phase_is_tried_in_a_directory_that_goes_again(fake: Fake) -> None:
+@pytest.mark.parametrize("change", [SCHEDULER, {"apiServer": {"certSANs": ["new.example.com"]}}])
+def test_the_directory_that_kubeadm_writes_into_goes_again_when_it_fails(fake, tmp_path, change):
+    fake.change(change)
+    script = (fake.tried or fake.ran[0][2:])[0]
+    scratch = fake.host.disk.path(module.SCRATCH)
+    fake.host.write("/bin/kubeadm", f"#!/bin/sh\ntouch {scratch}/apiserver.key && exit 7\n")
+    (tmp_path / "bin/kubeadm").chmod(0o755)
+    ended = subprocess.run(["/bin/sh", "-c", script], env={"PATH": f"{tmp_path}/bin:/usr/bin:/bin"}, check=False)
+    assert (ended.returncode, Path(scratch).exists()) == (7, False)
+
+
+def test_a_phase_is_tried_beside_the_manifests(fake: Fake) -> None:
     fake.change(SCHEDULER)
     (script,) = fake.tried
-    _make, trial, remove = script.split(" && ")
-    folder = fake.host.disk.path(module.TRIAL)
-    assert trial.startswith(f"env KUBEADM_INIT_DRYRUN_DIR={folder} kubeadm init phase control-plane scheduler ")
-    assert remove == f"rm -rf {folder}"
+    assert f"KUBEADM_INIT_DRYRUN_DIR={fake.host.disk.path(module.SCRATCH)} kubeadm init phase control-plane " in script
 
 
 def test_a_manifest_that_kubeadm_leaves_empty_is_put_back(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
