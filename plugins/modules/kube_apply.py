@@ -44,7 +44,9 @@ options:
     elements: dict
     default: []
   new:
-    description: Whether the cluster cannot have any of it yet. Then nobody asks first what would change.
+    description: >-
+      Whether the cluster cannot have any of it yet. Then nobody asks first what would change, and a control plane uses
+      its own API server.
     type: bool
     default: false
   proxy:
@@ -98,11 +100,21 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import apply, charts
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core import paths
+from ..module_utils.core.addresses import join_host_port
+from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.host import proxy
+from ..module_utils.kubeadm import disk_facts
 
 REQUEST_SECONDS = 30
+
+
+def server(params: Json, disk: Disk) -> str | None:
+    """This host's API server for a new cluster, whose virtual address comes some seconds later. Else the endpoint."""
+    api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
+    return f"https://{join_host_port(*api)}" if api and params["kubeconfig"] == paths.ADMIN_CONF else None
 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
@@ -136,7 +148,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["url"]]))
-    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
+    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"], server(module.params, Disk()), REQUEST_SECONDS)
     finish(module, lambda: converge(module.params, module.check_mode, kubectl))
 
 

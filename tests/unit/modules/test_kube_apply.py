@@ -12,8 +12,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import charts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_apply
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 OBJECT: dict[str, Any] = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
@@ -39,6 +41,18 @@ def test_a_difference_is_shown_and_applied(tmp_path: Path) -> None:
         "applied": ["namespace/a applied"],
     }
     assert all("--field-manager=quorum.kubernetes" in line and "--force-conflicts" in line for line in runner.lines())
+
+
+@pytest.mark.parametrize(
+    ("new", "address", "server"),
+    [(True, "fd00::11", "https://[fd00::11]:8443"), (True, "", None), (False, "10.0.0.11", None)],
+)
+def test_a_new_cluster_is_asked_on_this_control_plane(tmp_path, new, address, server):
+    host = Host(tmp_path)
+    if address:
+        host.write(paths.API_SERVER_MANIFEST, f"- --advertise-address={address}\n- --secure-port=8443\n")
+    assert kube_apply.server({"new": new, "kubeconfig": paths.ADMIN_CONF}, host.disk) == server
+    assert kube_apply.server({"new": new, "kubeconfig": "/root/another.conf"}, host.disk) is None
 
 
 def test_what_a_new_cluster_cannot_have_is_not_compared(tmp_path: Path) -> None:
