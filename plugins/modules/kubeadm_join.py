@@ -65,8 +65,8 @@ options:
     default: true
   after:
     description:
-      - Addresses of control planes that join at the same time, and whose members of etcd come first. This host makes
-        its certificates meanwhile. It fails if one of them does not vote after five minutes.
+      - Addresses of control planes whose members of etcd come before this one; the first is asked about all. This host
+        makes its certificates meanwhile. It fails if one of them does not vote after five minutes.
     type: list
     elements: str
     default: []

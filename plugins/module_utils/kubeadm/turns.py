@@ -22,7 +22,7 @@ from ..etcd import client as etcd_client
 EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
 TURN_SECONDS = 300.0
 POLL_SECONDS = 0.25
-CLIENT_PORT = 2379
+CLIENT_PORT, PEER_PORT = 2379, 2380
 
 
 def wait_for(
@@ -31,18 +31,23 @@ def wait_for(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> None:
-    """Wait until the members at these addresses vote. QuorumError if one does not in time."""
+    """Wait until the members at these addresses vote. QuorumError if one does not in time.
+
+    The first of them is asked, because a new member often answers only 7 s after it began to vote. kubeadm uses this
+    time, and then waits for its answer before it adds the next one (its phase check-etcd).
+    """
     for address in addresses:
         deadline = clock() + TURN_SECONDS
-        while not _votes(gateway, address):
+        while not _votes(gateway, addresses[0], address):
             if clock() >= deadline:
                 wrong = f"this host has not joined, because etcd on {address} does not vote after {TURN_SECONDS:g} s"
                 raise QuorumError("E2125", wrong, "correct what the run says of that control plane, and run again")
             sleep(POLL_SECONDS)
 
 
-def _votes(gateway: etcd_client.Gateway, address: str) -> bool:
+def _votes(gateway: etcd_client.Gateway, asked: str, address: str) -> bool:
     try:
-        return etcd_client.local_member(gateway, f"https://{join_host_port(address, CLIENT_PORT)}").healthy
+        members = etcd_client.read_members(gateway, f"https://{join_host_port(asked, CLIENT_PORT)}")
     except QuorumError:
         return False
+    return any(f"https://{join_host_port(address, PEER_PORT)}" in one.peer_urls and not one.learner for one in members)

@@ -71,8 +71,10 @@ __control_plane_join_settings:
     certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
     ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"
     timeout: "{{ control_plane_timeout }}"
-    # In the order in which Ansible begins. With few forks a host would else wait for one that cannot begin.
     after: >-
-      {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
-         | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip')
-         if quorum_plan.hosts is defined else [] }}
+      {{ [quorum_plan.hosts[quorum_plan.first_control_plane].node_ip] + __control_plane_before if __control_plane_before else [] }}
+# In the order in which Ansible begins. With few forks a host would else wait for one that cannot begin.
+__control_plane_before: >-
+  {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
+     | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') | list
+     if quorum_plan.hosts is defined else [] }}

@@ -3,33 +3,42 @@
 
 """A control plane waits until the members before it vote, but not for ever."""
 
-from types import SimpleNamespace
-
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import turns
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
 
-@pytest.mark.parametrize(("first", "second", "waited"), [(0, 0, 0), (10, 25, 25), (250, 500, 500)])
-def test_each_member_before_has_its_own_time(monkeypatch, first, second, waited):
-    clock = FakeClock()
-    promoted = {"https://10.0.0.12:2379": first, "https://[fd00::13]:2379": second}
+class Etcd:
+    """Its first member answers from the fifth second on. Each other one is a learner for three seconds."""
 
-    def local_member(_gateway, endpoint):
-        left = promoted[endpoint] - sum(clock.slept)
-        if left > 1:
-            raise QuorumError("E2340", "a learner")
-        return SimpleNamespace(healthy=left <= 0)
+    def __init__(self, promoted):
+        self.clock, self._promoted = FakeClock(), {"10.0.0.1": 0, **promoted}
 
-    monkeypatch.setattr(turns.etcd_client, "local_member", local_member)
-    turns.wait_for(["10.0.0.12", "fd00::13"], None, clock, clock.sleep)
-    assert sum(clock.slept) == waited
+    def call(self, endpoint, _path, _body):
+        now = sum(self.clock.slept)
+        if endpoint != "https://10.0.0.1:2379" or now < 5:
+            raise QuorumError("E2340", "no answer")
+        members = [
+            {"ID": str(number), "peerURLs": [f"https://{host}:2380"], "isLearner": now < promoted}
+            for number, (host, promoted) in enumerate(self._promoted.items(), 1)
+            if now >= promoted - 3
+        ]
+        return {"members": members}
+
+    def wait_for(self, *addresses):
+        turns.wait_for(["10.0.0.1", *addresses], self, self.clock, self.clock.sleep)
 
 
-def test_nobody_asks_for_a_second_learner_when_the_time_is_over(monkeypatch):
-    clock = FakeClock()
-    monkeypatch.setattr(turns.etcd_client, "local_member", lambda *_: SimpleNamespace(healthy=False))
+@pytest.mark.parametrize(("second", "third", "waited"), [(0, 0, 5), (10, 25, 25), (250, 500, 500)])
+def test_each_member_before_has_its_own_time_and_need_not_serve_clients_yet(second, third, waited):
+    etcd = Etcd({"10.0.0.12": second, "[fd00::13]": third})
+    etcd.wait_for("10.0.0.12", "fd00::13")
+    assert sum(etcd.clock.slept) == waited
+
+
+def test_nobody_asks_for_a_second_learner_when_the_time_is_over():
+    etcd = Etcd({"10.0.0.120": 0, "10.0.0.12": 1000})
     with pytest.raises(QuorumError, match=r"E2125 .* 10\.0\.0\.12 "):
-        turns.wait_for(["10.0.0.12", "10.0.0.13"], None, clock, clock.sleep)
-    assert sum(clock.slept) == 300
+        etcd.wait_for("10.0.0.12", "10.0.0.13")
+    assert sum(etcd.clock.slept) == 305

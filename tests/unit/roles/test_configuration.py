@@ -74,7 +74,7 @@ def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
     assert upload["run_once"] is True
 
 
-@pytest.mark.parametrize(("host", "after"), [("cp3", []), ("cp2", ["10.0.0.13"])])
+@pytest.mark.parametrize(("host", "after"), [("cp3", []), ("cp2", ["10.0.0.11", "10.0.0.13"])])
 def test_control_planes_take_turns_in_the_order_of_the_play(host, after):
     given = {"quorum_plan": world().plan(), "ansible_play_batch": ["w1", "cp3", "cp2"], "inventory_hostname": host}
     assert render("control_plane", "__control_plane_join_settings.control_plane.after", **given) == after
