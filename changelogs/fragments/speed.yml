@@ -10,4 +10,4 @@ bugfixes:
   - "cost - a task that was skipped counts as no round trip."
   - "backup.yml and restore.yml - a web server on a node does not stop them where the add-on gateway is chosen (E0820)."
   - "cluster.yml - members of a new etcd are added in turns. Refused requests kept etcd 3.7 busy after an early restart."
-  - "timeline - a slow task that failed does not say that there was nothing to change."
+  - "timeline - a slow task says ``failed`` or ``ok``, and no longer that there was nothing to change."

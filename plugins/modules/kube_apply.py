@@ -101,7 +101,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api import apply, charts
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core import paths
-from ..module_utils.core.addresses import join_host_port
+from ..module_utils.core.addresses import server_url
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import SubprocessRunner
@@ -114,7 +114,7 @@ REQUEST_SECONDS = 30
 def server(params: Json, disk: Disk) -> str | None:
     """This host's API server for a new cluster, whose virtual address comes some seconds later. Else the endpoint."""
     api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
-    return f"https://{join_host_port(*api)}" if api and params["kubeconfig"] == paths.ADMIN_CONF else None
+    return server_url(*api) if api and params["kubeconfig"] == paths.ADMIN_CONF else None
 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:

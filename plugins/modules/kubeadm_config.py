@@ -124,7 +124,8 @@ PHASES = {
     "kube-scheduler": ["control-plane", "scheduler"],
 }
 # On the same file system as the certificates, so that a finished one is moved in one step.
-SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-settings"
+# It serves all components. With this name, a folder that an earlier release has left goes too.
+SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
 
 
 class Host:
@@ -182,7 +183,7 @@ class Host:
             return [f"{address.netloc} is no endpoint of this cluster: {reason}"] if reason else []
 
         fix = "let it lead to the API servers, or correct the endpoint; the old one still works; then run again"
-        wait_until(lacks, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, interval=1.0, sleep=self._sleep)
+        wait_until(lacks, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
 
     def _static_pod(self, name: str, wanted: Configuration) -> None:
         """Give a static pod its new manifest. Nothing ends before kubeadm has shown that it can make it."""
@@ -302,7 +303,7 @@ class Host:
             raise
 
     def _wait(self, lacks: Callable[[], list[str]], fix: str = kubelet.PUT_BACK) -> None:
-        wait_until(lacks, list, self._timeout, "E2572", fix, sleep=self._sleep)
+        wait_until(lacks, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
 
     def _certificate_lacks(self, wanted: Configuration) -> list[str]:
         lacking = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), wanted)

@@ -106,7 +106,8 @@ class Timeline:
         if not task.hosts(CHANGED) and (seconds < SLOW_TASK or not task.done):
             return []
         states = [state for state in (FAILED, UNREACHABLE, CHANGED) if task.hosts(state)]
-        outcome = ", ".join(f"{state} {host_list(task.hosts(state))}" for state in states) or "nothing to change"
+        # A task that waits, or that undoes what the one before did, has worked though it reports no change.
+        outcome = ", ".join(f"{state} {host_list(task.hosts(state))}" for state in states) or OK
         return [f"{duration(seconds):>13}  {task.title}: {outcome}"]
 
     def begin(self, host: str, identity: str) -> None:

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..core.addresses import join_host_port
+from ..core.addresses import etcd_peer_url
 from ..core.errors import QuorumError
 from .members import ClusterView
 
@@ -25,7 +25,7 @@ def peer_url(member: Mapping[str, Any]) -> str:
     """A member's peer URL. By default it is port 2380 of its address."""
     if not member.get("name") or not (member.get("peer_url") or member.get("address")):
         raise QuorumError("E2330", f"the member {dict(member)} has no name, or neither peer_url nor address")
-    return str(member.get("peer_url") or f"https://{join_host_port(str(member['address']), 2380)}")
+    return str(member.get("peer_url") or etcd_peer_url(str(member["address"])))
 
 
 def initial_cluster(members: Sequence[Mapping[str, Any]]) -> str:

@@ -16,7 +16,7 @@ from collections.abc import Callable
 from ..api import nodes
 from ..api.kubectl import Kubectl
 from ..core import paths
-from ..core.addresses import join_host_port
+from ..core.addresses import server_url
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
@@ -27,11 +27,6 @@ REQUEST_SECONDS = 5
 POLL_SECONDS = 0.5
 
 _VERSION = re.compile(r"^kubernetesVersion:\s*v?(\S+)", re.MULTILINE)
-
-
-def server_url(host: str, port: str) -> str:
-    """The URL of an API server."""
-    return f"https://{join_host_port(host, port)}"
 
 
 def readyz(

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from ..api import addons
 from ..api.kubectl import Kubectl
 from ..core import paths
-from ..core.addresses import join_host_port
+from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
@@ -81,7 +81,7 @@ def _servers(disk: Disk) -> dict[str, str]:
     """The servers in the kubeconfigs of this host, without that of a kubelet which asks the API server beside it."""
     found = {name: kubeconfigs.server(disk.read(path)) for name, path in kubeconfigs.FILES.items()}
     api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST))
-    if api and found["kubelet.conf"] == f"https://{join_host_port(*api)}":
+    if api and found["kubelet.conf"] == server_url(*api):
         del found["kubelet.conf"]
     return {name: url for name, url in found.items() if url}
 

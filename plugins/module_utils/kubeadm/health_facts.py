@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 from ..api import nodes, overview, pods, service_path
 from ..api.kubectl import Kubectl
 from ..core import last_words, paths
+from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
@@ -114,7 +115,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         if asked.probe and pod_probe.possible(disk):
             jobs["pod"] = lambda: from_pod(runner, disk, configuration, overlay.state(addresses, disk))
     # kubeadm lets the kubelet of a control plane use its own API server.
-    if on_disk.server and on_disk.server != cluster_facts.server_url(*(on_disk.api or ("", ""))):
+    if on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))):
         jobs["endpoint"] = lambda: endpoint(on_disk.server, disk)
     if on_disk.api:
         jobs.update(cluster(runner, disk, on_disk.api, asked))

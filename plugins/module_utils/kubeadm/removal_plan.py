@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 
 from ..api.nodes import CONTROL_PLANE_ROLE
-from ..core.addresses import join_host_port
+from ..core.addresses import etcd_peer_url
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..etcd.quorum import ControlPlane, MemberView, Step, decide, find_member
@@ -23,8 +23,6 @@ DEAD_CONTROL_PLANE = "dead_control_plane"
 NOTHING = "nothing"
 
 ORDER = (NOTHING, WORKER, DEAD_CONTROL_PLANE, CONTROL_PLANE)
-
-PEER_PORT = 2380
 
 
 @dataclass(frozen=True)
@@ -41,7 +39,7 @@ class Leaving:
     @property
     def peer_url(self) -> str:
         """The peer URL of its etcd member. A member that never started has no name and is known by this alone."""
-        return f"https://{join_host_port(self.address, PEER_PORT)}"
+        return etcd_peer_url(self.address)
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 
-from ..core.addresses import join_host_port
+from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..core.errors import QuorumError
 from ..etcd import client as etcd_client
 
@@ -22,7 +22,6 @@ from ..etcd import client as etcd_client
 EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
 TURN_SECONDS = 300.0
 POLL_SECONDS = 0.25
-CLIENT_PORT, PEER_PORT = 2379, 2380
 
 
 def wait_for(
@@ -47,7 +46,7 @@ def wait_for(
 
 def _votes(gateway: etcd_client.Gateway, asked: str, address: str) -> bool:
     try:
-        members = etcd_client.read_members(gateway, f"https://{join_host_port(asked, CLIENT_PORT)}")
+        members = etcd_client.read_members(gateway, etcd_client_url(asked))
     except QuorumError:
         return False
-    return any(f"https://{join_host_port(address, PEER_PORT)}" in one.peer_urls and not one.learner for one in members)
+    return any(etcd_peer_url(address) in one.peer_urls and not one.learner for one in members)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ..core import versions
-from ..core.addresses import join_host_port
+from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..etcd.release import default_version
 from ..host.images import missing_images
 from ..inventory.model import Inventory, IPNetwork, parse_address
@@ -31,9 +31,6 @@ NO_ACTION = "none"
 #: The kind of kubeadm's documents for each action that needs some.
 _KINDS = {INIT: "init", JOIN_CONTROL_PLANE: "join", JOIN_WORKER: "join"}
 UNKNOWN = "unknown"
-
-_ETCD_CLIENT_PORT = 2379
-_ETCD_PEER_PORT = 2380
 
 
 def node_addresses(inventory: Inventory, host: str, facts: Facts | None) -> list[str]:
@@ -120,7 +117,7 @@ def _has_member(view: Facts, name: str, of: Facts) -> bool:
     """Whether `view` lists an etcd member of the host `of`, by name or by peer URL."""
     found = mapping(view.cluster or {}, "etcd").get("members")
     members = [member for member in found if isinstance(member, dict)] if isinstance(found, (list, tuple)) else []
-    urls = {f"https://{join_host_port(one.address, _ETCD_PEER_PORT)}" for one in of.addresses}
+    urls = {etcd_peer_url(one.address) for one in of.addresses}
     return any(
         text(member, "name") == name or urls.intersection(member.get("peer_urls") or ()) for member in members if name
     )
@@ -194,8 +191,8 @@ def external_etcd(inventory: Inventory, addresses: Mapping[str, str]) -> dict[st
             "host": host,
             "name": host,
             "address": addresses.get(host, ""),
-            "client_url": f"https://{join_host_port(addresses.get(host, ''), _ETCD_CLIENT_PORT)}",
-            "peer_url": f"https://{join_host_port(addresses.get(host, ''), _ETCD_PEER_PORT)}",
+            "client_url": etcd_client_url(addresses.get(host, "")),
+            "peer_url": etcd_peer_url(addresses.get(host, "")),
         }
         for host in inventory.etcd_hosts
     ]

@@ -69,7 +69,7 @@ def test_a_slow_task_has_a_line(timeline: Timeline, clock: Clock) -> None:
     timeline.start_task("1", "A")
     clock.time += 7
     timeline.finish("cp1", "1", OK)
-    assert timeline.end_task() == ["        7.0 s  A: nothing to change"]
+    assert timeline.end_task() == ["        7.0 s  A: ok"]
 
 
 @pytest.mark.parametrize(

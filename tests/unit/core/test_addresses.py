@@ -5,7 +5,13 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses import canonical, join_host_port
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses import (
+    canonical,
+    etcd_client_url,
+    etcd_peer_url,
+    join_host_port,
+    server_url,
+)
 
 
 @pytest.mark.parametrize(
@@ -18,3 +24,9 @@ def test_names_have_one_spelling(name: str, expected: str) -> None:
 
 def test_an_ipv6_address_before_a_port_is_in_brackets() -> None:
     assert [join_host_port(host, 2380) for host in ("etcd1", "fd00::1")] == ["etcd1:2380", "[fd00::1]:2380"]
+
+
+def test_urls_of_servers() -> None:
+    assert server_url("10.0.0.11", "6443") == "https://10.0.0.11:6443"
+    assert etcd_client_url("10.0.0.11") == "https://10.0.0.11:2379"
+    assert etcd_peer_url("fd00::1") == "https://[fd00::1]:2380"

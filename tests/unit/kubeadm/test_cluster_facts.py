@@ -68,8 +68,3 @@ def test_flannel_is_found_also_where_its_old_manifest_put_it() -> None:
         {"namespace": "kube-system", "backend": "", **common},
         {},
     ]
-
-
-def test_urls() -> None:
-    assert cluster_facts.server_url("10.0.0.11", "6443") == "https://10.0.0.11:6443"
-    assert cluster_facts.server_url("fd00::1", "6443") == "https://[fd00::1]:6443"
