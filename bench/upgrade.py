@@ -20,8 +20,6 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from bench.precedence import servers_first
-from lab.podman import listed
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
 from tests.support import remote
@@ -29,6 +27,7 @@ from tests.support.inventory import Host, node_ip, node_name, read_inventory
 from tests.support.kube_api import KubeConfig
 from tests.support.life import Life
 from tests.support.nodes import Lab
+from tests.support.precedence import servers_first
 from tests.support.watch import Watch
 
 TARGET = release_of(DEFAULT_KUBERNETES)
@@ -112,8 +111,7 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     life.name_control_planes(*life.every_control_plane)
     config = build(life)
     life.ask_for(TARGET.kubernetes)
-    containers = [str(found["Id"]) for found in listed(("ps",), lab.name)]
-    with servers_first(containers, partial(is_ready, config)) as first:
+    with servers_first(lab.containers(), partial(is_ready, config)) as first:
         with Watch(config) as watch:
             time.sleep(REST)
             rest = watch.seen()

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import contextlib
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -11,8 +13,11 @@ from lab.sources import release_of
 from tests.support.inventory import Host, Inventory, node_name, part
 from tests.support.nodes import Lab
 from tests.support.playbook import Outcome, changed_tasks
+from tests.support.precedence import servers_first
 from tests.support.site import Site
 from tests.support.watch import Seen, Watch
+
+INTERVAL = 0.5  # seconds between requests; at 0.1 the clients and five idle control planes need more than two cores
 
 
 class Life(Site):
@@ -49,9 +54,15 @@ class Life(Site):
         assert outcome.changed == {}
         return outcome.seconds
 
+    @contextlib.contextmanager
+    def watch(self) -> Iterator[Watch]:
+        """Clients at work. etcd comes first meanwhile: it loses its leader if all machines want the processors."""
+        with servers_first(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
+            yield watch
+
     def watched(self, playbook: str, *arguments: str) -> tuple[Outcome, Seen]:
         """Run a playbook, which must succeed; what came of it, and what clients saw meanwhile."""
-        with Watch(self.config) as watch:
+        with self.watch() as watch:
             return self.succeed(playbook, *arguments), watch.seen()
 
     def unchanged(self, playbook: str, *arguments: str) -> None:

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from lab.nodes import container_name
+from lab.podman import listed
 
 ROOT = Path(__file__).resolve().parents[2]
 FAVOURED, EQUAL = 8192, 1024  # shares of the processors, which all machines of the lab use
@@ -52,6 +53,10 @@ class Lab:
     def _share(self, node: str, shares: int) -> None:
         command = ["podman", "update", f"--cpu-shares={shares}", container_name(self.name, node)]
         subprocess.run(command, capture_output=True, timeout=60, check=True)
+
+    def containers(self) -> list[str]:
+        """The IDs of the nodes that run."""
+        return [str(found["Id"]) for found in listed(("ps",), self.name)]
 
     def renew(self) -> None:
         """Remove the nodes and make new ones of the same names."""

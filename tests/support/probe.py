@@ -91,7 +91,8 @@ def refusal(status: int, body: str) -> str:
 class Probe(ABC):
     """Sends requests from a thread of its own while the `with` block runs."""
 
-    def __init__(self) -> None:
+    def __init__(self, interval: float) -> None:
+        self._interval = interval
         self._attempts: list[Attempt] = []
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._work, daemon=True)
@@ -108,7 +109,7 @@ class Probe(ABC):
 
     @abstractmethod
     def _work(self) -> None:
-        """Note an attempt every INTERVAL until `_stop` is set."""
+        """Note an attempt in each interval until `_stop` is set."""
 
     def report(self, begin: float, end: float | None = None) -> Report:
         """Figures of the requests that began at `begin` (time.monotonic()) or later, up to `end`.
@@ -157,9 +158,13 @@ class ApiProbe(Probe):
     """Requests over new connections, whether the one before was answered or not. Without `context` there is no TLS."""
 
     def __init__(
-        self, endpoint: tuple[str, int], context: ssl.SSLContext | None, requests: Iterator[Request] | None = None
+        self,
+        endpoint: tuple[str, int],
+        context: ssl.SSLContext | None,
+        requests: Iterator[Request] | None = None,
+        interval: float = INTERVAL,
     ) -> None:
-        super().__init__()
+        super().__init__(interval)
         self._endpoint = endpoint
         self._context = context
         self._requests = requests or itertools.repeat(Request())
@@ -174,7 +179,7 @@ class ApiProbe(Probe):
             task = asyncio.create_task(self._ask())
             pending.add(task)
             task.add_done_callback(pending.discard)
-            tick += INTERVAL
+            tick += self._interval
             await asyncio.sleep(max(0.0, tick - time.monotonic()))
         if pending:
             await asyncio.wait(pending)
@@ -211,8 +216,10 @@ class KeptAliveProbe(Probe):
     Go's and other HTTP clients do so too; a connection that ends while an answer is awaited is a failure.
     """
 
-    def __init__(self, endpoint: tuple[str, int], context: ssl.SSLContext, path: str = "/readyz") -> None:
-        super().__init__()
+    def __init__(
+        self, endpoint: tuple[str, int], context: ssl.SSLContext, path: str = "/readyz", interval: float = INTERVAL
+    ) -> None:
+        super().__init__(interval)
         self._path = path
         self._connection = http.client.HTTPSConnection(*endpoint, context=context, timeout=TIMEOUT)
 
@@ -226,7 +233,7 @@ class KeptAliveProbe(Probe):
                 self._connection.close()
                 error = type(failure).__name__
             self._attempts.append(Attempt(begin, time.monotonic(), error))
-            tick = max(tick + INTERVAL, time.monotonic())
+            tick = max(tick + self._interval, time.monotonic())
             time.sleep(max(0.0, tick - time.monotonic()))
         self._connection.close()
 

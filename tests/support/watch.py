@@ -14,14 +14,14 @@ from types import TracebackType
 from typing import Any
 
 from tests.support.kube_api import KubeApi, KubeConfig
-from tests.support.probe import ApiProbe, KeptAliveProbe, Probe, Report, Request
+from tests.support.probe import INTERVAL, ApiProbe, KeptAliveProbe, Probe, Report, Request
 from tests.support.writer import Writer
 
 NAMESPACE = "quorum-watch"
 FOLDER = f"/api/v1/namespaces/{NAMESPACE}/configmaps"
 OBJECTS = [f"probe-{number}" for number in range(50)]  # so many that no update meets another of the same object
 MAY_FAIL = 40.0  # of 4,000 on any machine, also one that nine nodes keep busy; the figures say what was seen
-STEADY = 30  # answers in a row after which the API counts as working
+STEADY = 30  # answers in a row, at 100 ms, after which the API counts as working
 
 
 @dataclass(frozen=True)
@@ -32,6 +32,7 @@ class Seen:
     acknowledged: int
     refused: int
     lost: tuple[str, ...]
+    interval: float = INTERVAL
 
     def __str__(self) -> str:
         requests = "; ".join(f"{kind}: {report}" for kind, report in self.reports.items())
@@ -39,8 +40,12 @@ class Seen:
 
     @property
     def failed_of_4000(self) -> float:
-        """How many of 4,000 requests failed, of the kind that fared worst; fewer requests count as 4,000."""
-        return max(4000 * report.failed / max(report.sent, 4000) for report in self.reports.values())
+        """How many of 4,000 requests failed, of the kind that fared worst; fewer requests count as 4,000.
+
+        A request of slower clients counts for all that those at 100 ms would have sent in its interval.
+        """
+        fewest = 4000 * INTERVAL / self.interval
+        return max(4000 * report.failed / max(report.sent, fewest) for report in self.reports.values())
 
     @property
     def longest_gap(self) -> float:
@@ -55,16 +60,17 @@ class Seen:
 class Watch:
     """Asks, reads, updates and writes objects through the cluster's endpoint while the `with` block runs."""
 
-    def __init__(self, config: KubeConfig) -> None:
+    def __init__(self, config: KubeConfig, interval: float = INTERVAL) -> None:
+        self._interval = interval
         self._api = KubeApi(config)
         login = config.login()
         reads = [Request(f"{FOLDER}/{name}") for name in OBJECTS]
         self._probes: dict[str, Probe] = {
-            "GET /readyz": ApiProbe(config.endpoint, config.trust()),
-            "GET": ApiProbe(config.endpoint, login, itertools.cycle(reads)),
-            "PUT": ApiProbe(config.endpoint, login, updates()),
+            "GET /readyz": ApiProbe(config.endpoint, config.trust(), interval=interval),
+            "GET": ApiProbe(config.endpoint, login, itertools.cycle(reads), interval),
+            "PUT": ApiProbe(config.endpoint, login, updates(), interval),
             # Not /readyz, where an API server that ends says so while it still answers everything else.
-            "kept alive": KeptAliveProbe(config.endpoint, login, reads[0].path),
+            "kept alive": KeptAliveProbe(config.endpoint, login, reads[0].path, interval),
         }
         self._writer = Writer(config, NAMESPACE)
         self._running = contextlib.ExitStack()
@@ -91,14 +97,14 @@ class Watch:
         """Wait until every kind of request is answered again and again."""
         now = time.monotonic()
         for probe in self._probes.values():
-            probe.wait_answers(STEADY, timeout=timeout, since=now)
+            probe.wait_answers(round(STEADY * INTERVAL / self._interval), timeout=timeout, since=now)
 
     def seen(self) -> Seen:
         """What clients saw since the block began, once the API answers."""
         end = time.monotonic()
         reports = {kind: probe.report(self._begin, end) for kind, probe in self._probes.items()}
         lost = tuple(self._writer.lost())
-        return Seen(reports, len(self._writer.acknowledged), self._writer.failed, lost)
+        return Seen(reports, len(self._writer.acknowledged), self._writer.failed, lost, self._interval)
 
 
 def updates() -> Iterator[Request]:

@@ -71,8 +71,10 @@ def test_nothing_moves_without_a_confirmation(site: Growing, figure: Figure) -> 
 def test_one_control_plane_alone_becomes_three_behind_load_balancers(site: Growing, figure: Figure) -> None:
     old = [site.host("cp1")]
     before = snapshot.take_of(old)
-    with site.lab.favoured("cp1"):  # it serves alone while five new machines are prepared
-        outcome, seen = site.watched("cluster.yml", CONFIRM + endpoint(site.inventory))
+    # cp1 serves alone while five new machines are prepared.
+    with site.lab.favoured("cp1"), Watch(site.config) as watch:
+        outcome = site.succeed("cluster.yml", CONFIRM + endpoint(site.inventory))
+        seen = watch.seen()
     lines = snapshot.differences(before, snapshot.take_of(old))
     restarts = [line for line in lines if any(name in line for name in RESTARTS)]
     figure(f"one became three in {outcome.seconds:.0f} s, {len(restarts)} restarts of API server and etcd: {seen}")

@@ -17,7 +17,7 @@ from tests.support.inventory import Host, node_name
 from tests.support.killing import kill_at
 from tests.support.life import Life
 from tests.support.resume import Moment
-from tests.support.watch import MAY_FAIL, Watch
+from tests.support.watch import MAY_FAIL
 from tests.support.workload import Workload
 
 TARGET = release_of(DEFAULT_KUBERNETES)
@@ -86,7 +86,7 @@ def test_nobody_notices_the_upgrade_though_its_runs_are_killed_and_a_budget_forb
     first_worker, second_worker = life.inventory.group("kube_node")
     workload = Workload(life.api)
     workload.start(may_miss=0)
-    with Watch(life.config) as watch:
+    with life.watch() as watch:
         upgraded = kill_at(moment(first, NEW_API_SERVER), life, "upgrade.yml")
         left_out = {host.name: [node_name(first)] for host in life.inventory.load_balancers}
         assert balancers.drained(life.inventory) == left_out

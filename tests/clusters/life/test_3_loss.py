@@ -10,7 +10,7 @@ from tests.support import remote, snapshot
 from tests.support.figures import Figure
 from tests.support.inventory import Host
 from tests.support.life import Life
-from tests.support.watch import MAY_FAIL, Seen, Watch
+from tests.support.watch import MAY_FAIL, Seen
 
 FAILOVER = 20.0  # seconds; bounds the loss of etcd's leader on a busy machine, the figure is what counts
 REPLACED = 300.0  # seconds, the promise
@@ -25,7 +25,7 @@ def victim(life: Life) -> Host:
 def loss(life: Life, victim: Host) -> Seen:
     """What clients saw while the machine lost its power."""
     remote.forget(victim)
-    with Watch(life.config) as watch:
+    with life.watch() as watch:
         life.lab.node("kill", victim.name)
         watch.wait_answers(timeout=90)
         return watch.seen()

@@ -18,7 +18,7 @@ from tests.support.killing import kill_before
 from tests.support.kube_api import node_ready
 from tests.support.life import Life
 from tests.support.waiting import wait_until
-from tests.support.watch import MAY_FAIL, Watch
+from tests.support.watch import MAY_FAIL
 
 MISSED = 120.0  # seconds until the cluster must have missed a kubelet; it gives one 50
 
@@ -68,7 +68,7 @@ def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_cle
     staying = [host for host in life.inventory.kubernetes_hosts if host not in (*leaving, dead)]
     remove = f"--extra-vars=kube_remove_hosts={','.join(host.name for host in (*leaving, dead))}"
     before = snapshot.take_of(staying)
-    with Watch(life.config) as watch:
+    with life.watch() as watch:
         killed = kill_before(
             "Remove the control planes", "Take Kubernetes off the host", life, "remove_node.yml", remove
         )

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import itertools
+from dataclasses import replace
 
 import pytest
 
@@ -24,6 +25,13 @@ def test_the_kind_that_fared_worst_counts() -> None:
 
 def test_few_requests_count_as_4000() -> None:
     assert _seen(GET=Report(100, 1, 0.1, ())).failed_of_4000 == 1
+
+
+@pytest.mark.parametrize(("sent", "expected"), [(100, 40), (800, 40), (1600, 20)])
+def test_an_outage_of_four_seconds_weighs_the_same_for_slower_clients(sent: int, expected: int) -> None:
+    quick = _seen(GET=Report(5 * sent, 40, 4.0, ()))
+    slow = replace(_seen(GET=Report(sent, 8, 4.0, ())), interval=0.5)
+    assert (quick.failed_of_4000, slow.failed_of_4000) == pytest.approx((expected, expected))
 
 
 def test_gaps_are_compared_with_those_at_rest() -> None:

@@ -9,8 +9,8 @@ import shutil
 
 import pytest
 
-from bench import precedence
-from bench.precedence import GROUP, Precedence, servers_first
+from tests.support import precedence
+from tests.support.precedence import GROUP, Precedence, servers_first
 
 NODE = "libpod_parent/libpod-c0ffee/system.slice"
 OWN = os.getpid()

@@ -57,8 +57,11 @@ class Precedence:
 
 
 @contextlib.contextmanager
-def servers_first(containers: Collection[str], is_ready: Callable[[str], bool]) -> Iterator[bool]:
-    """Keep up the precedence while the block runs. Yields False where that is not possible, with cgroup v2."""
+def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] = lambda _: False) -> Iterator[bool]:
+    """Keep up the precedence while the block runs. Yields False where that is not possible, with cgroup v2.
+
+    Without `is_ready` no API server comes first. Answers are slower then, but a playbook takes half the time.
+    """
     if not (CPU_GROUPS / "cpu.shares").exists():
         yield False
         return
