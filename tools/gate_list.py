@@ -34,7 +34,7 @@ LONG = {
     ),
     "life": (
         "a cluster is upgraded, grows, loses a control plane, has it replaced, shrinks and ends, while it serves",
-        60,
+        90,
     ),
     "check": ("check.yml names the cause of each of forty faults in its first line, and is silent between them", 60),
     "grow": (

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Fifth chapter: a worker, a dead control plane and a healthy one leave by one command, whose first run is killed.
+"""Fourth chapter: a worker, a dead control plane and a healthy one leave by one command, whose first run is killed.
 
 Of the first three control planes only a replaced one is left. The worker comes back.
 """
