@@ -56,7 +56,7 @@ class Life(Site):
 
     @contextlib.contextmanager
     def watch(self) -> Iterator[Watch]:
-        """Clients at work. etcd comes first meanwhile: it loses its leader if all machines want the processors."""
+        """Clients at work. etcd comes first meanwhile: it answers too late if all machines want the processors."""
         with servers_first(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
             yield watch
 
