@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from ..core import versions
+from ..core.addresses import ETCD_CLIENT_PORT
 from ..core.paths import ETCD_DATA
 from ..etcd import lost_data
 from ..inventory.model import parse_networks
@@ -21,7 +22,6 @@ from .context import BUILD, MAINTAIN, UPGRADE, Context
 from .findings import Finding
 from .releases import target
 
-_ETCD_PORT = 2379
 _REBUILD = "build a new cluster with it and move the workloads"
 
 
@@ -92,7 +92,7 @@ def data_is_there(context: Context) -> Iterator[Finding]:
     for host, own in context.found(context.inventory.etcd_hosts or context.inventory.control_planes):
         directory = context.inventory.text("kube_etcd_data_directory") if context.inventory.etcd_hosts else ETCD_DATA
         missing = [path for path in own.unmounted if f"{directory}/".startswith(f"{path.rstrip('/')}/")]
-        serves = str(_ETCD_PORT) in own.ports  # then it has its data
+        serves = str(ETCD_CLIENT_PORT) in own.ports  # then it has its data
         if missing and not serves and context.purpose != MAINTAIN:
             wrong = f"is to be on {missing[-1]}, which fstab or a mount unit names but which is not mounted"
             yield Finding("1032", "etcd's data", "", wrong, f"mount {missing[-1]} and run again", host)
