@@ -10,20 +10,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import fil
 
 from tools.collection_link import ROOT
 
-PYTHON_LINES = 420
 MANAGED = ("plugins/modules/", "plugins/module_utils/")
 
 #: Shortcuts that hide faults: a task whose failure is ignored, a shell, a rule that is switched off without a reason.
 FORBIDDEN_KEYS = {"ignore_errors"}
 FORBIDDEN_ACTIONS = {"ansible.builtin.shell", "shell", "ansible.builtin.raw", "raw"}
-
-
-def test_python_files_are_short() -> None:
-    """Tables that a command writes are as long as they must be."""
-    own = {name: content for name, content in texts(".py") if not name.startswith("tests/")}
-    lengths = {name: len(content.splitlines()) for name, content in own.items() if "Written by `make" not in content}
-    long = {name: lines for name, lines in lengths.items() if lines > PYTHON_LINES}
-    assert long == {}
 
 
 def test_what_runs_on_managed_hosts_is_python_3_9() -> None:

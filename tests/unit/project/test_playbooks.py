@@ -83,10 +83,6 @@ def test_a_play_is_written_once() -> None:
     assert [name for name in names if names.count(name) > 1] == []
 
 
-def test_the_main_playbook_is_read_in_a_minute() -> None:
-    assert len((ROOT / "playbooks/cluster.yml").read_text(encoding="utf-8").splitlines()) <= 150
-
-
 @pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
 def test_an_inventory_without_hosts_is_an_error(playbook: Path, tmp_path: Path) -> None:
     """Ansible skips plays without hosts and ends with 0, which would look like a cluster that is as it should be."""

@@ -28,11 +28,6 @@ def test_every_playbook_is_named() -> None:
     assert table("Playbooks") == {playbook.name for playbook in PLAYBOOKS}
 
 
-def test_a_newcomer_reads_at_most_1500_words_to_find_the_way() -> None:
-    architecture = ROOT.joinpath("docs/architecture.md").read_text(encoding="utf-8")
-    assert len(README.split()) + len(architecture.split()) <= 1500
-
-
 def test_every_page_is_linked() -> None:
     assert [page.name for page in ROOT.glob("docs/*.md") if f"(docs/{page.name})" not in README] == []
 

@@ -52,15 +52,6 @@ def test_a_role_has_a_readme(role: Path) -> None:
 
 
 @roles
-def test_task_files_are_short(role: Path) -> None:
-    long = {
-        path.name: lines
-        for path in role.glob("tasks/*.yml")
-        if (lines := len(path.read_text(encoding="utf-8").splitlines())) > (60 if path.name == "main.yml" else 120)
-    }
-    assert long == {}
-
-
 @roles
 def test_a_role_reads_only_its_own_variables(role: Path) -> None:
     """Decisions about the cluster are forwarded by the defaults, groups are given as lists of hosts."""

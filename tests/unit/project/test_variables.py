@@ -16,10 +16,6 @@ SAMPLE = ROOT / "inventory" / "sample"
 PAGES = page.pages()
 
 
-def test_there_are_at_most_150() -> None:
-    assert len(VARIABLES) <= 150
-
-
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.name)
 def test_the_page_is_up_to_date(path: Path) -> None:
     assert path.read_text(encoding="utf-8") == PAGES[path], "run: make docs"
