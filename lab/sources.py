@@ -22,7 +22,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
 
 MODULES = Path(__file__).resolve().parent / "modules"
 
-CONTAINERD = "2.3.7"
+CONTAINERD = "2.4.3"
 CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.28.10"
 FLANNEL_CNI_PLUGIN = "0.9.1"

@@ -16,7 +16,7 @@ from . import releases
 
 READ = date(2026, 11, 22)
 
-DEFAULT = "1.37.1"
+DEFAULT = "1.37.3"
 """The Kubernetes of new clusters: all tests run it, the sample inventory has it, and messages propose it."""
 
 

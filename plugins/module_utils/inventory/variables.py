@@ -166,7 +166,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_containerd_version",
             "str",
-            "2.3.*",
+            "2.4.*",
             "Version of the package containerd.io. `*` stands for any ending.",
             scope=HOST,
         ),

@@ -47,7 +47,7 @@ kube_registry_mirrors: {}
 kube_package_repository: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/
 kube_package_key_url: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/Release.key
 kube_package_key_fingerprint: DE15B14486CD377B9E876E1A234654DA9A296436
-kube_containerd_version: 2.3.*
+kube_containerd_version: 2.4.*
 kube_containerd_repository:
   url: https://download.docker.com/linux/{os}
   suite: '{codename}'
