@@ -27,7 +27,9 @@
         tasks_from: plan
       vars:
         upgrade_hosts: "{{ dict(__nodes | zip(__nodes | map('extract', quorum_plan.hosts, 'node_name'))) }}"
-        __nodes: "{{ (groups['kube_control_plane'] + groups['kube_node'] | default([])) | unique }}"
+        __nodes: >-
+          {{ (groups['kube_control_plane'] + groups['kube_node'] | default([]) | select('in', groups['quorum_planned']) | list)
+             | unique }}
 
 - name: Sort the hosts
   hosts: kube_control_plane:kube_node

@@ -21,6 +21,7 @@ SCENARIOS = {
 
 #: Those of `make test-long`.
 LONG = {
+    "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 45),
     "debian13": ("Debian 13 and 12 make a cluster with IPv4 and IPv6, and leave nothing of it, not even packages", 15),
     "addons": ("each add-on does its work after an upgrade of Kubernetes, and goes without the data of users", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),

@@ -13,5 +13,6 @@ scenario:
     - side_effect
     - idempotence
     - verify
+    - verify ../../tests/clusters/bad_changes/worst_case
     - verify ../../tests/clusters/lost_data/worst_case
     - destroy

@@ -9,3 +9,13 @@
   roles:
     - role: quorum.kubernetes.handover
       when: not ansible_check_mode or quorum_plan.can_check_cluster
+
+- name: Finalize the hosts of a run that leaves out all control planes
+  hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: quorum.kubernetes.handover
+      delegate_to: "{{ quorum_plan.first_control_plane }}"
+      when: not ansible_check_mode or quorum_plan.can_check_cluster

@@ -15,3 +15,9 @@
         rolespec_validate: false
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"
+        # With --limit w3, cluster.yml learns about the cluster by delegation.
+        __preflight_delegates: "{{ __servers if __delegates and preflight_purpose == 'build' else [] }}"
+        __delegates: "{{ ansible_limit is defined and not groups['kube_control_plane'] | select('in', ansible_play_hosts_all) | list }}"
+        __servers: >-
+          {{ (groups['kube_control_plane'] + groups['load_balancer'] | default([]) + groups['etcd'] | default([]))
+             | unique | reject('in', ansible_play_hosts_all) }}

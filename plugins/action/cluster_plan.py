@@ -19,6 +19,8 @@ from ..plugin_utils import inventory_reader, say
 
 INFO = "__preflight_info"
 """The register with each host's result of `kubeadm_info`."""
+DELEGATED = "__preflight_delegated"
+"""The register of the loop over the hosts that --limit leaves out."""
 
 
 class ActionModule(ActionBase):
@@ -39,15 +41,32 @@ class ActionModule(ActionBase):
         found = {
             host: plan_facts.read(info) for host in inventory.hosts if (info := _info_of(variables["hostvars"], host))
         }
-        facts = cluster.correct_states(inventory, found)
+        delegated = _delegated(variables)
+        # Without a cluster, the hosts that --limit leaves out would have to build one first.
+        if not cluster.existing_control_planes(inventory, delegated):
+            delegated = {}
+        facts = cluster.correct_states(inventory, found | delegated)
+        in_play = set(variables["ansible_play_hosts_all"])
+        silent = (host for host in inventory.hosts if host in in_play and host not in found)
+        lost = {host: _failure_of(variables["hostvars"], host) for host in silent}
         # With --limit nobody knows which hosts the play would have.
         asked = inventory.hosts if variables.get("ansible_limit") else variables["ansible_play_hosts_all"]
         unasked = frozenset(inventory.hosts).difference(asked)
-        context = Context(inventory, facts, arguments["purpose"], time.time(), unasked)
+        context = Context(inventory, facts, arguments["purpose"], time.time(), unasked, lost, frozenset(delegated))
         result.update(say.outcome(report.check_hosts(context), "what was found on the hosts"))
         if not result["failed"]:
-            result["plan"] = cluster.make(inventory, facts, arguments["purpose"] == BUILD)
+            result["plan"] = cluster.make(inventory, facts, arguments["purpose"] == BUILD, context.delegates)
         return result
+
+
+def _delegated(variables: dict[str, Any]) -> dict[str, plan_facts.Facts]:
+    results = (variables.get(DELEGATED) or {}).get("results") or []
+    return {str(one["item"]): plan_facts.read(dict(one["host"])) for one in results if one.get("host")}
+
+
+def _failure_of(hostvars: Any, host: str) -> str:
+    registered = hostvars.raw_get(host).get(INFO) or {}
+    return "is unreachable" if registered.get("unreachable") else "failed to report its facts"
 
 
 def _info_of(hostvars: Any, host: str) -> dict[str, Any]:

@@ -94,8 +94,14 @@ plan:
       description: Labels and taints of every node.
       type: list
       elements: dict
+    rollout_order:
+      description: The hosts that are in service, in the order in which changed host settings are rolled out.
+      type: list
+      elements: str
     postponed:
-      description: Hosts whose changed settings wait for the next run, because this run replaces a lost control plane.
+      description: >-
+        Hosts whose changed settings wait for the next run, because this run replaces a lost control plane, or because
+        C(--limit) leaves out all control planes.
       type: list
       elements: str
     hosts:

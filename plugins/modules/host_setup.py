@@ -31,6 +31,27 @@ options:
     description: Options of M(quorum.kubernetes.container_images).
     type: dict
     default: {}
+  rollout:
+    description:
+      - For a host of a running cluster. Check mode ignores it.
+      - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns RV(rollout).
+        It only writes repositories and pulls images, and only if nothing else has to change.
+      - V(apply) saves a checkpoint on the host and makes the change. Every probe that passed before has to pass again
+        within C(timeout) seconds (15). Otherwise files, sysctls and package versions are rolled back and the task
+        fails. The checkpoint of an interrupted run is rolled back first.
+      - These keys choose the probes. With C(cri_socket) the runtime responds and starts a pod sandbox, and pulls
+        C(image) if its files change. The Lease of C(node_name) is renewed. A pod reaches the C(services), each a
+        C(address:port). The C(api_server) at C(address:port) is ready. With C(load_balancer), haproxy leads to a ready
+        API server and keepalived runs.
+      - A healthy API server is not changed unless one of the C(api_server_peers) is ready, if any are given. The same
+        holds for haproxy and C(load_balancer_peers).
+    type: dict
+    default: {}
+  hidden:
+    description: Texts that may be in files, but not in the output or in logs, such as passwords.
+    type: list
+    elements: str
+    default: []
   proxy:
     description: >-
       The HTTP proxy for packages and signing keys. Its URLs are never shown, not in the differences of files either.
@@ -81,10 +102,15 @@ changes:
   type: list
   elements: str
   sample: ["install chrony", "write /etc/chrony/sources.d/site.sources", "restart chrony"]
+rollout:
+  description: >-
+    After the step V(stage), V(healthy) or V(broken) if the host needs the step V(apply). Otherwise it is empty.
+  returned: success
+  type: str
+  sample: healthy
 """
 
 import contextlib
-import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
@@ -94,16 +120,15 @@ from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Json
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import files, options
-from ..module_utils.host.configuration import HostConfig, configure
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.packages import Apt, install
-from ..module_utils.host.pulls import pull_missing
+from ..module_utils.host.setup import Setup
 
 EARLIER_RUN_SECONDS = 900
 STEPS = {
     "packages": {"type": "dict", "options": options.PACKAGES},
     "configurations": {**options.ENTRIES, "options": options.CONFIGURATION},
     "images": {"type": "dict", "options": {**options.IMAGES, "images": options.WORDS}},
+    "rollout": {"type": "dict", "options": options.ROLLOUT},
 }
 """Checked here and not by AnsibleModule, which would need the documentation of three modules once more."""
 
@@ -118,29 +143,29 @@ class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Json:
     """Do all steps. The result has `failed` and `msg` if one fails, and `warnings`."""
-    checked = ArgumentSpecValidator(STEPS).validate({name: params[name] for name in STEPS})
+    checked = ArgumentSpecValidator(STEPS).validate({name: params.get(name, {}) for name in STEPS})
     if checked.error_messages:
         return {"failed": True, "msg": checked.errors.msg, "changes": [], "warnings": []}
     steps = checked.validated_parameters
-    apt = Apt(runner, check_mode, steps["packages"]["lock_timeout"], time.time())
-    host = HostConfig(runner, kernel, check_mode)
-    pulled: list[str] = []
-    result: Json = {}
-    # A module outlives a run that is killed. The next run must not pull images while this one restarts containerd.
-    pulls = steps["images"]["images"] and not check_mode
+    step = "none" if check_mode else steps["rollout"]["step"]
+    setup = Setup(runner, kernel, steps, params["proxy"] if any(params["proxy"].values()) else {}, check_mode)
+    result: Json = {"rollout": ""}
+    # A module outlives a run that is killed. The next run must not begin while this one restarts containerd.
+    exclusive = step == "apply" or (steps["images"]["images"] and not check_mode)
     try:
-        with command.sequence(EARLIER_RUN_SECONDS) if pulls else contextlib.nullcontext():
-            install(apt, steps["packages"], params["proxy"] if any(params["proxy"].values()) else {})
-            for configuration in steps["configurations"]:
-                configure(host, configuration)
-            if steps["images"]["images"]:
-                pulled = pull_missing(runner, steps["images"], check_mode)
+        with command.sequence(EARLIER_RUN_SECONDS) if exclusive else contextlib.nullcontext():
+            if step == "stage":
+                result["rollout"] = setup.stage()
+            elif step == "apply":
+                setup.apply()
+            else:
+                setup.at_once()
     except QuorumError as error:
         # Ansible neither counts nor shows the changes of a task that failed.
-        begun = "" if check_mode else "; ".join([*apt.changes, *host.changes])
-        result.update(failed=True, code=error.code, msg=f"{error} Steps up to here: {begun}." if begun else str(error))
-    changes = [*apt.changes, *host.changes, *(f"pull {image}" for image in pulled)]
-    return dict(result, changed=bool(changes), changes=changes, diff=apt.diff + host.diff, warnings=apt.warnings)
+        begun = "" if check_mode else "; ".join(setup.changes)
+        steps_taken = f". {'Attempted' if step == 'apply' else 'Steps up to here'}: {begun}."
+        result.update(failed=True, code=error.code, msg=str(error).rstrip(".") + steps_taken if begun else str(error))
+    return dict(result, changed=bool(setup.changes), changes=setup.changes, diff=setup.diff, warnings=setup.warnings)
 
 
 def main() -> None:
@@ -152,6 +177,8 @@ def main() -> None:
             "packages": {"type": "dict", "default": {}},
             "configurations": options.ENTRIES,
             "images": {"type": "dict", "default": {}},
+            "rollout": {"type": "dict", "default": {}},
+            "hidden": {**options.WORDS, "no_log": True},
             "proxy": {"type": "dict", "default": {}, "options": proxy},
         },
         supports_check_mode=True,

@@ -34,6 +34,19 @@ class Workload:
         self.allow(may_miss)
         wait_until(self._missing, timeout=READY_TIMEOUT, what="the pods of a Deployment", interval=1)
 
+    def serve(self) -> int:
+        """Start it behind a NodePort Service, and return that port."""
+        self.start(may_miss=1, served=True)
+        path = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}"
+        document = {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": {"name": NAME, "namespace": NAMESPACE},
+            "spec": {"type": "NodePort", "selector": LABELS, "ports": [{"port": PORT}]},
+        }
+        self._api.apply(path, document)
+        return int(self._api.get(path)["spec"]["ports"][0]["nodePort"])
+
     def allow(self, may_miss: int) -> None:
         """Let so many of its pods be missing from now on."""
         document = {

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
@@ -24,7 +24,8 @@ RESTORE = "restore"
 class Context:
     """The inventory, the facts of the hosts that answered, the purpose of the playbook, and the controller's clock.
 
-    `unasked` are hosts that the playbook has no question to, such as workers in a backup.
+    `unasked` are hosts that the playbook has no question to, such as workers in a backup. `lost` are hosts of the run
+    whose facts could not be gathered, with the reason. `delegates` are left out by --limit, and only gave their facts.
     """
 
     inventory: Inventory
@@ -32,6 +33,8 @@ class Context:
     purpose: str = BUILD
     now: float = 0.0
     unasked: frozenset[str] = frozenset()
+    lost: Mapping[str, str] = field(default_factory=dict)
+    delegates: frozenset[str] = frozenset()
 
     @property
     def maintains(self) -> bool:
@@ -41,7 +44,7 @@ class Context:
     @cached_property
     def plan(self) -> dict[str, Any]:
         """What cluster.yml would do. Several rules read it, and it takes a look at every host."""
-        return cluster.make(self.inventory, self.facts)
+        return cluster.make(self.inventory, self.facts, delegates=self.delegates)
 
     def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, Facts]]:
         """The hosts that answered, with their facts."""

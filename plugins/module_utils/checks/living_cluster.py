@@ -25,20 +25,6 @@ from .releases import target
 _REBUILD = "build a new cluster with it and move the workloads"
 
 
-def not_asked(context: Context) -> Iterator[Finding]:
-    """Every control plane answers. Otherwise a cluster may exist that nobody sees."""
-    silent = [host for host in context.inventory.hosts if host not in context.facts and host not in context.unasked]
-    if not context.existing() and not context.maintains:
-        for host in silent:
-            if context.inventory.is_control_plane(host):
-                fix = "make it reachable, or take it out of kube_control_plane; do not leave it out by --limit"
-                yield Finding("1012", "", "did not answer,", "and a cluster may exist there already", fix, host)
-    for host in silent:
-        if context.existing() or not context.inventory.is_control_plane(host):
-            fix = "make it reachable and run again, unless that is on purpose"
-            yield Finding("1011", "", "no answer, or left out by --limit:", "nothing is done there", fix, host)
-
-
 def api_answers(context: Context) -> Iterator[Finding]:
     """At least one API server of an existing cluster answers, so that hosts can join."""
     existing = context.existing()
@@ -333,10 +319,11 @@ def _etcd_step(context: Context, wanted: versions.Version) -> Iterator[Finding]:
 
 
 def ready(context: Context) -> Iterator[Finding]:
-    """Every node is Ready before an upgrade."""
+    """Every node is Ready before an upgrade, except workers that it does not reach. `version` checks their skew."""
     first = context.first_control_plane()
+    skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
     for node in first.cluster_nodes if first and context.purpose == UPGRADE else []:
-        if node.get("ready") is not True:
+        if node.get("ready") is not True and text(node, "name") not in skipped:
             yield Finding("1010", f"node {text(node, 'name')}", "", "is NotReady", "bring it back, or remove it")
 
 
@@ -383,7 +370,6 @@ def drift(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("1012", not_asked),
     Rule("1013", api_answers),
     Rule("1014", one_beginning),
     Rule("1031", one_cluster),

@@ -23,6 +23,7 @@ CA_CERTIFICATE = f"{PKI}/ca.crt"
 
 SNAPSHOT_TIMER = "/etc/systemd/system/quorum-etcd-snapshot.timer"
 TOOLS = "/usr/local/lib/quorum-tools"
+HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")

@@ -13,7 +13,7 @@ from ..core.module import Json
 HAPROXY = "/etc/haproxy/haproxy.cfg"
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
 
-_FRONTEND = re.compile(r"^frontend kube_api\n((?:[ \t#].*\n|\n)*)", re.MULTILINE)
+_FRONTEND = re.compile(r"^frontend kube_api(?:_clients)?\n((?:[ \t#].*\n|\n)*)", re.MULTILINE)
 _BIND = re.compile(r"^\s*bind\s+(\S+)", re.MULTILINE)
 _ADDRESSES = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_ipaddress \{\n(.*?)\}", re.MULTILINE | re.DOTALL)
 

@@ -24,15 +24,24 @@ SERVICE_TIMEOUT = 180.0
 
 
 class HostConfig:
-    """Configures one host. In check mode it only says what would change."""
+    """Configures one host. In check mode it only says what would change.
 
-    def __init__(self, runner: Runner, kernel: KernelView, check_mode: bool) -> None:
+    The `touched_*` lists name what it has changed, or would. `validates` is false where the program that would validate
+    a file is not yet the one that will read it.
+    """
+
+    def __init__(self, runner: Runner, kernel: KernelView, check_mode: bool, validates: bool = True) -> None:
         self._runner = runner
+        self._validates = validates
         self._kernel = kernel
         self._check_mode = check_mode
         self.changes: list[str] = []
         self.diff: list[dict[str, str]] = []
         self.services: dict[str, list[str]] = {}
+        self.touched_paths: list[str] = []
+        self.touched_sysctls: list[str] = []
+        self.touched_modules: list[str] = []
+        self.known_services: list[WantedService] = []
         self._changed_paths: set[str] = set()
 
     def load_modules(self, names: list[str]) -> None:
@@ -41,6 +50,7 @@ class HostConfig:
             if self._kernel.has_module(name):
                 continue
             self.changes.append(f"load the kernel module {name}")
+            self.touched_modules.append(name)
             if not self._check_mode:
                 fix = f"install the package with the kernel's modules, or a kernel that has {name}"
                 run_checked(self._runner, ["modprobe", name], "E2403", fix, timeout=30)
@@ -58,13 +68,14 @@ class HostConfig:
         verb = "write" if host_files.content_differs(file, seen) else "set the owner and mode of"
         self.changes.append(f"{verb} {file.path}")
         self.diff.append(host_files.diff_of(file, seen))
+        self.touched_paths.append(file.path)
         if host_files.content_differs(file, seen):
             self._changed_paths.add(file.path)
         if not self._check_mode:
             host_files.put(file, seen)
 
     def _validate(self, file: WantedFile) -> None:
-        if not file.validate:
+        if not (file.validate and self._validates):
             return
         with tempfile.TemporaryDirectory() as directory:
             candidate = os.path.join(directory, os.path.basename(file.path))
@@ -74,7 +85,8 @@ class HostConfig:
             return
         if not result.ok:
             lines = (result.stderr or result.stdout).replace(candidate, file.path).strip().splitlines()
-            raise QuorumError("E2404", f"the new {file.path} is not valid: {' | '.join(lines[:4]) or result.reason()}")
+            reason = host_files.without_logins(" | ".join(lines[:4]) or result.reason())
+            raise QuorumError("E2404", f"the new {file.path} is not valid: {reason}")
 
     def remove_files(self, paths: list[str]) -> None:
         """Remove files that must not exist."""
@@ -82,6 +94,7 @@ class HostConfig:
             if not os.path.lexists(path):
                 continue
             self.changes.append(f"remove {path}")
+            self.touched_paths.append(path)
             self._changed_paths.add(path)
             if not self._check_mode:
                 os.unlink(path)
@@ -92,6 +105,7 @@ class HostConfig:
             if same_value(value, self._kernel.sysctl(name)):
                 continue
             self.changes.append(f"set {name} to {value}")
+            self.touched_sysctls.append(name)
             if self._check_mode:
                 continue
             try:
@@ -135,6 +149,7 @@ class HostConfig:
 
     def settle_services(self, wanted: list[WantedService]) -> None:
         """Start, stop, restart, reload, enable and disable services where needed."""
+        self.known_services += wanted
         seen = {service.name: self._show(service.name) for service in wanted}
         if any(state.needs_daemon_reload for state in seen.values()):
             self.changes.append("read the unit files again")

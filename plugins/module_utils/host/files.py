@@ -20,6 +20,8 @@ from typing import Any
 from ..core.errors import QuorumError
 
 _LOGIN = re.compile(r"(?<=://)[^/\s]+(?=@)")
+# Credentials in containerd's configuration, also where a log has the file's text with escapes.
+_CREDENTIAL = re.compile(r"""(\b(?:password|auth|identitytoken|authorization)["']?\s*=\s*)(?:(?!\\n).)+""", re.I)
 
 
 @dataclass(frozen=True)
@@ -46,8 +48,8 @@ class SeenFile:
 
 
 def without_logins(text: str) -> str:
-    """The text without the names, passwords and tokens in its URLs."""
-    return _LOGIN.sub("********", text)
+    """The text without the names, passwords and tokens in its URLs, and without credentials of registries."""
+    return _CREDENTIAL.sub(r"\1********", _LOGIN.sub("********", text))
 
 
 def content_differs(wanted: WantedFile, seen: SeenFile) -> bool:

@@ -63,3 +63,17 @@ IMAGES = {
     "timeout": {"type": "int", "default": 600},
     "cri_socket": {"type": "str", "default": "unix:///run/containerd/containerd.sock"},
 }
+
+_OPTIONAL_TEXT = {"type": "str", "default": ""}
+ROLLOUT = {
+    "step": {"type": "str", "choices": ["none", "stage", "apply"], "default": "none"},
+    "cri_socket": _OPTIONAL_TEXT,
+    "image": _OPTIONAL_TEXT,
+    "node_name": _OPTIONAL_TEXT,
+    "services": WORDS,
+    "api_server": _OPTIONAL_TEXT,
+    "api_server_peers": WORDS,
+    "load_balancer": {"type": "bool", "default": False},
+    "load_balancer_peers": WORDS,
+    "timeout": {"type": "int", "default": 15},
+}

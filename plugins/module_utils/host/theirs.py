@@ -9,11 +9,10 @@ import re
 
 from ..core.disk import Disk
 from ..core.module import Json
-from . import apt
+from . import apt, containerd_edits
 from .balancer_files import HAPROXY, KEEPALIVED
 
 CONTAINERD = "/etc/containerd/config.toml"
-CONTAINERD_MORE = "/etc/containerd/conf.d"
 NETWORKS = "/etc/cni/net.d"
 
 DISTRIBUTIONS = {
@@ -52,7 +51,8 @@ def read(disk: Disk) -> Json:
         "networks": [name for name in disk.names(NETWORKS) if name.endswith((".conf", ".conflist", ".json"))],
         "haproxy": haproxy(disk.read(HAPROXY)),
         "keepalived": keepalived(disk.read(KEEPALIVED)),
-        "containerd": containerd("\n".join(map(disk.read, _containerd_files(disk)))),
+        "containerd": containerd(disk.read(CONTAINERD)),
+        "containerd_edits": containerd_edits.manual(disk.read(CONTAINERD)),
     }
 
 
@@ -62,11 +62,6 @@ def distribution(disk: Disk) -> str:
     return next(
         (name for name, own in DISTRIBUTIONS.items() if units.intersection(f"{one}.service" for one in own)), ""
     )
-
-
-def _containerd_files(disk: Disk) -> list[str]:
-    """containerd's configuration, and the files that it imports by default."""
-    return [CONTAINERD, *(f"{CONTAINERD_MORE}/{name}" for name in disk.names(CONTAINERD_MORE))]
 
 
 def containerd(text: str) -> list[str]:

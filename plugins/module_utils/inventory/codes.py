@@ -289,12 +289,14 @@ CATALOGUE: dict[str, Entry] = {
     "1007": _error("The host belongs to another cluster."),
     "1008": _error("The host is already in the cluster, with another role."),
     "1010": _error("A node is not Ready.", "kube_allow_not_ready"),
-    "1011": _warning("A host did not answer or was left out by --limit: nothing is done there."),
+    "1011": _warning("A host is unreachable or left out by --limit, and is not changed."),
     "1012": _error("A control plane did not answer, so a cluster may exist already."),
     "1013": _error("The cluster exists, but none of its API servers answers."),
     "1014": _error(
         "Several control planes have parts of a cluster, and none has all of it: its data may still be there."
     ),
+    "1015": _error("A control plane, load balancer or etcd host is unreachable."),
+    "1016": _warning("Settings of the whole cluster are not applied, because --limit leaves out all control planes."),
     "1020": _error("The pod range of a living cluster cannot be changed."),
     "1021": _error("The service range of a living cluster cannot be changed."),
     "1022": _error("The DNS domain of a living cluster cannot be changed."),
@@ -323,6 +325,9 @@ CATALOGUE: dict[str, Entry] = {
     "1056": _warning("The cluster uses external etcd that this collection did not set up."),
     "1057": _warning("The kubelet of a node is older than the cluster."),
     "1060": _warning("The cluster has NetworkPolicies, and nothing enforces them."),
+    "1090": _error(
+        "containerd's configuration has manual changes that this run would remove.", "kube_overwrite_manual_changes"
+    ),
 }
 """Entries by code."""
 

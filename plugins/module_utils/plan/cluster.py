@@ -13,6 +13,7 @@ from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..etcd.release import default_version
 from ..host.images import missing_images
 from ..inventory.model import Inventory, IPNetwork, parse_address
+from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
 from . import addons, endpoint_move, flannel, handover, load_balancer, packages, proxy
@@ -20,7 +21,8 @@ from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
 from . import images as plan_images
-from .facts import Facts, mapping, strings, text
+from .facts import Facts, mapping, sequence, strings, text
+from .rollout import Rollout
 
 INIT = "init"
 JOIN_CONTROL_PLANE = "join_control_plane"
@@ -239,6 +241,7 @@ class Cluster:
     initialized: bool
     documents: dict[str, Any]
     images: Mapping[str, list[str]]
+    rollout: Rollout
     builds: bool = True
     changing: Collection[str] = ()
     balancers: Collection[str] = ()
@@ -286,6 +289,7 @@ class Cluster:
             "packages": packages.wanted(inventory, self.balancers, host),
             "images": images,
             "missing_images": missing_images(images, own.images if own else ()),
+            "rollout": self.rollout.host(host),
             "documents": self._documents(host, addresses, action),
             "no_proxy": proxy.exceptions(inventory, host, interfaces, self.networks, self.endpoint),
         }
@@ -294,6 +298,13 @@ class Cluster:
         """Whether the host joins at the same time as the control planes of a new cluster."""
         others = [host for host in self.inventory.control_planes if host in self.facts and host != self.first]
         return self.is_new and bool(others) and action in (JOIN_CONTROL_PLANE, JOIN_WORKER)
+
+    def _starts_keepalived_last(self, host: str) -> bool:
+        """Whether keepalived waits until its peers know it. Otherwise two hosts would hold the virtual IP meanwhile."""
+        if host not in self.balancers or not self.inventory.text("kube_api_vip") or self.rollout.step(host) == "stage":
+            return False
+        peers = map(self.rollout.step, self.inventory.load_balancers)
+        return load_balancer.has_vip_on_nodes(self.inventory) or "stage" in peers
 
     def _drains(self, host: str) -> bool:
         return host in self.facts and bool(strings(self.facts[host].load_balancer.get("drained")))
@@ -309,7 +320,7 @@ class Cluster:
         more = {
             "planned": True,
             "first": host == self.first,
-            "keepalived": host in self.balancers and load_balancer.has_vip_on_nodes(self.inventory),
+            "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.balancers and (not self.builds or self._drains(host)),
             "etcd_snapshot": host in self.savers,
             **addons.groups(self.inventory, host, self.facts.get(host), host == self.first),
@@ -322,11 +333,18 @@ class Cluster:
         return [f"quorum_{name}" for name in (*actions, *(name for name, is_in in more.items() if is_in))]
 
 
-def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) -> dict[str, object]:
+def stored_changes(first: Facts, configuration: Sequence[dict[str, Any]]) -> list[str]:
+    """The ConfigMaps of kubeadm that differ from the inventory."""
+    return list(drift.kept_changes(plan_changes.stored(first), drift.of_documents(configuration)))
+
+
+def make(
+    inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True, delegates: Collection[str] = ()
+) -> dict[str, object]:
     """The whole plan.
 
     `facts` are those of `correct_states`. Hosts that did not answer have none: their state is `unknown` and they do
-    nothing.
+    nothing. `delegates` are left out by --limit: they have facts, and nothing changes there.
     """
     existing = existing_control_planes(inventory, facts)
     first = first_control_plane(inventory, facts)
@@ -353,12 +371,16 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
     configuration = plan_documents.of_living_cluster(documents)
     changing = plan_changes.hosts(inventory, facts, first if existing else "", configuration)
     replaced = replaced_control_planes(inventory, facts)
+    # Workers read the kubelet's configuration from the cluster, and only a control plane can store it there.
+    cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], configuration)
+    postpones = bool(replaced) or cannot_store
     images = plan_images.wanted(inventory)
-    wanted = handover.nodes(inventory, facts)
+    wanted = handover.nodes(inventory, {host: own for host, own in facts.items() if host not in delegates})
     balancers = load_balancer.hosts(inventory, endpoint.kind)
     savers = plan_changes.snapshot_hosts(inventory, facts)
     before = endpoint_move.before(inventory, facts, endpoint.kind) if former else {}
     unneeded = endpoint_move.unneeded(inventory, facts, endpoint.kind)
+    rollout = Rollout(inventory, facts, addresses, set(balancers), before)
     cluster = Cluster(
         inventory,
         facts,
@@ -366,8 +388,9 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         bool(existing),
         documents,
         images,
+        rollout,
         builds,
-        () if replaced else changing,
+        () if postpones else changing,
         balancers,
         savers,
         endpoint.host,
@@ -375,6 +398,10 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         () if replaced or not existing else endpoint_move.kubeconfigs(inventory, facts, configuration),
         () if replaced else {*unneeded, *before},
     )
+    left = handover.left(inventory, facts, first, administrators, cluster.is_new) if builds else {}
+    if left and delegates:
+        names = {node["name"] for node in wanted}
+        left["nodes"] = [node for node in sequence(left["nodes"]) if mapping({"": node}, "")["name"] in names]
     return {
         "first_control_plane": first,
         "initialized": bool(existing),
@@ -400,12 +427,13 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         "etcd": {**etcd, "snapshot_hosts": savers},
         "versions": plan_images.version_data(inventory),
         "nodes": wanted,
-        "left_to_hand_over": handover.left(inventory, facts, first, administrators, cluster.is_new) if builds else {},
+        "left_to_hand_over": left,
         "kubelets": addons.kubelets(
             inventory, facts.get(first), lambda host: node_addresses(inventory, host, facts.get(host))
         ),
         "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
         "hosts": {host: cluster.host(host) for host in inventory.hosts},
+        "rollout_order": rollout.order(),
         "changes": changing,
-        "postponed": sorted(changing) if replaced else [],
+        "postponed": sorted(changing) if postpones else [],
     }

@@ -13,7 +13,13 @@ from .facts import Facts, mapping, strings
 
 _HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes the fail-over fast
 # What this collection writes itself.
-_OWN = ("frontend kube_api", "backend kube_api", "frontend local", "vrrp_instance kube_api")
+_OWN = (
+    "frontend kube_api_clients",
+    "frontend kube_api",
+    "backend kube_api",
+    "frontend local",
+    "vrrp_instance kube_api",
+)
 
 
 def hosts(inventory: Inventory, kind: str) -> list[str]:

@@ -16,7 +16,22 @@ __container_runtime_base_config:
             runtime_type: io.containerd.runc.v2
             options:
               SystemdCgroup: true
-__container_runtime_config: "{{ __container_runtime_base_config | combine(container_runtime_config, recursive=true) }}"
+__container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_runtime_config.imports | default([], true)) | unique }}"
+__container_runtime_config: >-
+  {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
+# What the file has beside these is a manual change (host/containerd_edits.py).
+__container_runtime_record: "# Runtimes and imports from the inventory: {{ __container_runtime_managed | to_json }}"
+__container_runtime_managed: >-
+  {{ (__container_runtime_tables | map(attribute='runtimes', default={}) | map('list') | flatten
+      + __container_runtime_tables | map(attribute='default_runtime_name', default='') | select | list
+      + container_runtime_config.imports | default([], true)) | unique }}
+__container_runtime_tables: >-
+  {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.containerd', default={}) }}
+# Passwords and tokens of registries.
+__container_runtime_secrets: >-
+  {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
+     | map('dict2items') | flatten | map(attribute='value.auth', default={}) | map('dict2items') | flatten
+     | rejectattr('key', 'equalto', 'username') | map(attribute='value') | select }}
 __container_runtime_crictl:
   runtime-endpoint: "{{ container_runtime_socket }}"
   image-endpoint: "{{ container_runtime_socket }}"
@@ -25,8 +40,11 @@ __container_runtime_crictl:
 __container_runtime_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
 __container_runtime_files:
   - path: /etc/containerd/config.toml
+    mode: "{{ '0600' if __container_runtime_secrets else '0644' }}"
+    validate: [containerd, --config, "%s", config, dump]
     content: |
       {{ __container_runtime_head }}
+      {{ __container_runtime_record }}
       {{ __container_runtime_config | quorum.kubernetes.to_toml }}
   - path: /etc/crictl.yaml
     content: |
@@ -69,3 +87,6 @@ __container_runtime_pulls:
   images: "{{ container_runtime_images }}"
   parallel: "{{ container_runtime_pull_parallel }}"
   cri_socket: "{{ container_runtime_socket }}"
+__container_runtime_probes:
+  cri_socket: "{{ container_runtime_socket }}"
+  image: "{{ container_runtime_sandbox_image }}"

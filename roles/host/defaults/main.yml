@@ -1,3 +1,5 @@
 ---
 host_is_node: "{{ quorum_host.is_node | default(true) }}"
 host_has_load_balancer: "{{ quorum_host.has_load_balancer | default(false) }}"
+host_rollout: none
+host_rollout_timeout: 15

@@ -11,3 +11,14 @@ argument_specs:
         type: bool
         default: false
         description: Whether the role load_balancer is for this host.
+      host_rollout:
+        type: str
+        choices: [none, stage, apply]
+        default: none
+        description: >-
+          The step of a rollout. C(stage) only validates a change, C(apply) verifies it and rolls it back on failure.
+          The playbooks set it.
+      host_rollout_timeout:
+        type: int
+        default: 15
+        description: Seconds for each probe to pass again after a change, before the host is rolled back.

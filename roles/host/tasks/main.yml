@@ -30,4 +30,7 @@
       {{ ([__node_settings, __container_runtime_settings] if host_is_node | bool else [])
          + ([__load_balancer_settings] if host_has_load_balancer | bool else []) }}
     images: "{{ __container_runtime_pulls if host_is_node | bool else {} }}"
+    rollout: "{{ __host_rollout if host_rollout != 'none' else {} }}"
+    hidden: "{{ __container_runtime_secrets if host_is_node | bool else [] }}"
     proxy: "{{ quorum_proxy }}"
+  register: __host_setup

@@ -32,7 +32,7 @@ __load_balancer_services: >-
 # Sections that this collection never writes. With one of them the program serves others on that host.
 __load_balancer_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
-    pattern: (frontend|backend|listen)\s+(?!\s|kube_api$|local$)
+    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
 __load_balancer_keepalived_theirs:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))

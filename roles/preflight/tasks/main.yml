@@ -8,6 +8,20 @@
     paths: "{{ preflight_paths }}"
     asked: "{{ now().timestamp() }}"
   register: __preflight_info
+  any_errors_fatal: false  # the plan knows which hosts the run can do without
+
+- name: Gather the facts of the servers that --limit leaves out
+  quorum.kubernetes.kubeadm_info:
+    resolve: "{{ ([item, hostvars[item].ansible_host | default(item)] + __preflight_endpoint_name) | unique }}"
+    resolver_file: "{{ preflight_resolver_file }}"
+    ports: "{{ __preflight_ports | map('int') | unique }}"
+    paths: "{{ preflight_paths }}"
+    asked: "{{ now().timestamp() }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ __preflight_delegates | default([]) }}"
+  register: __preflight_delegated
+  run_once: true
+  ignore_unreachable: true  # one control plane is enough
 
 - name: Check the hosts and plan what each has to do
   quorum.kubernetes.cluster_plan:

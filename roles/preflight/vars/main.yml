@@ -17,9 +17,8 @@ __preflight_ports:
   - 10256
   - 10257
   - 10259
-__preflight_names: >-
-  {{ [inventory_hostname, ansible_host | default(inventory_hostname)]
-     + ([preflight_endpoint | regex_replace(':[0-9]+$', '')] if preflight_endpoint else []) }}
+__preflight_endpoint_name: "{{ [preflight_endpoint | regex_replace(':[0-9]+$', '')] if preflight_endpoint else [] }}"
+__preflight_names: "{{ [inventory_hostname, ansible_host | default(inventory_hostname)] + __preflight_endpoint_name }}"
 __preflight_refusals: >-
   {{ preflight_control_planes | map('extract', hostvars) | selectattr('__preflight_lock.code', 'defined')
      | map(attribute='__preflight_lock.msg') | list }}

@@ -3,6 +3,7 @@ __reset_prompt: "Every host of this run loses all of cluster '{{ reset_cluster_n
 __reset_answer: "{{ reset_confirm or (__reset_question.user_input | default('')) }}"
 __reset_haproxy_files:
   - /etc/haproxy/haproxy.cfg
+  - /var/lib/quorum/host-checkpoint.json  # the next cluster would roll back to it
 __reset_haproxy_services:
   - name: haproxy
     state: stopped
@@ -17,7 +18,7 @@ __reset_keepalived_services:
 # Signs that others use the program. The role load_balancer has the same.
 __reset_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
-    pattern: (frontend|backend|listen)\s+(?!\s|kube_api$|local$)
+    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
 __reset_keepalived_theirs:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))

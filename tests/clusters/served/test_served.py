@@ -18,22 +18,13 @@ from tests.support.nodes import Lab
 from tests.support.probe import ApiProbe, Request
 from tests.support.site import Site
 from tests.support.watch import MAY_FAIL, STEADY
-from tests.support.workload import LABELS, NAME, NAMESPACE, PORT, Workload
+from tests.support.workload import Workload
 
 
 @pytest.fixture
 def service(api: KubeApi, inventory: Inventory) -> tuple[str, int]:
     """Where the first control plane leads to two pods, which drains move from node to node."""
-    Workload(api).start(may_miss=1, served=True)
-    path = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}"
-    document = {
-        "apiVersion": "v1",
-        "kind": "Service",
-        "metadata": {"name": NAME, "namespace": NAMESPACE},
-        "spec": {"type": "NodePort", "selector": LABELS, "ports": [{"port": PORT}]},
-    }
-    api.apply(path, document)
-    return node_ip(inventory.control_planes[0]), int(api.get(path)["spec"]["ports"][0]["nodePort"])
+    return node_ip(inventory.control_planes[0]), Workload(api).serve()
 
 
 def kubelets(api: KubeApi) -> set[str]:

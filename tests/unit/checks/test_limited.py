@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, MAINTAIN
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.reachability import limited_to_workers, unreachable
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, clusters, living, world
 
 
 def unasked(made: World, host: str) -> World:
@@ -54,3 +55,39 @@ def test_a_load_balancer_with_a_declared_address_need_not_be_asked() -> None:
     made = living(behind_a_vip())
     del made.facts["lb2"]
     assert not [line for line in made.check().lines if line.startswith("E")]
+
+
+@pytest.mark.parametrize(("kubelet", "errors"), [("1.36.4", []), ("1.33.4", ["0513"])])
+def test_an_upgrade_goes_on_without_a_dead_worker_if_the_version_skew_allows_it(kubelet, errors):
+    made = upgrading()
+    unreachable("w2")(made)
+    next(clusters(made))["nodes"][4].update(ready=False, version=f"v{kubelet}")
+    assert [finding.code for finding in made.check().errors] == errors
+
+
+def test_a_backup_goes_on_without_a_dead_control_plane():
+    made = living()
+    unreachable("cp3")(made)
+    made.purpose = MAINTAIN
+    assert [finding.code for finding in made.check().findings] == ["1011"]
+
+
+def test_limit_relabels_and_waits_for_its_own_nodes_only():
+    made = living().set("kube_node_labels", {"rack": "a"})
+    limited_to_workers(made)
+    plan = made.plan()
+    assert [node["name"] for node in plan["nodes"]] == ["w1", "w2"]
+    assert [node["name"] for node in plan["left_to_hand_over"]["nodes"]] == ["w1", "w2"]
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "action"),
+    [
+        ("kube_kubelet_extra_args", [{"name": "v", "value": "2"}], "change_worker"),
+        ("kube_kubelet_config", {"maxPods": 50}, "none"),
+    ],
+)
+def test_limit_changes_a_kubelets_flags_but_not_what_a_control_plane_has_to_store(name, value, action):
+    made = living().set(name, value)
+    limited_to_workers(made)
+    assert made.plan()["hosts"]["w1"]["action"] == action

@@ -51,6 +51,8 @@ class World:
     purpose: str = BUILD
     now: float = NOW
     today: date = TODAY
+    unreachable: set[str] = field(default_factory=set)
+    delegates: frozenset[str] = frozenset()
 
     def set(self, name: str, value: object, *hosts: str) -> World:
         """Set a variable on the hosts, or on all of them as group_vars/all would."""
@@ -121,7 +123,8 @@ class World:
     def context(self) -> Context:
         """What the rules about hosts see."""
         found = {host: plan_facts.read(facts) for host, facts in self.facts.items()}
-        return Context(self.inventory, cluster.correct_states(self.inventory, found), self.purpose, self.now)
+        facts, lost = cluster.correct_states(self.inventory, found), dict.fromkeys(self.unreachable, "is unreachable")
+        return Context(self.inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
 
     def check(self) -> checks_report.Report:
         """What is wrong with the inventory, and if nothing stops the run there, with the hosts."""
@@ -134,7 +137,7 @@ class World:
     def plan(self) -> dict[str, Any]:
         """The plan."""
         context = self.context
-        return cluster.make(context.inventory, context.facts)
+        return cluster.make(context.inventory, context.facts, delegates=context.delegates)
 
 
 Change = Callable[[World], object]

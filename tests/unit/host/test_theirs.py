@@ -56,7 +56,7 @@ virtual_server 10.0.0.100 443 {
 
 def test_nothing_is_found_on_a_new_host(tmp_path: Path) -> None:
     empty = {"managed": False, "distribution": "", "networks": [], "haproxy": {}, "keepalived": {}, "containerd": []}
-    assert theirs.read(Host(tmp_path).disk) == empty
+    assert theirs.read(Host(tmp_path).disk) == {**empty, "containerd_edits": {}}
 
 
 def test_proxies_instances_and_networks_are_listed(tmp_path: Path) -> None:
@@ -64,7 +64,8 @@ def test_proxies_instances_and_networks_are_listed(tmp_path: Path) -> None:
     host.write("/etc/cni/net.d/05-cilium.conflist.bak").write("/etc/cni/net.d/10-calico.conflist").write(
         apt.sources_path("kubernetes"), f"{apt.HEADER}\n"
     )
-    host.write("/etc/containerd/conf.d/99-nvidia.toml", "[plugins.'io.containerd.cri'.containerd.runtimes.nvidia]\n")
+    host.write(theirs.CONTAINERD, "[plugins.'io.containerd.cri'.containerd.runtimes.nvidia]\n")
+    host.write("/etc/containerd/conf.d/99-kept.toml", "[plugins.'io.containerd.cri'.containerd.runtimes.kata]\n")
     found = theirs.read(host.disk)
     assert found["containerd"] == ["runtimes.nvidia"]
     assert found["haproxy"] == {

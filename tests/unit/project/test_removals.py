@@ -48,6 +48,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/files.py replace: os.replace, os.unlink",
         "module_utils/host/configuration.py configure: remove_files",
     ),
+    "Files that a role names and that the change has created; and the checkpoint itself.": (
+        "module_utils/host/checkpoint.py discard: remove",
+        "module_utils/host/checkpoint.py restore: remove_files",
+    ),
+    "The probe's own sandbox, by the id that the runtime returned.": ("module_utils/host/probes.py sandbox: rmp",),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
         "module_utils/kubeadm/cleanup.py _end_pods: rmp",
         "module_utils/kubeadm/cleanup.py _end_pods_with_a_network: rmp",

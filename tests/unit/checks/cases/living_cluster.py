@@ -216,8 +216,6 @@ WRONG = [
     Case(
         "1010", lambda w: [c["nodes"][4].update(ready=False) for c in clusters(w)], "node w2", "is NotReady", upgrading
     ),
-    Case("1011", lambda w: w.facts.pop("w2"), "w2", "no answer, or left out by --limit", fix=repaired),
-    Case("1012", lambda w: w.facts.pop("cp2"), "cp2", "a cluster may exist there already", fix=repaired),
     Case(
         "1013",
         lambda w: [c.update(api_ready=False, nodes=[], cluster_configuration=None) for c in clusters(w)],

@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a host had before a change: files, sysctls and package versions. It stays on disk until the change is verified.
+
+It is written before the first change. So if a run is killed, the next one finds it and rolls the host back.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, dataclass, field
+
+from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..core.paths import HOST_CHECKPOINT
+from ..core.runner import Runner
+from . import apt, files
+from .configuration import HostConfig
+from .files import SeenFile, WantedFile
+from .kernel import KernelView
+from .packages import Apt
+from .services import WantedService
+
+
+@dataclass(frozen=True)
+class Checkpoint:
+    """`modules` are kernel modules that were not loaded. `services` have to read the restored files."""
+
+    files: Sequence[SeenFile] = ()
+    sysctls: dict[str, str] = field(default_factory=dict)
+    modules: Sequence[str] = ()
+    packages: dict[str, str] = field(default_factory=dict)
+    services: Sequence[WantedService] = ()
+
+
+def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
+    """The present state of everything that `planned`, a run in check mode, would change, and of these packages."""
+    installed = apt.installed(runner, list(packages))
+    return Checkpoint(
+        [files.read(path) for path in planned.touched_paths],
+        {name: value for name in planned.touched_sysctls if (value := kernel.sysctl(name))},
+        planned.touched_modules,
+        {name: package.version for name, package in installed.items() if package.whole},
+        planned.known_services,
+    )
+
+
+def save(disk: Disk, checkpoint: Checkpoint) -> None:
+    """Write it for root alone, since the files may have passwords."""
+    path = disk.path(HOST_CHECKPOINT)
+    files.replace(path, json.dumps(asdict(checkpoint)).encode(), lambda _new: None)
+
+
+def load(disk: Disk) -> Checkpoint | None:
+    """The checkpoint that an interrupted or failed run has left, if any."""
+    if not disk.exists(HOST_CHECKPOINT):
+        return None
+    try:
+        stored = json.loads(disk.read(HOST_CHECKPOINT))
+        return Checkpoint(
+            [SeenFile(**entry) for entry in stored["files"]],
+            stored["sysctls"],
+            stored["modules"],
+            stored["packages"],
+            [WantedService(**entry) for entry in stored["services"]],
+        )
+    except (ValueError, KeyError, TypeError) as error:
+        fix = "delete it; the next run then applies the inventory without a rollback"
+        raise QuorumError("E2444", f"the checkpoint {HOST_CHECKPOINT} is damaged: {error}", fix) from error
+
+
+def discard(disk: Disk) -> None:
+    """Forget the checkpoint."""
+    disk.remove(HOST_CHECKPOINT)
+    disk.remove_if_empty(os.path.dirname(HOST_CHECKPOINT))
+
+
+def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpoint) -> None:
+    """Put everything back. What can be restored is, even if a step fails; then the first error is raised."""
+    old = [one for one in checkpoint.files if one.content is not None]
+    versions = [apt.Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
+    errors: list[QuorumError] = []
+    for step in (
+        lambda: host.write_files([WantedFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in old]),
+        lambda: host.remove_files([one.path for one in checkpoint.files if one.content is None]),
+        lambda: host.set_sysctls(dict(reversed(checkpoint.sysctls.items()))),
+        lambda: _unload(runner, checkpoint.modules),
+        lambda: packages.settle([], versions, _held(runner, checkpoint)),
+        # systemd refuses to start a unit that has failed several times in a row.
+        lambda: [runner.run(["systemctl", "reset-failed", one.name], timeout=30) for one in checkpoint.services],
+        lambda: host.settle_services(list(checkpoint.services)),
+    ):
+        try:
+            step()
+        except QuorumError as error:
+            errors.append(error)
+    if errors:
+        raise errors[0]
+
+
+def _held(runner: Runner, checkpoint: Checkpoint) -> list[str]:
+    """apt releases the hold of a package that it installs."""
+    return [name for name, package in apt.installed(runner, list(checkpoint.packages)).items() if package.held]
+
+
+def _unload(runner: Runner, modules: Sequence[str]) -> None:
+    for name in modules:
+        runner.run(["modprobe", "--remove", name], timeout=30)  # one that is in use stays until the next boot

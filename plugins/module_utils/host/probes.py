@@ -1,0 +1,177 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Probes that show whether a node or load balancer works now. Each returns why it failed, or "" if it passed."""
+
+from __future__ import annotations
+
+import contextlib
+import http.client
+import json
+import socket
+import ssl
+import tempfile
+import time
+import uuid
+from collections.abc import Callable, Sequence
+from datetime import datetime, timezone
+from functools import partial
+from typing import NamedTuple
+
+from ..core import last_words, paths
+from ..core.addresses import join_host_port
+from ..core.disk import Disk
+from ..core.module import Json
+from ..core.runner import Runner
+from . import balancer_files, images, pod_probe, services
+
+REQUEST_SECONDS = 3.0
+SANDBOX = "quorum-probe"
+API_SERVER, HAPROXY = "API server", "haproxy"
+# A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without that.
+LEASE_SECONDS = 40.0
+_HOST_NETWORK = 2  # NamespaceMode NODE of the CRI
+
+
+class Probe(NamedTuple):
+    """`run` gets the time of the last change, and only accepts newer evidence.
+
+    A host that fails a `vital` probe is out of service. `patience` is the time that the evidence takes on a healthy
+    host, in seconds.
+    """
+
+    name: str
+    run: Callable[[float], str]
+    vital: bool = False
+    patience: float = 0.0
+
+
+def _timeless(name: str, check: Callable[[], str], vital: bool = False) -> Probe:
+    return Probe(name, lambda _since: check(), vital)
+
+
+def of_host(runner: Runner, disk: Disk, rollout: Json, changed: Sequence[str]) -> list[Probe]:
+    """The probes for the `rollout` option of host_setup, the cheapest first. `changed` are the paths that change."""
+    found = []
+    if rollout["cri_socket"]:
+        crictl = images.crictl(rollout["cri_socket"])
+        found.append(_timeless("container runtime", partial(runtime, runner, crictl), vital=True))
+        found.append(_timeless("pod sandbox", partial(sandbox, runner, crictl, pod_probe.possible(disk))))
+        if rollout["image"] and any(path.startswith("/etc/containerd/") for path in changed):
+            found.append(_timeless("image pull", partial(pull, runner, crictl, rollout["image"])))
+    if rollout["load_balancer"]:
+        found.append(_timeless(HAPROXY, partial(haproxy, disk), vital=True))
+        if disk.exists(balancer_files.KEEPALIVED):
+            found.append(_timeless("keepalived", partial(keepalived, runner), vital=True))
+    if rollout["api_server"]:
+        found.append(_timeless(API_SERVER, partial(api_ready, rollout["api_server"]), vital=True))
+    for address in rollout["services"]:
+        found.append(_timeless(f"Service {address}", partial(service, runner, disk, address)))
+    if rollout["node_name"]:
+        found.append(Probe("node Lease", partial(lease, runner, rollout["node_name"]), True, LEASE_SECONDS))
+    return found
+
+
+def runtime(runner: Runner, crictl: Sequence[str]) -> str:
+    """containerd serves the CRI. It also starts if its CRI plugin does not load, and only its log says why."""
+    answer = runner.run([*crictl, "version"], timeout=15)
+    if answer.ok:
+        return ""
+    log = ["journalctl", "_SYSTEMD_UNIT=containerd.service", "--lines=200", "--output=cat", "--quiet"]
+    since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()
+    # Plugins that depend on the broken one fail after it.
+    cause = next((line for line in since_start if "failed to load plugin" in line and ".cri" in line), "")
+    logged = cause.partition('error="')[2].rpartition('" id=')[0].replace("\\", "") or last_words.of(since_start)
+    return f"the CRI does not respond: {last_words.plain(logged or answer.reason())}"
+
+
+def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
+    """The runtime starts a pod sandbox. Without `pod_network` it uses the host's, as some CNIs only serve real pods."""
+    options = {} if pod_network else {"network": _HOST_NETWORK}
+    pod = {
+        "metadata": {"name": SANDBOX, "namespace": "kube-system", "uid": str(uuid.uuid4())},
+        "linux": {"cgroup_parent": "system.slice", "security_context": {"namespace_options": options}},
+    }
+    with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
+        json.dump(pod, file)
+        file.flush()
+        started = runner.run([*crictl, "runp", "--cancel-timeout=20s", file.name], timeout=30)
+    # The kubelet removes sandboxes that it does not know, so none stays if this process is killed.
+    if started.ok:
+        runner.run([*crictl, "rmp", "--force", started.stdout.strip()], timeout=30)
+    return "" if started.ok else last_words.plain(started.reason())
+
+
+def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
+    """Mirrors, proxy and credentials lead to the registry. The image is present, so only its manifest is fetched."""
+    pulled = runner.run([*crictl, "pull", image], timeout=20)
+    return "" if pulled.ok else last_words.plain(pulled.reason())
+
+
+def service(runner: Runner, disk: Disk, address: str) -> str:
+    """A Service accepts connections from a pod's network, or from the host where the CNI only serves real pods."""
+    if not pod_probe.possible(disk):
+        return _connect(address)
+    try:
+        with pod_probe.network(runner, disk) as namespace:
+            reason = pod_probe.inside(namespace, partial(_connect, address))
+    except pod_probe.NoNetworkError as error:
+        return str(error)
+    return "timed out" if reason is None else str(reason)
+
+
+def _connect(address: str) -> str:
+    host, _colon, port = address.rpartition(":")
+    try:
+        socket.create_connection((host.strip("[]"), int(port)), timeout=REQUEST_SECONDS).close()
+    except OSError as error:
+        return str(error)
+    return ""
+
+
+def lease(runner: Runner, node: str, since: float) -> str:
+    """The kubelet has renewed its Lease. It writes the time of this host's clock there."""
+    kubectl = ["kubectl", f"--kubeconfig={paths.KUBELET_CONF}", "--request-timeout=5s", "--namespace=kube-node-lease"]
+    answer = runner.run([*kubectl, "get", "lease", node, "--output=jsonpath={.spec.renewTime}"], timeout=30)
+    if not answer.ok:
+        return answer.reason()
+    try:
+        renewed = datetime.strptime(answer.stdout, "%Y-%m-%dT%H:%M:%S.%fZ").replace(tzinfo=timezone.utc).timestamp()
+    except ValueError:
+        return "it has no renewTime"
+    is_new = renewed >= max(since, time.time() - LEASE_SECONDS)
+    return "" if is_new else f"the kubelet has not renewed it since {answer.stdout}"
+
+
+def haproxy(disk: Disk) -> str:
+    """haproxy leads to a ready API server on every address in its configuration."""
+    binds = balancer_files.read(disk)["binds"]
+    if not binds:
+        return "it has no frontend of this collection"
+    addresses = (join_host_port(_local(bind.rpartition(":")[0]), bind.rpartition(":")[2]) for bind in binds)
+    return next(filter(None, map(api_ready, addresses)), "")
+
+
+def _local(address: str) -> str:
+    return {"*": "127.0.0.1", "[::]": "::1"}.get(address, address.strip("[]"))
+
+
+def keepalived(runner: Runner) -> str:
+    """keepalived runs and accepts its configuration. A reload succeeds even if it does not."""
+    if not runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok:
+        return f"it is not running: {services.last_said(runner, 'keepalived')}"
+    tested = runner.run(["keepalived", "--config-test"], timeout=30)
+    return "" if tested.ok else tested.reason()
+
+
+def api_ready(address: str) -> str:
+    """An API server is ready at ``host:port``. Load balancers do not have the CA, and no secret is sent."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    try:
+        with contextlib.closing(http.client.HTTPSConnection(address, timeout=REQUEST_SECONDS, context=context)) as api:
+            api.request("GET", "/readyz")
+            status = api.getresponse().status
+    except (OSError, http.client.HTTPException) as error:
+        return f"{address}: {str(error) or type(error).__name__}"
+    return "" if status == http.client.OK else f"{address}: /readyz returned status {status}"

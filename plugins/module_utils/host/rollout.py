@@ -1,0 +1,130 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""One host's step of a rollout: save a checkpoint, apply the change, verify it, and roll back if that fails.
+
+A change is verified by comparison: every probe that passed before it has to pass again, with newer evidence. So a
+cluster without DNS, or a site without a registry, needs no exception, and a broken host can still be repaired.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from ..core.errors import QuorumError
+from ..core.waiter import wait_until
+from .probes import Probe
+
+INTERVAL = 1.0
+BASELINE_ATTEMPTS = 2
+"""A probe may meet an endpoint that has just gone, or the kubelet that removes its sandbox."""
+
+
+def failures(probes: Sequence[Probe]) -> dict[str, str]:
+    """The probes that fail before any change, with their reasons."""
+    found = {}
+    for probe in probes:
+        for _attempt in range(BASELINE_ATTEMPTS):
+            reason = probe.run(0.0)
+            if not reason:
+                break
+        else:
+            found[probe.name] = reason
+    return found
+
+
+def is_broken(probes: Sequence[Probe]) -> bool:
+    """Whether the host is out of service. Such hosts go first: they have the least to lose."""
+    return bool(failures([probe for probe in probes if probe.vital]))
+
+
+@dataclass(frozen=True)
+class Change:
+    """What a step does to the host. `commit` discards the checkpoint that `apply` has saved."""
+
+    apply: Callable[[], None]
+    roll_back: Callable[[], None]
+    commit: Callable[[], None]
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """`peers`: for the name of a probe, the same probe of the other hosts with this job. `timeout` is in seconds."""
+
+    probes: Sequence[Probe]
+    peers: Mapping[str, Sequence[Callable[[], str]]]
+    timeout: float
+    now: Callable[[], float] = time.time
+    clock: Callable[[], float] = time.monotonic
+    sleep: Callable[[float], None] = time.sleep
+
+    def run(self, change: Change) -> list[str]:
+        """Make the change and return warnings. After a QuorumError the host is as before, unless it says otherwise."""
+        failed = failures(self.probes)
+        required = [probe for probe in self.probes if probe.name not in failed]
+        self._require_peers(required)
+        try:
+            change.apply()
+            self._verify(required, self.timeout)
+        except QuorumError as error:
+            raise self._roll_back(change, required, error) from error
+        change.commit()
+        return self.await_recovery([probe for probe in self.probes if probe.vital and probe.name in failed])
+
+    def _require_peers(self, passing: Sequence[Probe]) -> None:
+        for name in (probe.name for probe in passing if self.peers.get(probe.name)):
+            try:
+                self._wait(partial(self._without_peer, name), self.timeout)
+            except QuorumError as error:
+                raise QuorumError(
+                    "E2441",
+                    f"this host has the last healthy {name}, so it was not changed. The others, {error.seen}",
+                    "bring another one back, or take it out of the inventory, and run again",
+                ) from error
+
+    def _without_peer(self, name: str) -> str:
+        reasons = []
+        for peer in self.peers[name]:
+            reasons.append(peer())
+            if not reasons[-1]:
+                return ""
+        return "; ".join(reasons)
+
+    def _verify(self, probes: Sequence[Probe], timeout: float) -> None:
+        since = self.now()
+        for probe in probes:
+            try:
+                self._wait(partial(probe.run, since), timeout + probe.patience)
+            except QuorumError as error:
+                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.seen}") from error
+
+    def _wait(self, check: Callable[[], str], timeout: float) -> None:
+        wait_until(
+            check, lambda reason: [reason] if reason else [], timeout, "E2440", "", INTERVAL, self.clock, self.sleep
+        )
+
+    def _roll_back(self, change: Change, required: Sequence[Probe], cause: QuorumError) -> QuorumError:
+        seen = cause.seen.rstrip(".")
+        try:
+            change.roll_back()
+            # Nothing is gained by giving up early now.
+            self._verify(required, self.timeout * 4)
+        except QuorumError as error:
+            return QuorumError(
+                "E2442",
+                f"the change failed ({cause.code} {seen}), and so did its rollback: {error.seen}",
+                "repair this host; the next run begins with its rollback",
+            )
+        change.commit()
+        fix = cause.fix or "correct the setting and run again"
+        return QuorumError(cause.code, f"{seen}. The change was rolled back, and the host works as before", fix)
+
+    def await_recovery(self, probes: Sequence[Probe]) -> list[str]:
+        """Give a repaired host the time to come back, since the next host may need it. Returns warnings."""
+        try:
+            self._verify(probes, self.timeout)
+        except QuorumError as error:
+            return [f"This host was unhealthy before its change, and {error.seen}"]
+        return []

@@ -1,0 +1,10 @@
+---
+__host_probes: "{{ quorum_host.rollout.probes | default({}) }}"
+__host_step:
+  step: "{{ host_rollout }}"
+  timeout: "{{ host_rollout_timeout }}"
+__host_rollout: "{{ __host_probes | combine(__container_runtime_probes if 'node_name' in __host_probes else {}, __host_step) }}"
+__host_staged: "{{ quorum_plan.rollout_order | select('in', ansible_play_hosts) }}"
+# Pairs of a host and its state, for the hosts that have something to change.
+__host_pending: >-
+  {{ __host_staged | zip(__host_staged | map('extract', hostvars, ['__host_setup', 'rollout'])) | selectattr(1) }}

@@ -1,0 +1,23 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A setting that containerd accepts, and with which it serves no CRI: applied everywhere, it takes every node down."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from tests.support.bad_changes import MISSING_RUNTIME, apply
+from tests.support.figures import Figure
+from tests.support.inventory import Inventory
+from tests.support.site import Site
+
+
+def test_one_worker_is_tried_and_rolled_back(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
+    site = Site("missing-runtime", inventory, scenario_folder)
+    damage = apply(site, MISSING_RUNTIME)
+    figure(f"{MISSING_RUNTIME.name}: {damage}")
+    damage.assert_contained()
+    damage.assert_unnoticed()
+    assert damage.hosts == (inventory.group("kube_node")[0].name,)
+    (error,) = (line for line in site.last_log().splitlines() if line.startswith("[ERROR]") and "E2440" in line)
+    assert "nvidia" in error, "containerd's own reason"

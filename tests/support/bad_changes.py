@@ -1,0 +1,165 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Apply a wrong change to a cluster under load, and measure the damage on the hosts, not in the playbook's output."""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import json
+import signal
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from ansible.utils.vars import merge_hash
+
+from tests.support import remote
+from tests.support.inventory import node_ip
+from tests.support.probe import ApiProbe, Request
+from tests.support.resume import Moment
+from tests.support.site import Site
+from tests.support.waiting import NotInTime, wait_until
+from tests.support.watch import STEADY
+from tests.support.workload import Workload
+
+CRI = "io.containerd.cri.v1.runtime"
+MAY_FAIL = 1 / 1000
+RECOVERY = 60.0  # seconds after the run in which the cluster has to be as before
+
+_FILES = """/etc/containerd/config.toml /etc/containerd/proxy.env /etc/containerd/certs.d/*/*
+/etc/sysctl.d/90-kubernetes* /etc/modules-load.d/90-kubernetes* /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf
+/etc/kubernetes/manifests/* /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env""".replace("\n", " ")
+#: Differs once a file was written or something was restarted, even if that was undone.
+_TOUCHED = f"""
+stat --format '%n %y' {_FILES} 2>/dev/null
+systemctl show --property=ExecMainStartTimestampMonotonic containerd kubelet haproxy keepalived
+crictl ps --quiet --name 'kube-proxy|kube-flannel|kube-apiserver|etcd' 2>/dev/null | sort
+"""
+_STATE = f"""
+sha256sum {_FILES} 2>/dev/null
+sysctl net.ipv4.ip_forward net.ipv4.tcp_keepalive_time 2>/dev/null || cat /proc/sys/net/ipv4/ip_forward
+systemctl is-active containerd kubelet haproxy keepalived
+crictl version 2>/dev/null
+find /var/lib/quorum -name '*checkpoint*' 2>/dev/null
+true
+"""
+_DAEMON_SETS = ("kube-flannel/daemonsets/kube-flannel-ds", "kube-system/daemonsets/kube-proxy")
+_CONFIG_MAPS = ("kubeadm-config", "kubelet-config", "kube-proxy")
+#: The module that holds the lock of this host. It would otherwise outlive the controller, and finish its work.
+_KILL_MODULE = """
+for process in /proc/[0-9]*; do
+  ls -l "$process/fd" 2>/dev/null | grep -q ' /run/quorum$' && kill -KILL "${process#/proc/}" && echo killed
+done; true
+"""
+
+
+@dataclass(frozen=True)
+class BadChange:
+    """`variables` are merged over the inventory's. With `kill`, a host and a shell condition, one run is killed."""
+
+    name: str
+    variables: Mapping[str, Any]
+    kill: tuple[str, str] | None = None
+
+
+@dataclass(frozen=True)
+class Damage:
+    """What a wrong change cost. `differences` is empty if the cluster is as before."""
+
+    hosts: tuple[str, ...]
+    exit_status: int
+    failed: int
+    sent: int
+    differences: str
+    seconds: float
+
+    def __str__(self) -> str:
+        return (
+            f"hosts affected {len(self.hosts)} ({' '.join(self.hosts) or '-'}), exit status {self.exit_status}, "
+            f"failed requests {self.failed} of {self.sent}, as before: {'no' if self.differences else 'yes'}, "
+            f"{self.seconds:.0f} s"
+        )
+
+    def assert_contained(self) -> None:
+        """The run failed, on one host at most, and left nothing behind."""
+        assert self.exit_status != 0
+        assert len(self.hosts) <= 1
+        assert self.differences == ""
+
+    def assert_unnoticed(self) -> None:
+        """Clients lost at most 1 in 1,000 requests."""
+        assert self.failed <= self.sent * MAY_FAIL
+
+
+MISSING_RUNTIME = BadChange(
+    "containerd-default-runtime-does-not-exist",
+    {"container_runtime_config": {"plugins": {CRI: {"containerd": {"default_runtime_name": "nvidia"}}}}},
+)
+
+
+def arguments(site: Site, variables: Mapping[str, Any]) -> list[str]:
+    """Extra variables, merged over what the lab needs. A role's variable gets past the checks of the inventory."""
+    base = {name: site.inventory.variable(name) for name in variables}
+    if "container_runtime_config" in variables:
+        base["container_runtime_config"] = site.inventory.variable("kube_containerd_config")
+    return ["-e", json.dumps(merge_hash({name: value for name, value in base.items() if value}, variables))]
+
+
+def apply(site: Site, change: BadChange) -> Damage:
+    """Run cluster.yml with the change while clients read from the API and use a Service every 100 ms."""
+    hosts = list(site.inventory.hosts.values())
+    service = node_ip(site.inventory.control_planes[-1]), Workload(site.api).serve()
+    clients = (
+        ApiProbe(site.config.endpoint, site.config.login(), itertools.repeat(Request("/api/v1/namespaces/default"))),
+        ApiProbe(service, None, itertools.repeat(Request("/hostname"))),
+    )
+    touched, state = remote.on_all(hosts, _TOUCHED), _state(site)
+    with contextlib.ExitStack() as running:
+        for client in clients:
+            running.enter_context(client)
+        for client in clients:
+            client.wait_answers(STEADY // 3, timeout=60)
+        begin = time.monotonic()
+        if change.kill:
+            _run_and_kill(site, change, *change.kill)
+        outcome, _errors = site.run("cluster.yml", *arguments(site, change.variables))
+        differences = _settle(site, state)
+        end = time.monotonic()
+        reports = [client.report(begin, end) for client in clients]
+    affected = tuple(name for name, now in remote.on_all(hosts, _TOUCHED).items() if now != touched[name])
+    failed, sent = sum(one.failed for one in reports), sum(one.sent for one in reports)
+    return Damage(affected, outcome.rc, failed, sent, differences, end - begin)
+
+
+def _run_and_kill(site: Site, change: BadChange, name: str, condition: str) -> None:
+    host = site.inventory.hosts[name]
+    moment = Moment(host, condition)
+    with contextlib.closing(moment), site.start("cluster.yml", *arguments(site, change.variables)) as run:
+        moment.wait(run)
+        killed = remote.output(host, _KILL_MODULE)
+        run.end(signal.SIGKILL)
+    assert "killed" in killed
+
+
+def _state(site: Site) -> dict[str, object]:
+    state: dict[str, object] = dict(remote.on_all(list(site.inventory.hosts.values()), _STATE))
+    for path in _DAEMON_SETS:
+        found = site.api.get(f"/apis/apps/v1/namespaces/{path}")
+        state[path] = found["spec"]["template"]["spec"], found["status"].get("numberReady")
+    for name in _CONFIG_MAPS:
+        state[name] = site.api.get(f"/api/v1/namespaces/kube-system/configmaps/{name}")["data"]
+    return state
+
+
+def _settle(site: Site, before: Mapping[str, object]) -> str:
+    def differences() -> str:
+        return ", ".join(f"{name}: {now}" for name, now in _state(site).items() if now != before[name])
+
+    try:
+        wait_until(differences, timeout=RECOVERY, what="the cluster as it was", interval=2)
+    except NotInTime as error:
+        return str(error)
+    site.wait_whole()
+    return ""

@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""What checks/reachability.py refuses or warns of."""
+
+from __future__ import annotations
+
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, repaired, unset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, living
+
+FLAG = [{"name": "event-ttl", "value": "2h"}]
+
+
+def unreachable(host: str) -> Change:
+    """The host is part of the run, and its facts could not be gathered."""
+    return lambda made: (made.facts.pop(host), made.unreachable.add(host))
+
+
+def limited_to_workers(made: World) -> None:
+    """As with --limit kube_node."""
+    made.delegates = frozenset(made.inventory.hosts).difference(made.inventory.workers)
+
+
+WRONG = [
+    Case("1011", unreachable("w2"), "w2", "is unreachable", living, fix=repaired),
+    Case("1011", lambda w: w.facts.pop("w2"), "w2", "--limit", fix=repaired),
+    Case("1012", lambda w: w.facts.pop("cp2"), "cp2", "a cluster may exist there already", fix=repaired),
+    Case("1015", unreachable("cp2"), "cp2", "--limit '!cp2'", living, fix=repaired),
+    Case("1015", unreachable("lb2"), "lb2", "--limit '!lb2'", living, fix=repaired),
+    Case(
+        "1016",
+        both(limited_to_workers, value("kube_apiserver_extra_args", FLAG)),
+        "cluster configuration",
+        "kubeadm-config",
+        living,
+        fix=unset("kube_apiserver_extra_args"),
+    ),
+]
+
+RIGHT = {"--limit on workers": lambda: changed(living, limited_to_workers)}

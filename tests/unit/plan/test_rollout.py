@@ -1,0 +1,47 @@
+"""Hosts in service are changed in turn, and new hosts at once."""
+
+from __future__ import annotations
+
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import bare, behind_a_vip, living, world
+
+
+def rollouts(made):
+    return {host: one["rollout"] for host, one in made.plan()["hosts"].items()}
+
+
+def test_a_new_cluster_has_no_rollout():
+    assert behind_a_vip().plan()["rollout_order"] == []
+    assert {one["step"] for one in rollouts(behind_a_vip()).values()} == {"none"}
+
+
+def test_workers_go_first_and_the_holder_of_the_virtual_ip_after_its_standby():
+    made = living()
+    made.facts["lb1"]["addresses"].append({"interface": "eth0", "address": "10.0.0.100", "prefix": 24, "mtu": 1500})
+    assert made.plan()["rollout_order"] == ["w1", "w2", "lb2", "lb1", "cp1", "cp2", "cp3"]
+    assert {host for host, one in rollouts(made).items() if one["tier"] == "worker"} == {"w1", "w2"}
+
+
+def test_a_node_has_to_reach_the_api_and_dns_services():
+    probes = rollouts(living())["w1"]["probes"]
+    assert probes == {"load_balancer": False, "node_name": "w1", "services": ["10.96.0.1:443", "10.96.0.10:53"]}
+    assert rollouts(living(world()))["w1"]["probes"]["load_balancer"] is True
+
+
+def test_an_unreachable_server_is_a_peer_and_a_new_one_is_not():
+    made = living()
+    del made.facts["cp2"], made.facts["lb2"]
+    made.facts["cp3"] = bare("cp3", "10.0.0.13")
+    found = rollouts(made)
+    assert found["cp1"]["probes"]["api_server_peers"] == ["10.0.0.12:6443"]
+    assert found["lb1"]["probes"]["load_balancer_peers"] == ["10.0.0.6:6443"]
+    assert found["cp3"]["step"] == "none"
+
+
+def test_a_new_load_balancer_starts_keepalived_after_its_peers_know_it():
+    hosts = living().group("load_balancer", "lb1", "lb2", "lb3").plan()["hosts"]
+    assert [host for host, one in hosts.items() if "quorum_keepalived" in one["groups"]] == ["lb3"]
+
+
+def test_keepalived_changes_everywhere_at_once_while_the_virtual_ip_moves():
+    found = rollouts(living().set("kube_api_vip", "10.0.0.101"))
+    assert [found[host]["step"] for host in ("lb1", "lb2", "w1")] == ["apply", "apply", "stage"]
