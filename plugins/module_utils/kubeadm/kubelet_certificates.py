@@ -14,6 +14,7 @@ import base64
 import ipaddress
 import json
 import os
+import re
 import subprocess
 import sys
 import time
@@ -40,40 +41,67 @@ USAGES = {"digital signature", "key encipherment", "server auth"}
 ORGANIZATION, COMMON_NAME = bytes.fromhex("55040a"), bytes.fromhex("550403")
 EXTENSIONS, ALTERNATIVE_NAMES = bytes.fromhex("2a864886f70d01090e"), bytes.fromhex("551d11")
 DNS_NAME, IP_ADDRESS = 0x82, 0x87
+BOOLEAN, INTEGER, BITS, OCTETS, IDENTIFIER, SEQUENCE, SET, ATTRIBUTES = 0x01, 0x02, 0x03, 0x04, 0x06, 0x30, 0x31, 0xA0
+UTF8_STRING, PRINTABLE_STRING = 0x0C, 0x13
+
+# Kubernetes signs what Go's parsers read. They skip text around a PEM block and surplus elements of a sequence. So only
+# the exact form of a kubelet's request is accepted here, which no two parsers read differently.
+PEM = re.compile(r"-----BEGIN CERTIFICATE REQUEST-----\n((?:[A-Za-z0-9+/=]+\n)+)-----END CERTIFICATE REQUEST-----\n?")
 
 
 def elements(der: bytes) -> Iterator[tuple[int, bytes]]:
-    """Tag and content of each DER element. Raises ValueError if one is cut short."""
+    """Tag and content of each DER element. Raises ValueError if one is truncated or its length is not minimal."""
     while der:
         length, start = int.from_bytes(der[1:2], "big"), 2
         if length & 0x80:
             start += length & 0x7F
             length = int.from_bytes(der[2:start], "big")
+            if length < 0x80 or der[2] == 0:
+                raise ValueError("it is not DER")
         if start + length > len(der):
-            raise ValueError("it is cut short")
+            raise ValueError("it is truncated")
         yield der[0], der[start : start + length]
         der = der[start + length :]
 
 
+def fields(der: bytes, *shapes: Sequence[int]) -> list[bytes]:
+    """The contents of the elements. Raises ValueError unless their tags are exactly those of one of the shapes."""
+    found = list(elements(der))
+    if [tag for tag, _content in found] not in map(list, shapes):
+        raise ValueError("it has missing or unexpected fields")
+    return [content for _tag, content in found]
+
+
 def asked(pem: str) -> tuple[dict[bytes, str], list[str]]:
     """The subject and the names of a certificate request. Raises ValueError if it asks for anything else."""
-    text = "".join(line for line in pem.splitlines() if not line.startswith("-----"))
-    ((_tag, request),) = elements(base64.b64decode(text, validate=True))
-    (_tag, information), *_signature = elements(request)
-    _version, (_tag, subject), _key, (_tag, attributes) = elements(information)
-    ((_tag, attribute),) = elements(attributes)
-    (_tag, kind), (_tag, values) = elements(attribute)
-    ((_tag, extensions),) = elements(values)
-    ((_tag, extension),) = elements(extensions)
-    (_tag, inner), *_critical, (_tag, value) = elements(extension)
+    block = PEM.fullmatch(pem)
+    if not block:
+        raise ValueError("it is not exactly one PEM block")
+    (request,) = fields(base64.b64decode(block[1].replace("\n", ""), validate=True), [SEQUENCE])
+    information, _algorithm, _signature = fields(request, [SEQUENCE, SEQUENCE, BITS])
+    _version, subject, _key, attributes = fields(information, [INTEGER, SEQUENCE, SEQUENCE, ATTRIBUTES])
+    (attribute,) = fields(attributes, [SEQUENCE])
+    kind, values = fields(attribute, [IDENTIFIER, SET])
+    (extensions,) = fields(values, [SEQUENCE])
+    (extension,) = fields(extensions, [SEQUENCE])
+    inner, *_critical, value = fields(extension, [IDENTIFIER, OCTETS], [IDENTIFIER, BOOLEAN, OCTETS])
     if (kind, inner) != (EXTENSIONS, ALTERNATIVE_NAMES):
         raise ValueError("it has other extensions than names")
-    ((_tag, names),) = elements(value)
-    parts = [list(elements(part)) for _set, one in elements(subject) for _sequence, part in elements(one)]
-    said = {identifier: text.decode() for (_tag, identifier), (_kind, text) in parts}
-    if len(said) != len(parts):
-        raise ValueError("its subject has a part twice")
-    return said, [_name(tag, name) for tag, name in elements(names)]
+    (names,) = fields(value, [SEQUENCE])
+    return _subject(subject), [_name(tag, name) for tag, name in elements(names)]
+
+
+def _subject(der: bytes) -> dict[bytes, str]:
+    subject = {}
+    for tag, relative_name in elements(der):
+        (part,) = fields(relative_name, [SEQUENCE])
+        identifier, text = fields(part, [IDENTIFIER, UTF8_STRING], [IDENTIFIER, PRINTABLE_STRING])
+        if tag != SET:
+            raise ValueError("its subject is malformed")
+        if identifier in subject:
+            raise ValueError("its subject has a part twice")
+        subject[identifier] = text.decode()
+    return subject
 
 
 def _name(tag: int, name: bytes) -> str:

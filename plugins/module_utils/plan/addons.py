@@ -4,14 +4,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Collection, Mapping
+from fnmatch import fnmatchcase
 from typing import Callable
 
-from ..inventory.model import Inventory
-from .facts import Facts, strings, text
+from ..core.addresses import canonical
+from ..inventory.model import Inventory, parse_address
+from ..kubeadm.sans import endpoint_host
+from .facts import Facts, mapping, strings, text
 
 #: The kubelet's setting for a certificate that the cluster's CA signs.
 SIGNED = "serverTLSBootstrap"
+_SIGNED_FLAG = "rotate-server-certificates"
 
 
 def chosen(inventory: Inventory) -> dict[str, Mapping[str, object]]:
@@ -22,6 +27,14 @@ def chosen(inventory: Inventory) -> dict[str, Mapping[str, object]]:
 def kubelet_settings(inventory: Inventory) -> dict[str, object]:
     """Settings of the kubelet that an add-on needs."""
     return {SIGNED: True} if any(addon.get("checks_kubelets") for addon in chosen(inventory).values()) else {}
+
+
+def requests_certificates(inventory: Inventory) -> bool:
+    """Whether kubelets request serving certificates: for an add-on, or by a setting or flag in the inventory."""
+    if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SIGNED) is True:
+        return True
+    flags = (flag for host in inventory.nodes for flag in inventory.records("kube_kubelet_extra_args", host))
+    return any(text(flag, "name") == _SIGNED_FLAG and text(flag, "value").lower() == "true" for flag in flags)
 
 
 def installed(facts: Facts | None) -> tuple[str, ...]:
@@ -38,22 +51,56 @@ def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
 
 def groups(inventory: Inventory, host: str, own: Facts | None, is_first: bool) -> dict[str, bool]:
     """Which of Ansible's groups the host is in: where add-ons and tools come or go, and what signs for kubelets."""
-    signs = bool(kubelet_settings(inventory) or (own and own.kubelet_certificates))
     has_tools = bool(inventory.strings("kube_tools") or (own and own.tools))
     return {
         "tools": has_tools and inventory.is_control_plane(host),
         "addons": is_first and bool(inventory.strings("kube_addons") or installed(own)),
-        "kubelet_certificates": signs and inventory.is_control_plane(host),
+        "kubelet_certificates": inventory.is_control_plane(host)
+        and (bool(own and own.kubelet_certificates) or requests_certificates(inventory)),
     }
 
 
 def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str], list[str]]) -> dict[str, list[str]]:
     """The addresses of each node by its name, for which its kubelet may get a certificate; {} if nobody needs one.
 
-    `addresses` gives those of a host. Of other nodes, and of hosts that did not answer, the cluster knows one.
+    `addresses` gives those of a host. Where it has none (a node outside the inventory, an unreachable host), the Node's
+    InternalIP is used. A kubelet writes that field itself, so it counts only if it identifies nothing else.
     """
-    if not kubelet_settings(inventory):
+    if not requests_certificates(inventory):
         return {}
-    found = {text(node, "name"): [text(node, "internal_ip")] for node in (first.cluster_nodes if first else [])}
-    found.update({inventory.node_name(host): own for host in inventory.nodes if (own := addresses(host))})
-    return {name: own for name, own in found.items() if any(own)}
+    known = {inventory.node_name(host): addresses(host) for host in inventory.nodes}
+    reported = {text(node, "name"): text(node, "internal_ip") for node in (first.cluster_nodes if first else [])}
+    reserved = _api_names(inventory, first) | {canonical(one) for host in inventory.hosts for one in addresses(host)}
+    claims = Counter(map(canonical, reported.values()))
+    found = {
+        name: [address]
+        for name, address in reported.items()
+        if claims[canonical(address)] == 1
+        and _is_free_address(inventory, address, reserved)
+        and (name in known or _is_free_name(inventory, name, reserved))
+    }
+    return found | {name: own for name, own in known.items() if own}
+
+
+def _api_names(inventory: Inventory, first: Facts | None) -> set[str]:
+    """Names and addresses under which clients trust a certificate of the cluster's CA to be the API server's."""
+    names = [endpoint_host(inventory.text("kube_api_endpoint")), inventory.text("kube_api_vip")]
+    names += inventory.strings("kube_cert_extra_sans")
+    if first:
+        names += strings(first.configuration.get("sans"))
+        names += strings(mapping(first.cluster_configuration, "apiServer").get("certSANs"))
+    return {canonical(name) for name in names if name}
+
+
+def _is_free_address(inventory: Inventory, address: str, reserved: Collection[str]) -> bool:
+    parsed = parse_address(address)
+    # Go treats an IPv4-mapped address as that IPv4 address.
+    if parsed is None or parsed.is_loopback or parsed.is_unspecified or getattr(parsed, "ipv4_mapped", None):
+        return False
+    return str(parsed) not in reserved and not any(parsed in network for network in inventory.service_networks())
+
+
+def _is_free_name(inventory: Inventory, name: str, reserved: Collection[str]) -> bool:
+    """Whether a node's name is not an address, and not a name of the API or of a Service."""
+    patterns = (*reserved, "*.svc", f"*.svc.{inventory.text('kube_dns_domain')}")
+    return parse_address(name) is None and not any(fnmatchcase(name, pattern) for pattern in patterns)

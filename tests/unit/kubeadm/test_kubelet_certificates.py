@@ -91,10 +91,78 @@ def test_a_damaged_request_is_refused(spec: Spec, text: str) -> None:
 
 def test_a_cut_request_is_refused_wherever_it_ends(spec: Spec) -> None:
     asked = spec()
-    whole = base64.b64decode("".join(base64.b64decode(asked["request"]).decode().splitlines()[1:-1]))
+    whole = der_of(asked)
     for length in range(0, len(whole), 7):
-        cut = base64.b64encode(base64.b64encode(whole[:length])).decode()
-        assert refusal({**asked, "request": cut}, NODES) != ""
+        assert refusal(with_text(asked, pem_of(whole[:length])), NODES) != ""
+
+
+def der_of(spec: dict[str, Any]) -> bytes:
+    return base64.b64decode("".join(base64.b64decode(spec["request"]).decode().splitlines()[1:-1]))
+
+
+def pem_of(der: bytes) -> str:
+    return f"-----BEGIN CERTIFICATE REQUEST-----\n{base64.encodebytes(der).decode()}-----END CERTIFICATE REQUEST-----\n"
+
+
+def with_text(spec: dict[str, Any], text: str) -> dict[str, Any]:
+    return {**spec, "request": base64.b64encode(text.encode()).decode()}
+
+
+def element(tag: int, *contents: bytes) -> bytes:
+    size = len(b"".join(contents))
+    digits = size.to_bytes((size.bit_length() + 7) // 8, "big")
+    return bytes([tag, size] if size < 0x80 else [tag, 0x80 | len(digits), *digits]) + b"".join(contents)
+
+
+def children(der: bytes) -> list[bytes]:
+    ((_tag, content),) = kubelet_certificates.elements(der)
+    return [element(*one) for one in kubelet_certificates.elements(content)]
+
+
+def edited(der: bytes, path: tuple[int, ...], edit: Callable[[bytes], bytes]) -> bytes:
+    """The request with one element replaced. `path` has its position at each level."""
+    if not path:
+        return edit(der)
+    parts = children(der)
+    parts[path[0]] = edited(parts[path[0]], path[1:], edit)
+    return element(der[0], *parts)
+
+
+def test_text_outside_the_pem_block_is_refused(spec: Spec) -> None:
+    """Kubernetes skips it and signs the first block."""
+    own, other = der_of(spec()), der_of(spec("DNS:not-mine.example.com"))
+    heads = (element(0x30, children(own)[0], element(4, b"\0" * n), other)[: -len(other)] for n in range(6))
+    head = base64.encodebytes(next(one for one in heads if len(one) % 3 == 0)).decode()
+    assert refusal(with_text(spec(), pem_of(own)), NODES) == ""
+    for text in (head + pem_of(other), f"-----\n{pem_of(own)}", f"{pem_of(own)}-----\n", pem_of(own) + pem_of(other)):
+        assert refusal(with_text(spec(), text), NODES) != ""
+
+
+ATTRIBUTE, NAMES_VALUE = (0, 3, 0), (0, 3, 0, 1, 0, 0, 1)
+OTHER_NAMES = element(4, element(0x30, element(0x82, b"not-mine.example.com")))
+
+
+@pytest.mark.parametrize(
+    ("path", "edit"),
+    [
+        pytest.param((2,), lambda der: der + element(5), id="a fourth element"),
+        pytest.param(NAMES_VALUE, lambda der: OTHER_NAMES + der, id="two values, of which Go reads the first"),
+        pytest.param(ATTRIBUTE, lambda der: b"\x3f" + der[1:], id="a tag that continues in the next byte"),
+        pytest.param(ATTRIBUTE, lambda der: b"\x31" + der[1:], id="another tag"),
+        pytest.param(ATTRIBUTE, lambda der: der[:1] + b"\x81" + der[1:], id="a length that is not minimal"),
+        pytest.param((0, 1, 0, 0, 1), lambda der: b"\x1e" + der[1:], id="a subject in UTF-16"),
+    ],
+)
+def test_a_request_that_parsers_may_read_differently_is_refused(
+    spec: Spec, path: tuple[int, ...], edit: Callable[[bytes], bytes]
+) -> None:
+    own = der_of(spec())
+    assert edited(own, path, lambda der: der) == own
+    assert refusal(with_text(spec(), pem_of(edited(own, path, edit))), NODES) != ""
+
+
+def test_names_may_be_critical(spec: Spec) -> None:
+    assert refusal(spec(f"critical,{NAMES}"), NODES) == ""
 
 
 def test_an_approval_is_for_the_object_that_was_read(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
 
 GROUPS = {"quorum_addons", "quorum_tools", "quorum_kubelet_certificates"}
@@ -64,9 +65,51 @@ def test_nodes_that_did_not_answer_or_are_not_in_the_inventory_keep_their_certif
     made.unset("ansible_host", "w1")
     del made.facts["w1"]
     for cluster in clusters(made):
-        cluster["nodes"] = [{"name": name, "internal_ip": f"10.0.0.{at}"} for at, name in enumerate(("w1", "w9"), 21)]
+        cluster["nodes"] = [{"name": "w1", "internal_ip": "10.0.0.21"}, {"name": "w9", "internal_ip": "10.0.0.29"}]
     found = made.plan()["kubelets"]
-    assert (found["w1"], found["w9"], found["w2"]) == (["10.0.0.21"], ["10.0.0.22"], ["10.0.0.22"])
+    assert (found["w1"], found["w9"], found["w2"]) == (["10.0.0.21"], ["10.0.0.29"], ["10.0.0.22"])
+
+
+def reporting(name: str, address: str) -> World:
+    """A cluster in which w1 and cp3 are unreachable, and this node reports this address."""
+    made = living().set("kube_addons", ["metrics-server"]).set("kube_cert_extra_sans", ["192.0.2.7", "*.example.com"])
+    made.unset("ansible_host", "w1", "cp3")
+    del made.facts["w1"], made.facts["cp3"]
+    made.facts["cp1"]["configuration"]["sans"] += ["192.0.2.8", "former.lab"]
+    for cluster in clusters(made):
+        cluster["nodes"] = [{"name": "cp3", "internal_ip": "10.0.0.13"}, {"name": name, "internal_ip": address}]
+    return made
+
+
+@pytest.mark.parametrize("name", ["w1", "w9"])
+@pytest.mark.parametrize(
+    "address",
+    [
+        *("10.0.0.100", "::ffff:10.0.0.100", "10.0.0.5", "10.0.0.12", "10.0.0.13", "10.0.0.22"),
+        *("10.96.0.1", "10.96.3.4", "127.0.0.1", "::1", "192.0.2.7", "192.0.2.8", "no address"),
+    ],
+)
+def test_a_node_cannot_claim_an_address_of_the_api_a_service_or_another_host(name: str, address: str) -> None:
+    assert name in reporting(name, "10.0.0.29").plan()["kubelets"]
+    assert name not in reporting(name, address).plan()["kubelets"]
+
+
+@pytest.mark.parametrize("name", ["kubernetes", "localhost", "api.example.com", "former.lab", "10.0.0.100", "a.b.svc"])
+def test_a_node_outside_the_inventory_cannot_claim_a_name_of_the_api_or_a_service(name: str) -> None:
+    assert name not in reporting(name, "10.0.0.29").plan()["kubelets"]
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("kube_kubelet_config", {"serverTLSBootstrap": True}),
+        ("kube_kubelet_extra_args", [{"name": "rotate-server-certificates", "value": "true"}]),
+    ],
+)
+def test_requests_are_approved_whenever_the_inventory_makes_kubelets_send_them(name: str, value: object) -> None:
+    made = living().set(name, value)
+    assert groups(made) == {host: {"quorum_kubelet_certificates"} for host in ("cp1", "cp2", "cp3")}
+    assert made.plan()["kubelets"]["w1"] == ["10.0.0.21"]
 
 
 def test_control_planes_answer_for_services_only_where_they_take_pods() -> None:
