@@ -6,3 +6,11 @@ security_fixes:
     sends, and no self-reported node address that belongs to the API, a Service or another host. Run ``cluster.yml`` to update it.
 bugfixes:
   - Kubelet serving certificates are approved whenever the inventory sets ``serverTLSBootstrap``, not only with ``metrics-server``.
+  - >-
+    A control plane that joins again, and an external etcd member with outdated data, rename their etcd data to ``member.before-TIME``
+    instead of deleting it. ``cluster.yml`` names these hosts (W1037) and the copies (W1039). Your own files in ``/etc/kubernetes/pki``
+    survive a rejoin.
+  - >-
+    ``cluster.yml`` needs ``-e kube_confirm_rejoin=HOSTS`` before a minority of the control planes replaces the etcd data of the others
+    (E1038). It stops if control planes run separate etcd clusters (E1031), or if a join would remove a healthy etcd member on another
+    machine (E1041).

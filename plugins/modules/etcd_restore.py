@@ -100,7 +100,6 @@ import os
 import pwd
 import shutil
 import tempfile
-import time
 from collections.abc import Mapping
 from typing import Any
 
@@ -141,9 +140,7 @@ def put_in_place(params: Mapping[str, Any], utl: EtcdUtl) -> str:
         utl.restore(params["snapshot"], os.path.join(scratch, "data"), *options)
         own_everything(os.path.join(scratch, "data"), params["owner"])
         if os.path.isdir(member):
-            # The rename replaces a new empty directory, because two restores in one second would get the same name.
-            stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
-            kept = tempfile.mkdtemp(prefix=f"{data_directory.KEPT}{stamp}-", dir=data)
+            kept = data_directory.new_copy(data)
             os.rename(member, kept)
         os.rename(os.path.join(scratch, "data", "member"), member)
     finally:

@@ -115,7 +115,7 @@ from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import bootstrap as etcd_bootstrap
 from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import lost_data
+from ..module_utils.etcd import data_directory, lost_data
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.etcd.members import ClusterView, disagreements
@@ -226,7 +226,7 @@ class LocalMember:
             self.steps += self._membership.remove(*self._keys).steps
         if self._is_outdated:
             self._do("stop the member", "stop")
-            self._remove_data()
+            self._set_data_aside()
         self.steps += self._membership.add_learner(*self._keys).steps
         if self._membership.dry_run:
             self.steps += ["start the member", f"promote {self._name}"]
@@ -247,11 +247,11 @@ class LocalMember:
         if not self._membership.dry_run:
             Disk().remove(path)
 
-    def _remove_data(self) -> None:
-        self.steps.append("remove its outdated data")
+    def _set_data_aside(self) -> None:
+        self.steps.append("rename its outdated data")
         if not self._membership.dry_run:
             wait_until(lambda: Service(self._runner, self._service.name), _stopped, self._params["timeout"], "E2305")
-            Disk().empty(os.path.join(self._params["data_directory"], "member"))
+            data_directory.set_aside(Disk(), self._params["data_directory"])
 
     def restart(self) -> None:
         """Restart the member as soon as the quorum rule allows it. Wait until all members agree again."""

@@ -19,6 +19,8 @@ description:
   - After an interrupted join, cleans the host and joins again if O(clean) allows it. An etcd member that the
     interrupted join has left must be removed before, with M(quorum.kubernetes.etcd_member). A host whose etcd member
     still votes is refused, and so is a host with etcd's data but without this cluster's CA.
+  - Cleaning renames etcd's data to C(member.before-TIME) and never deletes it. Files in C(/etc/kubernetes/pki) that
+    kubeadm does not write are preserved.
   - If the cluster still has a Ready node of this name, waits until it is NotReady.
   - Token and certificate key are in a file that only root can read. It is removed when kubeadm ends.
 options:
@@ -109,6 +111,10 @@ removed:
   returned: always
   type: list
   elements: str
+kept:
+  description: The new path of the etcd data that the host had. Empty if it had none, and in check mode.
+  returned: always
+  type: str
 """
 
 import time
@@ -124,7 +130,7 @@ from ..module_utils.core.long_command import LongCommand, Outcome, failure
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import lost_data
+from ..module_utils.etcd import data_directory, lost_data
 from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_facts, host_state, kubelet, turns
 
 TITLE = "kubeadm join"
@@ -151,6 +157,7 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
         "state": current.state,
         "reasons": list(current.reasons),
         "removed": list(current.leftovers),
+        "kept": "",
         "diff": {"before": "", "after": ""},
     }
     if current.state == host_state.COMPLETE:
@@ -161,7 +168,9 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
         return result
     has_member = params["local_etcd"] and "controlPlane" in document
     if has_member and current.state == host_state.NONE:
-        lost_data.refuse_other_files(disk, params["ignore_preflight_errors"])
+        # An interrupted rejoin has left copies of the old data.
+        copies = data_directory.own(disk.names(paths.ETCD_DATA))
+        lost_data.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
     found = cleanup.Found()
     if current.state == host_state.PARTIAL:
         found = interrupted(params, check_mode, current, on_disk, runner, disk)
@@ -169,7 +178,8 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
     result["diff"]["after"] = documents.to_text(params["documents"])
     if not check_mode:
         if current.state == host_state.PARTIAL:
-            cleanup.reset(runner, disk, long_command, found, params["timeout"])
+            result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
+        cleanup.restore_saved_pki(disk)
         first_start = kubelet.FirstStart(runner, disk)
         run(params, runner, disk, long_command, has_member, meanwhile=first_start.look)
         if "controlPlane" in document:
@@ -196,7 +206,7 @@ def interrupted(
             "save it if it is needed, empty the directory and run again",
         )
     cleanup.refuse_living_member(disk)
-    return cleanup.find(runner, disk)
+    return cleanup.find_for_rejoin(runner, disk)
 
 
 def run(
@@ -243,7 +253,7 @@ def run(
         if PREDECESSOR not in outcome.log or clock() > deadline:
             raise failure(TITLE, outcome, long_command.log_path, "E2111")
         sleep(PAUSE_SECONDS)
-        cleanup.reset(runner, disk, long_command, cleanup.find(runner, disk), params["timeout"])
+        cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         outcome = attempt()
 
 

@@ -14,19 +14,29 @@ import fnmatch
 import os
 import posixpath
 import pwd
+import re
+import shutil
 import stat
+import tempfile
+import time
 from collections.abc import Iterable
 
+from ..core.disk import Disk
 from ..core.errors import QuorumError
+from ..core.module import Json
+from ..core.paths import ETCD_DATA
 from ..host import files as host_files
 from . import kubeadm_copies
 
 MEMBER = "member"
 KEPT = "member.before-"
-"""Prefix of the directories in which a restore keeps the old data."""
+"""Prefix of the directories in which a restore or a rejoin keeps the old data."""
 SCRATCH = ".restore-"
 """Prefix of the directories in which a restore works."""
+ENVIRONMENT = "/etc/etcd/etcd.env"
+"""The settings of an external etcd member."""
 
+_DATA_DIRECTORY = re.compile(r'^ETCD_DATA_DIR="(.+)"$', re.MULTILINE)
 _OWN = (MEMBER, f"{KEPT}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
 _OF_THE_FILE_SYSTEM = "lost+found"
 
@@ -123,6 +133,45 @@ def refuse_in_use(directory: str) -> None:
         raise QuorumError("E2318", f"an etcd still runs on the data in {directory}", fix) from error
     finally:
         os.close(descriptor)
+
+
+def new_copy(directory: str) -> str:
+    """Create the empty directory that a rename of the data replaces. Its name is unique also within one second."""
+    return tempfile.mkdtemp(prefix=f"{KEPT}{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-", dir=directory)
+
+
+def set_aside(disk: Disk, directory: str) -> str:
+    """Rename the data of a stopped member, so that a new one can start. Return its new path, "" if there was none."""
+    member = posixpath.join(directory, MEMBER)
+    mounted = disk.mounted_below(member)
+    if mounted:
+        raise QuorumError("E2117", f"{mounted[0]} is mounted inside etcd's data", "unmount it, then run again")
+    if not any(files for _path, _directories, files in os.walk(disk.path(member))):
+        disk.clear(member)
+        return ""
+    try:
+        copy = new_copy(disk.path(directory))
+        if disk.is_place(member):
+            # wal first: a member without it counts as having no data, also if this is interrupted.
+            for name in reversed(disk.names(member)):
+                shutil.move(disk.path(f"{member}/{name}"), copy)
+        else:
+            os.rename(disk.path(member), copy)
+    except OSError as error:
+        fix = "free space on that file system or move the data yourself, then run again"
+        raise QuorumError("E2126", f"etcd's data in {member} cannot be renamed: {error}", fix) from error
+    return posixpath.join(directory, os.path.basename(copy))
+
+
+def facts(disk: Disk) -> Json:
+    """`has_data`: whether this host's member has data. `copies`: MiB of each copy of earlier data, by its path."""
+    external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
+    directory = normal(external[1]) if external else ETCD_DATA
+    copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(KEPT)]
+    return {
+        "has_data": disk.size(f"{directory}/{MEMBER}") > 0,
+        "copies": {path: disk.size(path) >> 20 for path in copies},
+    }
 
 
 def _refuse(why: str) -> None:

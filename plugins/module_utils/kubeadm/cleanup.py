@@ -13,8 +13,9 @@ import contextlib
 import json
 import os
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+import shutil
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 
 from ..api import charts
 from ..core import paths as core_paths
@@ -34,6 +35,8 @@ from .static_pods import CRICTL
 TITLE = "kubeadm reset"
 
 CNI_STATE = "/var/lib/cni"
+# During a rejoin: the files in the PKI directory that are not kubeadm's, such as an EncryptionConfiguration.
+SAVED_PKI = f"{core_paths.PKI}.rejoin"
 
 # These directories are emptied and not removed, because they belong to packages or are mounts.
 DIRECTORIES = (
@@ -57,6 +60,7 @@ FILES = (
     lost_data.LINK,
     lost_data.DISK_FIRST,
     charts.STORE,
+    SAVED_PKI,
 )
 CNI_DIRECTORY = "/etc/cni/net.d"
 IPVS_INTERFACE = "kube-ipvs0"
@@ -151,7 +155,54 @@ def refuse_living_member(disk: Disk) -> None:
         )
 
 
-def reset(runner: Runner, disk: Disk, long_command: LongCommand, found: Found, timeout: float) -> None:
+def find_for_rejoin(runner: Runner, disk: Disk) -> Found:
+    """List what is removed before a host joins again: everything except etcd's data and the administrator's files."""
+    found = find(runner, disk)
+    return replace(found, etcd=(), files=tuple(path for path in found.files if path != SAVED_PKI))
+
+
+def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, timeout: float) -> str:
+    """Reset a host that joins again. Its etcd data may be the newest that exists, so it is renamed and not deleted.
+
+    Returns the new path of that data, "" if there was none. It is renamed first, for the reason that `reset` gives.
+    """
+    copy = ""
+    if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd(disk):
+        runner.run(["systemctl", "start", "containerd.service"], timeout=120)
+        _stop_etcd(runner, disk, timeout)
+        copy = data_directory.set_aside(disk, core_paths.ETCD_DATA)
+    _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
+    reset(runner, disk, long_command, find_for_rejoin(runner, disk), timeout, find_for_rejoin)
+    restore_saved_pki(disk)
+    return copy
+
+
+def restore_saved_pki(disk: Disk) -> None:
+    """Put back the files that `reset_for_rejoin` saved, also after it was interrupted."""
+    _move_unmanaged(disk, SAVED_PKI, core_paths.PKI)
+    disk.clear(SAVED_PKI)
+
+
+def _move_unmanaged(disk: Disk, source: str, target: str) -> None:
+    """Move the files below a directory that kubeadm does not write."""
+    for name in disk.names(source):
+        path = disk.path(f"{source}/{name}")
+        if os.path.isdir(path) and not os.path.islink(path):
+            _move_unmanaged(disk, f"{source}/{name}", f"{target}/{name}")
+        elif f"{source}/{name}" not in core_paths.ALL_FILES:
+            os.makedirs(disk.path(target), exist_ok=True)
+            shutil.copymode(disk.path(source), disk.path(target))
+            shutil.move(path, disk.path(f"{target}/{name}"))
+
+
+def reset(
+    runner: Runner,
+    disk: Disk,
+    long_command: LongCommand,
+    found: Found,
+    timeout: float,
+    find_again: Callable[[Runner, Disk], Found] = find,
+) -> None:
     """Remove what was found: first with kubeadm, then what it leaves behind.
 
     etcd's data is removed before everything else. kubeadm deletes the CA, and without the CA a second run after an
@@ -160,8 +211,7 @@ def reset(runner: Runner, disk: Disk, long_command: LongCommand, found: Found, t
     # Containers keep running when containerd is down, and only containerd can stop them.
     runner.run(["systemctl", "start", "containerd.service"], timeout=120)
     if found.etcd:
-        _stop_etcd(runner, timeout)
-        data_directory.refuse_in_use(disk.path(core_paths.ETCD_DATA))
+        _stop_etcd(runner, disk, timeout)
         for path in found.etcd:
             disk.clear(path)
     _end_pods_with_a_network(runner)
@@ -172,7 +222,7 @@ def reset(runner: Runner, disk: Disk, long_command: LongCommand, found: Found, t
     else:
         runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     _end_pods(runner, disk, timeout)
-    found = find(runner, disk)  # once more, because networks changed their rules until they ended
+    found = find_again(runner, disk)  # once more, because networks changed their rules until they ended
     # Deepest first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
         run_checked(runner, ["umount", path], "E2116", "see who uses it: fuser -vm " + path)
@@ -186,8 +236,8 @@ def reset(runner: Runner, disk: Disk, long_command: LongCommand, found: Found, t
     _remove_network(runner, found)
 
 
-def _stop_etcd(runner: Runner, timeout: float) -> None:
-    """Stop the kubelet, which would restart etcd, and then etcd's static pod. Both may be stopped already."""
+def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
+    """Stop the kubelet, which would restart etcd, and then etcd's static pod. QuorumError if etcd still runs."""
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     pods = runner.run(
         [*CRICTL, "pods", "--quiet", "--namespace", "kube-system", "--label", "component=etcd"], timeout=30
@@ -196,6 +246,7 @@ def _stop_etcd(runner: Runner, timeout: float) -> None:
         runner.run([*CRICTL, "rmp", "--force", *pods.stdout.split()], timeout=timeout)
     elif not pods.ok:
         runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
+    data_directory.refuse_in_use(disk.path(core_paths.ETCD_DATA))
 
 
 def _end_pods_with_a_network(runner: Runner) -> None:

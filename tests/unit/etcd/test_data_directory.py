@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_directory
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 
 @pytest.mark.parametrize(
@@ -54,3 +55,34 @@ def test_files_of_others_are_named_but_not_all_of_them(tmp_path: Path, monkeypat
     (tmp_path / "a").touch()
     with pytest.raises(QuorumError, match=r"a, b, c \.\.\. Fix"):
         data_directory.refuse_others(str(tmp_path))
+
+
+def with_member(root: Path, folder: str = "/data/member") -> Host:
+    return Host(root).write(f"{folder}/wal/0.wal").write(f"{folder}/snap/db", "x" * (3 << 20))
+
+
+def test_data_is_renamed_and_its_copies_are_reported(tmp_path: Path) -> None:
+    host = with_member(tmp_path).write(data_directory.ENVIRONMENT, 'ETCD_DATA_DIR="/data"\n')
+    assert data_directory.facts(host.disk)["copies"] == {}
+    first = data_directory.set_aside(host.disk, "/data")
+    assert data_directory.set_aside(host.disk, "/data") == ""
+    second = data_directory.set_aside(with_member(tmp_path).disk, "/data")
+    assert data_directory.facts(host.disk)["copies"] == {first: 3, second: 3}
+    assert not host.disk.exists("/data/member")
+
+
+def test_data_behind_a_link_is_moved_and_the_link_stays(tmp_path: Path) -> None:
+    host = with_member(tmp_path, "/disk")
+    (tmp_path / "data").mkdir()
+    (tmp_path / "data/member").symlink_to(tmp_path / "disk")
+    kept = data_directory.set_aside(host.disk, "/data")
+    assert host.files() == {f"{kept}/wal/0.wal", f"{kept}/snap/db"}
+    assert (tmp_path / "data/member").is_symlink()
+
+
+def test_data_with_a_disk_mounted_inside_is_not_touched(tmp_path: Path) -> None:
+    host = with_member(tmp_path).write("/proc/self/mounts", "/dev/vdb /data/member/wal ext4 rw 0 0\n")
+    before = host.files()
+    with pytest.raises(QuorumError, match="E2117"):
+        data_directory.set_aside(host.disk, "/data")
+    assert host.files() == before

@@ -181,7 +181,7 @@ def test_no_empty_cluster_is_formed_for_control_planes_that_exist(host: Host) ->
     assert host.systemctl() == []
 
 
-def test_a_member_whose_data_are_older_than_its_word_loses_them_and_joins_again(host: Host) -> None:
+def test_a_member_whose_data_are_older_than_its_word_keeps_a_copy_and_joins_again(host: Host) -> None:
     host.give_data()
     host.etcd.member("etcd3").up = False
     host.runner.on("journalctl", Result(0, "panic: tocommit(26) is out of range [lastIndex(5)]. Was the raft log ..."))
@@ -190,10 +190,11 @@ def test_a_member_whose_data_are_older_than_its_word_loses_them_and_joins_again(
     assert done["steps"][:4] == [
         "remove etcd3",
         "stop the member",
-        "remove its outdated data",
+        "rename its outdated data",
         "add etcd3 as a learner",
     ]
     assert host.systemctl()[:2] == ["stop", "start"]
+    assert len(list(host.config.parent.rglob("member.before-*/wal/*.wal"))) == 1
 
 
 def test_a_join_that_was_killed_before_the_promotion_is_finished(tmp_path: Path) -> None:

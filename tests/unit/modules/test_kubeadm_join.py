@@ -195,7 +195,67 @@ def test_what_a_killed_join_of_this_cluster_left_is_cleaned(tmp_path: Path) -> N
     host.write(paths.CA_CERTIFICATE, EC).write(f"{paths.MANIFESTS}/etcd.yaml")
     join_host(host, command=command)
     assert [argv[1] for argv in command.started] == ["reset", "join"]
-    assert host.files() == {lost_data.PATCH, lost_data.DISK_FIRST}
+    (copy,) = copies(host)
+    assert host.files() == {lost_data.PATCH, lost_data.DISK_FIRST, f"{copy}/wal/0.wal"}
+
+
+def copies(host: Host) -> list[str]:
+    return [f"{paths.ETCD_DATA}/{name}" for name in host.disk.names(paths.ETCD_DATA) if name != "member"]
+
+
+def test_a_rejoin_renames_the_data_and_keeps_earlier_copies(tmp_path: Path) -> None:
+    host = Host(tmp_path).control_plane().write(f"{paths.ETCD_DATA}/member/snap/db", "newest")
+    earlier = [f"{paths.ETCD_DATA}/{name}/snap/db" for name in ("member.before-1", "kubeadm-backup-etcd-1/member")]
+    for path in earlier:
+        host.write(path)
+    before = host.files()
+    planned = join_host(host, True, forgotten=True)
+    assert host.files() == before and not any(paths.ETCD_DATA in line for line in planned["removed"])
+    kept = join_host(host, forgotten=True)["kept"]
+    assert host.disk.read(f"{kept}/snap/db") == "newest"
+    assert set(earlier) < host.files() and not lost_data.is_there(host.disk)
+
+
+def test_a_rejoin_that_was_killed_after_the_reset_is_finished(tmp_path: Path) -> None:
+    host, command = Host(tmp_path).write(f"{paths.ETCD_DATA}/member.before-1/wal/0.wal"), FakeLongCommand()
+    assert join_host(host, command=command)["state"] == host_state.NONE
+    assert [argv[1] for argv in command.started] == ["join"]
+    assert copies(host) == [f"{paths.ETCD_DATA}/member.before-1"]
+
+
+def test_a_join_that_failed_before_etcd_started_leaves_no_copy(tmp_path: Path) -> None:
+    host = Host(tmp_path).write(paths.CA_CERTIFICATE, EC)
+    lost_data.prepare(host.disk)
+    assert (join_host(host)["kept"], copies(host)) == ("", [])
+
+
+class EmptiesPki(FakeLongCommand):
+    """Like kubeadm reset. With `is_killed` the module ends right after it."""
+
+    def __init__(self, host: Host, is_killed: bool) -> None:
+        super().__init__()
+        self._host, self._is_killed = host, is_killed
+
+    def run(self, title: str, argv: Any, timeout: float, config: str = "", meanwhile: Any = None) -> Outcome:
+        if argv[1] == "reset":
+            self._host.disk.empty(paths.PKI)
+            if self._is_killed:
+                raise InterruptedError
+        return super().run(title, argv, timeout, config)
+
+
+@pytest.mark.parametrize("is_killed", [False, True])
+def test_a_rejoin_keeps_the_administrators_files_in_the_pki_directory(tmp_path: Path, is_killed: bool) -> None:
+    files = {f"{paths.PKI}/encryption.yaml", f"{paths.PKI}/oidc/ca.crt"}
+    host = Host(tmp_path).control_plane()
+    for path in files:
+        host.write(path, path)
+    if is_killed:
+        with pytest.raises(InterruptedError):
+            join_host(host, command=EmptiesPki(host, True), forgotten=True)
+    join_host(host, command=EmptiesPki(host, False), forgotten=True)
+    assert {path for path in host.files() if path.startswith(paths.PKI)} == files
+    assert all(host.disk.read(path) == path for path in files)
 
 
 def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
