@@ -65,19 +65,22 @@
         tasks_from: stop
       when: (quorum_plan.initialized and quorum_plan.hosts[inventory_hostname].state != 'none') or __has_lost_data
 
+# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration.
 - name: Put the private keys back
-  hosts: quorum_first
+  hosts: kube_control_plane
   gather_facts: false
   become: true
   any_errors_fatal: true
+  vars:
+    __needs_pki: "{{ not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane }}"
   tasks:
-    - name: Put the PKI of the control plane back
+    - name: Restore the PKI and the EncryptionConfiguration
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: secrets
       vars:
-        restore_secrets: [/etc]
-      when: not quorum_plan.initialized
+        restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
+      when: __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a first build.
 - name: Put the data of stacked etcd back

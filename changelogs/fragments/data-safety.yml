@@ -14,3 +14,7 @@ bugfixes:
     ``cluster.yml`` needs ``-e kube_confirm_rejoin=HOSTS`` before a minority of the control planes replaces the etcd data of the others
     (E1038). It stops if control planes run separate etcd clusters (E1031), or if a join would remove a healthy etcd member on another
     machine (E1041).
+  - >-
+    ``backup.yml`` finds the API server's EncryptionConfiguration through the pod's mounts, and fails without it (E2366). Earlier backups
+    lack it if ``hostPath`` and ``mountPath`` differ, so take a new one. ``restore.yml`` restores it on every control plane, also outside
+    ``/etc`` and on a running cluster, and saves a different file beside it.

@@ -13,6 +13,8 @@ version_added: 0.1.0
 description:
   - Takes a snapshot of etcd from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, sealed with a passphrase, kubeadm's configuration, and a manifest with versions and digests.
+  - The sealed part includes the API server's EncryptionConfiguration, which is found through the mounts of its pod.
+    Fails if the API server uses one and the file is missing.
   - The file appears only when it is complete. Then older backups are removed, see O(keep).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
@@ -92,7 +94,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backups, snapshots
+from ..module_utils.etcd import backups, encryption, snapshots
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed
@@ -111,25 +113,33 @@ def read_cluster(runner: Runner) -> tuple[str, dict[str, str]]:
     return configuration, {"kubernetes": version["gitVersion"]}
 
 
+def encryption_config(runner: Runner, manifest_path: str) -> str:
+    """The API server's EncryptionConfiguration on this host, "" if it has none. QuorumError if it is missing."""
+    manifest = host_files.read(manifest_path).content or ""
+    path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
+    if path:
+        encryption.refuse_missing(path)
+    return path
+
+
 def write(path: str, text: str) -> None:
     """A file that only root may read."""
     host_files.put(host_files.WantedFile(path, text, 0o600), host_files.SeenFile(path))
 
 
 def fill(
-    params: Mapping[str, Any], snapshot: Mapping[str, Any], folder: str, timestamp: str, runner: Runner
+    params: Mapping[str, Any], snapshot: Mapping[str, Any], folder: str, timestamp: str, keys: str, runner: Runner
 ) -> dict[str, Any]:
-    """Write the other parts of a backup beside its snapshot. Return the manifest."""
+    """Write the other parts of a backup beside its snapshot. Return the manifest. `keys`: see encryption_config."""
     configuration, versions = read_cluster(runner)
     files = {backups.CONFIGURATION: backups.text_digest(configuration)}
     versions["etcd"] = snapshot["etcd_version"]
     manifest = backups.make_manifest(
-        backups.FORMAT, params["cluster"], timestamp, snapshot, versions=versions, files=files
+        backups.FORMAT, params["cluster"], timestamp, snapshot, versions=versions, files=files, encryption_config=keys
     )
     text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
     of_other_hosts = {backups.MORE + host: sealed_there for host, sealed_there in params["more_secrets"].items()}
-    api_server = host_files.read(params["api_server_manifest"]).content or ""
-    content = sealed.pack(backups.secret_paths(api_server), {backups.MANIFEST: text, **of_other_hosts})
+    content = sealed.pack(backups.secret_paths(keys), {backups.MANIFEST: text, **of_other_hosts})
     write(os.path.join(folder, backups.MANIFEST), text)
     write(os.path.join(folder, backups.CONFIGURATION), configuration)
     write(os.path.join(folder, backups.SEALED), sealed.seal(runner, content, params["passphrase"]))
@@ -139,6 +149,7 @@ def fill(
 def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
     """Make the backup and return the module's result."""
     sealed.refuse_weak(params["passphrase"])
+    keys = encryption_config(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
     directory, timestamp = params["directory"], time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
@@ -154,7 +165,7 @@ def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str
         parts = {part: os.path.join(folder, part) for part in backups.PARTS}
         utl = snapshots.EtcdUtl(runner, params["etcdutl"])
         snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], utl)
-        manifest = fill(params, snapshot, folder, timestamp, runner)
+        manifest = fill(params, snapshot, folder, timestamp, keys, runner)
         backups.bundle(os.path.join(folder, name), parts)
         os.replace(os.path.join(folder, name), path)
     removed = backups.outdated(os.listdir(directory), params["cluster"], params["keep"])

@@ -64,6 +64,15 @@ options:
       - They are taken from any host that had all of them.
     type: bool
     default: false
+  encryption_config:
+    description:
+      - Restores the API server's EncryptionConfiguration to the path that it had, if the backup has one.
+      - With V(replace) it replaces a different file. With V(if_missing) that file stays, which suits data that is newer
+        than the backup. In both cases the unused version is saved beside it.
+      - If this is empty, the file is restored only as a part of O(paths).
+    type: str
+    choices: ["", replace, if_missing]
+    default: ""
   data_directory:
     description: Where the snapshot will be restored. The backup is refused if there is not enough free space.
     type: path
@@ -109,6 +118,11 @@ bump_revision:
     - It depends on the time, so all members must use the value of the same host.
   returned: success
   type: int
+encryption_config:
+  description: Paths of the API server's EncryptionConfiguration in the backup. Empty if it has none.
+  returned: success
+  type: list
+  elements: str
 written:
   description: Paths of the files that were written.
   returned: success
@@ -119,7 +133,7 @@ written:
 import os
 import tempfile
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -128,7 +142,7 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backups, snapshots
+from ..module_utils.etcd import backups, encryption, snapshots
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed, x509
@@ -218,6 +232,30 @@ def sealed_elsewhere(params: Mapping[str, Any], content: bytes, runner: Runner) 
     )
 
 
+def lacks_keys(folder: str, keys: Sequence[str]) -> list[str]:
+    """A warning for a backup of an earlier release, which left the keys out if the pod had them under another path."""
+    configuration = host_files.read(os.path.join(folder, backups.CONFIGURATION)).content or ""
+    if keys or encryption.FLAG not in configuration:
+        return []
+    return [
+        f"the cluster had --{encryption.FLAG}, and the backup does not contain that file. "
+        "Put it on every control plane, or Secrets cannot be decrypted"
+    ]
+
+
+def write(params: Mapping[str, Any], content: bytes, keys: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Write the files that are asked for. Return their paths, and warnings."""
+    mode = params["encryption_config"]
+    separate = keys if mode else ()
+    written = [file for path in params["paths"] for file in sealed.unpack(content, path, without=separate)]
+    warnings = []
+    for path in separate:
+        files, notes = encryption.restore(content, path, replace=mode == "replace")
+        written += files
+        warnings += notes
+    return written, warnings
+
+
 def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
     """Open, verify, write, and return the module's result."""
     target = params["directory"]
@@ -231,22 +269,26 @@ def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str
         if params["snapshot"]:
             later, snapshot = open_snapshot(params, folder, content, runner), LATER
             manifest.update(created=later["created"], snapshot=later["snapshot"])
+        keys = encryption.in_backup(manifest, content)
+        warnings = lacks_keys(folder, keys)
         if params["of_other_host"]:
-            content = sealed_elsewhere(params, content, runner)
+            content, keys = sealed_elsewhere(params, content, runner), []
         revision = snapshots.expected_of(manifest["snapshot"]).revision
         result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
             "bump_revision": snapshots.bump(revision, time.time()),
+            "encryption_config": keys,
             "written": [],
         }
         if not check_mode:
-            result["written"] = [file for path in params["paths"] for file in sealed.unpack(content, path)]
+            result["written"], notes = write(params, content, keys)
+            warnings += notes
             os.makedirs(target, mode=0o700, exist_ok=True)
             for name in os.listdir(folder):
                 os.replace(os.path.join(folder, name), os.path.join(target, name))
-    return result
+    return {**result, "warnings": warnings} if warnings else result
 
 
 def main() -> None:
@@ -262,6 +304,7 @@ def main() -> None:
             "directory": {"type": "path", "required": True},
             "paths": {"type": "list", "elements": "path", "default": []},
             "of_other_host": {"type": "bool", "default": False},
+            "encryption_config": {"type": "str", "choices": ["", "replace", "if_missing"], "default": ""},
             "data_directory": {"type": "path", "default": ""},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
         },

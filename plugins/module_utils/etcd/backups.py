@@ -37,6 +37,9 @@ SNAPSHOT_PARTS = (MANIFEST, SNAPSHOT)
 
 ANOTHER = "use another backup, or the version of this collection that made this one"  # for a bad one
 
+# The cluster's PKI, and the client PKI of external etcd.
+PKI_DIRECTORIES: tuple[str, ...] = ("/etc/kubernetes/pki", "/etc/etcd/pki")
+
 # In the sealed part: the CA of the cluster, and that of stacked or external etcd.
 CA_CERTIFICATE = "etc/kubernetes/pki/ca.crt"
 ETCD_CA_CERTIFICATES = ("etc/kubernetes/pki/etcd/ca.crt", "etc/etcd/pki/ca.crt")
@@ -47,7 +50,6 @@ MORE = "more/"
 # Cluster and time in UTC. Names of snapshots contain the member too, because many hosts save them.
 BACKUP_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z\.tar$")
 SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z-.+\.snapshot\.tar$")
-_ENCRYPTION = re.compile(r"--encryption-provider-config=([^\s\"']+)")
 
 
 def file_name(cluster: str, timestamp: str) -> str:
@@ -66,9 +68,14 @@ def outdated(names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[
     return own[:-keep] if keep > 0 else []
 
 
-def secret_paths(api_server_manifest: str) -> list[str]:
+def is_in_pki(path: str) -> bool:
+    """Whether a file lies in one of the PKI directories."""
+    return path.startswith(tuple(f"{directory}/" for directory in PKI_DIRECTORIES))
+
+
+def secret_paths(encryption_config: str) -> list[str]:
     """What a new control plane needs from the old one: the PKI, etcd's client PKI, the keys that encrypt Secrets."""
-    return ["/etc/kubernetes/pki", "/etc/etcd/pki", *_ENCRYPTION.findall(api_server_manifest)]
+    return [*PKI_DIRECTORIES, *([encryption_config] if encryption_config and not is_in_pki(encryption_config) else [])]
 
 
 def make_manifest(

@@ -71,24 +71,27 @@ def names(content: bytes) -> list[str]:
         return archive.getnames()
 
 
+def files(content: bytes) -> dict[str, bytes]:
+    """The content of each regular file in an archive, by its name."""
+    with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:
+        opened = ((member.name, archive.extractfile(member)) for member in archive.getmembers() if member.isfile())
+        return {name: file.read() for name, file in opened if file}
+
+
 def read_text(content: bytes, name: str) -> str:
     """One text of an archive, "" if it is not in it."""
-    with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:
-        for member in archive.getmembers():
-            file = archive.extractfile(member) if member.name == name else None
-            if file is not None:
-                return file.read().decode()
-    return ""
+    return files(content).get(name, b"").decode()
 
 
-def unpack(content: bytes, below: str, root: str = "/") -> list[str]:
-    """Write the files of an archive that lie below the path ``below``, with their modes and owners.
+def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] = ()) -> list[str]:
+    """Write the files of an archive that lie below the path ``below``, with their modes and owners, except ``without``.
 
     Returns their paths, sorted. Writes nothing if there is anything else than files and directories.
     """
     wanted = below.strip("/")
     with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:
         members = [m for m in archive.getmembers() if m.name == wanted or m.name.startswith(wanted + "/")]
+        members = [member for member in members if f"/{member.name}" not in without]
         for member in members:
             if ".." in member.name.split("/") or not (member.isfile() or member.isdir()):
                 raise QuorumError("E2352", f"the sealed archive holds something unexpected: {member.name}")

@@ -6,4 +6,6 @@
     passphrase: "{{ restore_passphrase }}"
     directory: "{{ __restore_opened }}"
     paths: "{{ restore_secrets }}"
+    # Data that is newer than the backup may need newer keys.
+    encryption_config: "{{ 'if_missing' if restore_snapshot or restore_keep_etcd | bool else 'replace' }}"
   when: not ansible_check_mode

@@ -23,5 +23,6 @@ def test_snapshots_and_backups_of_a_cluster_do_not_push_each_other_out() -> None
 
 
 def test_keys_that_encrypt_secrets_are_part_of_a_backup() -> None:
-    manifest = "    - --encryption-provider-config=/etc/kubernetes/enc/config.yaml\n"
-    assert backups.secret_paths(manifest) == ["/etc/kubernetes/pki", "/etc/etcd/pki", "/etc/kubernetes/enc/config.yaml"]
+    pki = ["/etc/kubernetes/pki", "/etc/etcd/pki"]
+    assert backups.secret_paths("/etc/kubernetes/enc/config.yaml") == [*pki, "/etc/kubernetes/enc/config.yaml"]
+    assert backups.secret_paths("/etc/kubernetes/pki/config.yaml") == backups.secret_paths("") == pki

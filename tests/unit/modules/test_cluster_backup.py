@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -15,15 +16,16 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_backup, cluster_restore
+from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_encryption import FLAG, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SNAPSHOT, SavedEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PASSPHRASE, make_keys_quickly
 
 
-def programs(restored_hash: int = 5) -> FakeRunner:
+def programs(restored_hash: int = 5, configuration: str = "kind: ClusterConfiguration\n") -> FakeRunner:
     """The real openssl; kubectl and etcdutl answer as if a cluster were there."""
     hashed = {"hash": restored_hash, "hashRevision": 7, "compactRevision": -1}
-    stored = {"data": {"ClusterConfiguration": "kind: ClusterConfiguration\n"}}
+    stored = {"data": {"ClusterConfiguration": configuration}}
     runner = FakeRunner(SubprocessRunner()).on("etcdutl version", Result(0, "etcdutl version: 3.7.0\n"))
     runner.on("etcdutl", Result(0, '{"revision":7,"totalKey":3,"totalSize":1024,"version":"3.7.0"}'))
     runner.on("etcdutl hashkv", Result(0, json.dumps(hashed)))
@@ -40,7 +42,7 @@ def etcd() -> SavedEtcd:
 def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> dict[str, Any]:
     make_keys_quickly(monkeypatch)
     monkeypatch.setattr(etcd_client, "HttpGateway", lambda *_given: etcd)
-    monkeypatch.setattr(backups, "secret_paths", lambda _manifest: [str(tmp_path / "pki")])
+    monkeypatch.setattr(backups, "PKI_DIRECTORIES", (str(tmp_path / "pki"),))
     (tmp_path / "pki").mkdir()
     (tmp_path / "pki" / "ca.key").write_text("secret key\n")
     manifest = tmp_path / "kube-apiserver.yaml"
@@ -58,6 +60,87 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
     }
 
 
+def restore(made: dict[str, Any], runner: FakeRunner, tmp_path: Path, **given: Any) -> dict[str, Any]:
+    params = {
+        "backup": made["path"],
+        "cluster": "kubernetes",
+        "passphrase": PASSPHRASE,
+        "ca_cert_hash": "",
+        "directory": str(tmp_path / "opened" / "here"),
+        "paths": [],
+        "of_other_host": False,
+        "encryption_config": "",
+        "snapshot": "",
+        "etcd_ca": "",
+        "data_directory": "",
+        "etcdutl": "etcdutl",
+    }
+    return cluster_restore.run({**params, **given}, runner, False)
+
+
+KEYS = "kind: EncryptionConfiguration\nresources: []\n"
+
+
+def encrypting(params: dict[str, Any], key: Path) -> FakeRunner:
+    """The API server sees this file of the host as /enc/NAME."""
+    key.parent.mkdir(exist_ok=True)
+    key.write_text(KEYS)
+    key.chmod(0o600)
+    with open(params["api_server_manifest"], "a") as manifest:
+        manifest.write(f"    - {FLAG}=/enc/{key.name}\n")
+    parsed = pod([f"{FLAG}=/enc/{key.name}"], (str(key.parent), "/enc"))
+    return programs().on("patch --local", Result(0, json.dumps(parsed)))
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_a_backup_without_the_encryption_key_fails(params: dict[str, Any], tmp_path: Path, check_mode: bool) -> None:
+    runner = encrypting(params, tmp_path / "srv" / "keys.yml")
+    (tmp_path / "srv" / "keys.yml").unlink()
+    with pytest.raises(QuorumError, match="E2366"):
+        cluster_backup.run(params, runner, check_mode)
+    assert not os.path.exists(params["directory"])
+
+
+@pytest.mark.parametrize("directory", ["srv", "pki"])
+@pytest.mark.parametrize("is_old", [False, True], ids=["today's backup", "a backup that does not name it"])
+def test_the_encryption_key_is_restored_wherever_it_was(
+    params: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str, is_old: bool
+) -> None:
+    key = tmp_path / directory / "keys.yml"
+    runner = encrypting(params, key)
+    if is_old:
+        make = backups.make_manifest
+        monkeypatch.setattr(backups, "make_manifest", lambda *given, encryption_config, **more: make(*given, **more))
+    made = cluster_backup.run(params, runner, False)
+    shutil.rmtree(key.parent)
+    opened = restore(made, runner, tmp_path)
+    assert (opened["encryption_config"], opened["written"], key.exists()) == ([str(key)], [], False)
+    assert restore(made, runner, tmp_path, encryption_config="replace")["written"] == [str(key)]
+    assert (key.read_text(), key.stat().st_mode & 0o777) == (KEYS, 0o600)
+    assert restore(made, runner, tmp_path, encryption_config="replace")["written"] == []
+    assert os.listdir(key.parent) == [key.name]
+
+
+@pytest.mark.parametrize("mode", ["replace", "if_missing"])
+def test_a_rotated_key_is_never_lost(params: dict[str, Any], tmp_path: Path, mode: str) -> None:
+    key = tmp_path / "pki" / "keys.yml"
+    runner = encrypting(params, key)
+    made = cluster_backup.run(params, runner, False)
+    key.write_text("rotated")
+    for _run in range(2):
+        restore(made, runner, tmp_path, encryption_config=mode, paths=[str(tmp_path)])
+    (copy,) = key.parent.glob("keys.yml.*")
+    assert (key.read_text(), copy.read_text()) == ((KEYS, "rotated") if mode == "replace" else ("rotated", KEYS))
+    assert copy.stat().st_mode & 0o777 == 0o600
+
+
+def test_an_old_backup_that_lacks_the_key_opens_with_a_warning(params: dict[str, Any], tmp_path: Path) -> None:
+    stored = "apiServer:\n  extraArgs:\n  - name: encryption-provider-config\n"
+    assert "warnings" not in restore(cluster_backup.run(params, programs(), False), programs(), tmp_path)
+    made = cluster_backup.run(params, programs(configuration=stored), False)
+    assert len(restore(made, programs(), tmp_path)["warnings"]) == 1
+
+
 def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -> None:
     runner = programs()
     made = cluster_backup.run(params, runner, False)
@@ -66,23 +149,7 @@ def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -
     assert os.stat(made["path"]).st_mode & 0o777 == 0o600
     assert os.listdir(params["directory"]) == [os.path.basename(made["path"])]
     (tmp_path / "pki" / "ca.key").unlink()
-    opened = cluster_restore.run(
-        {
-            "backup": made["path"],
-            "cluster": "kubernetes",
-            "passphrase": PASSPHRASE,
-            "ca_cert_hash": "",
-            "directory": str(tmp_path / "opened" / "here"),
-            "paths": [str(tmp_path / "pki")],
-            "of_other_host": False,
-            "snapshot": "",
-            "etcd_ca": "",
-            "data_directory": "",
-            "etcdutl": "etcdutl",
-        },
-        runner,
-        False,
-    )
+    opened = restore(made, runner, tmp_path, paths=[str(tmp_path / "pki")])
     assert opened["manifest"] == made["manifest"]
     assert (tmp_path / "pki" / "ca.key").read_text() == "secret key\n"
     assert Path(opened["snapshot"]).read_bytes() == SNAPSHOT

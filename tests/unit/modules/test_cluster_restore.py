@@ -79,6 +79,7 @@ class Backup:
             "directory": str(self.path.parent / "opened" / "here"),
             "paths": [self.pki],
             "of_other_host": False,
+            "encryption_config": "",
             "snapshot": "",
             "etcd_ca": "",
             "ca_cert_hash": "",
