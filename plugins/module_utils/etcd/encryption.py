@@ -26,7 +26,7 @@ _KIND = re.compile(rb"""kind["']?\s*:\s*["']?EncryptionConfig""")
 
 
 def host_path(pod: Json) -> str:
-    """The file on the host that the API server's pod reads; "" without encryption. QuorumError if it is no such file."""
+    """The host's file that the API server's pod reads; "" without encryption. QuorumError if it is not the host's."""
     for container in pod["spec"]["containers"]:
         words = [*(container.get("command") or ()), *(container.get("args") or ())]
         # The value may be the next word. The last flag wins.
