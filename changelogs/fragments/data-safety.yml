@@ -18,3 +18,7 @@ bugfixes:
     ``backup.yml`` finds the API server's EncryptionConfiguration through the pod's mounts, and fails without it (E2366). Earlier backups
     lack it if ``hostPath`` and ``mountPath`` differ, so take a new one. ``restore.yml`` restores it on every control plane, also outside
     ``/etc`` and on a running cluster, and saves a different file beside it.
+  - >-
+    Load balancers keep an earlier virtual IP or port while ``kube_api_endpoint`` still resolves to it (W0441), and while a node that
+    may use it is unreachable or left out (W0442). Before, such a run took the API away from these clients.
+  - keepalived sends VRRP from an address of the virtual IP's family. A load balancer without one is refused (E0443).

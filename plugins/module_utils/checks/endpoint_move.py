@@ -1,14 +1,16 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Whether the endpoint of a living cluster moves, and whether it may."""
+"""Whether the endpoint of a living cluster moves, whether it may, and what the load balancers serve meanwhile."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..inventory.model import parse_address
 from ..kubeadm.drift import KUBEADM_MAP
-from ..plan import cluster, endpoint
-from .common import Rule
+from ..plan import cluster, endpoint, endpoint_move, load_balancer
+from ..plan.facts import strings
+from .common import Rule, about
 from .context import BUILD, Context
 from .findings import Finding
 from .living_cluster import nodes_of_nobody
@@ -64,4 +66,45 @@ def _together(context: Context, living: str) -> Iterator[Finding]:
             yield Finding("0440", _SUBJECT, "", wrong + ", ".join(names), fix)
 
 
-RULES = (Rule("0412", confirmed),)
+def old_addresses(context: Context) -> Iterator[Finding]:
+    """Load balancers keep an address or port that the inventory has dropped while clients may still use it."""
+    inventory, facts = context.inventory, context.facts
+    if context.purpose != BUILD or not context.existing():
+        return
+    wanted = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
+    resolved = endpoint_move.still_resolved(inventory, facts, wanted)
+    unseen = endpoint_move.unseen_nodes(inventory, facts)
+    has_old = endpoint_move.before(inventory, facts, wanted.kind) or endpoint_move.unneeded(
+        inventory, facts, wanted.kind
+    )
+    if resolved:
+        wrong = f"leads to {', '.join(resolved)}, which the inventory no longer has: the load balancers keep serving it"
+        fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml again to remove it"
+        yield Finding("0441", _SUBJECT, "", wrong, fix)
+    elif unseen and has_old:
+        wrong = f"has an earlier address or port on the load balancers, which stays: {', '.join(unseen)} may use it"
+        fix = "run cluster.yml with all nodes reachable and in the inventory, or remove them with remove_node.yml"
+        yield Finding("0442", _SUBJECT, "", wrong, fix)
+
+
+def one_family(context: Context) -> Iterator[Finding]:
+    """A VRRP instance has one address family: for its virtual IPs, old and new, and for the packets of its peers."""
+    inventory = context.inventory
+    vip = parse_address(inventory.text("kube_api_vip"))
+    if vip is None or context.purpose != BUILD or (context.existing() and endpoint.kind_of(inventory) != endpoint.VIP):
+        return
+    for host, own in context.found(inventory.load_balancers):
+        address = next(iter(context.addresses(host)), "")
+        interface, _prefix = load_balancer.vip_interface(inventory, host, address, own)
+        shared = (parse_address(line.partition("/")[0]) for line in strings(own.load_balancer.get("addresses")))
+        others = [one for one in shared if one and one.version != vip.version and own.interface_of(str(one))]
+        if interface and address and not load_balancer.vrrp_address(inventory, host, address, own):
+            wrong = f"cannot be announced by keepalived: {host} has no IPv{vip.version} address on {interface}"
+            yield about(inventory, "0443", "kube_api_vip", wrong, "add one, or choose a virtual IP of the other family")
+        elif others and context.existing():
+            wrong = f"is of another family than {others[0]}, and keepalived cannot serve both while the endpoint moves"
+            fix = "keep the family, or move the endpoint to the address of a load balancer first"
+            yield about(inventory, "0443", "kube_api_vip", wrong, fix)
+
+
+RULES = (Rule("0412", confirmed), Rule("0441", old_addresses), Rule("0443", one_family))

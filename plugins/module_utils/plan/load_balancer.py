@@ -75,16 +75,37 @@ def _vip_hosts(
 ) -> dict[str, dict[str, object]]:
     """The settings of keepalived on each load balancer. The first of the group has the highest priority."""
     result: dict[str, dict[str, object]] = {}
+    sources = {
+        host: vrrp_address(inventory, host, addresses.get(host, ""), facts.get(host)) or addresses.get(host, "")
+        for host in inventory.load_balancers
+    }
     for place, host in enumerate(inventory.load_balancers):
         interface, prefix = vip_interface(inventory, host, addresses.get(host, ""), facts.get(host))
         result[host] = {
             "vip_interface": interface,
             "vip_prefix": prefix,
             "priority": _HIGHEST_PRIORITY - place,
-            "address": addresses.get(host, ""),
-            "peers": [addresses.get(peer, "") for peer in inventory.load_balancers if peer != host],
+            "address": sources[host],
+            "peers": [sources[peer] for peer in inventory.load_balancers if peer != host],
         }
     return result
+
+
+def vrrp_address(inventory: Inventory, host: str, address: str, facts: Facts | None) -> str:
+    """The address from which a load balancer sends VRRP. It must be of the virtual IP's family; "" if there is none.
+
+    It is the node address, or else another declared one, or else one of the virtual IP's interface.
+    """
+    vip = parse_address(inventory.text("kube_api_vip"))
+    interface, _prefix = vip_interface(inventory, host, address, facts)
+    found = [one for one in (facts.addresses if facts else ()) if one.interface == interface]
+    shared = [line.partition("/")[0] for line in strings(facts.load_balancer.get("addresses"))] if facts else []
+    others = [one.address for one in found if one.ip and not one.ip.is_link_local and one.address not in shared]
+    for candidate in (address, *inventory.declared_addresses(host), *others):
+        parsed = parse_address(candidate)
+        if vip and parsed and parsed.version == vip.version and parsed != vip:
+            return candidate
+    return ""
 
 
 def vip_interface(inventory: Inventory, host: str, address: str, facts: Facts | None) -> tuple[str, int]:

@@ -120,3 +120,72 @@ def test_a_cluster_that_was_built_without_an_endpoint_has_the_address_of_its_con
     assert made.check().errors == ()
     made.group("kube_control_plane", "cp1", "cp2", "cp3")
     assert [one.code for one in made.check().errors] == ["0412"]
+
+
+def resolving(made: World, address: str, *hosts: str) -> World:
+    """The endpoint's name has this address on these hosts, or on all."""
+    for host in hosts or made.facts:
+        made.facts[host]["resolved"] = {"api.lab": [address]}
+    return made
+
+
+def behind_a_name() -> World:
+    """A running cluster whose endpoint is a name of the virtual IP."""
+    return resolving(living(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), "10.0.0.100")
+
+
+def served(made: World) -> tuple[dict[str, Any], list[str]]:
+    """What load balancers serve beside the inventory's settings, and the hosts from which this run removes it."""
+    plan = made.plan()
+    return plan["load_balancer"]["before"], in_group(plan, "old_endpoint")
+
+
+OLD_VIP = {host: {"binds": [], "addresses": ["10.0.0.100/24 dev eth0"]} for host in ("lb1", "lb2")}
+
+
+def test_the_old_virtual_ip_stays_until_no_host_resolves_the_endpoint_to_it() -> None:
+    made = behind_a_name().set("kube_api_vip", "10.0.0.101")
+    assert served(made) == (OLD_VIP, [])
+    assert served(resolving(made, "10.0.0.101", "cp1", "cp2", "cp3", "w1")) == (OLD_VIP, [])
+    assert served(resolving(made, "10.0.0.101")) == ({}, [])
+
+
+def test_the_port_of_the_endpoint_stays() -> None:
+    old = {"binds": ["*:6443"], "addresses": []}
+    made = behind_a_name().set("kube_load_balancer_port", 8443)
+    assert served(made) == ({"lb1": old, "lb2": old}, [])
+    assert served(resolving(made, "10.0.0.6")) == ({"lb1": old, "lb2": old}, [])
+    assert served(resolving(made, "192.0.2.1")) == ({}, []), "another load balancer is in front"
+
+
+def test_keepalived_stays_while_the_endpoint_is_its_address() -> None:
+    made = behind_a_name().unset("kube_api_vip")
+    assert served(made)[1] == []
+    assert served(resolving(made, "10.0.0.5"))[1] == ["lb1", "lb2"]
+    assert served(living().unset("kube_api_vip").set("kube_api_endpoint", VIP))[1] == []
+
+
+def test_a_new_load_balancer_serves_the_old_address_too_because_it_may_become_the_vrrp_master() -> None:
+    made = behind_a_name().add("lb3", ADDRESSES["lb3"]).group("load_balancer", "lb3", "lb1", "lb2")
+    made.facts["lb3"]["addresses"][0]["interface"] = "ens3"
+    made.set("kube_api_vip", "10.0.0.101").set("kube_load_balancer_port", 8443)
+    assert served(made)[0]["lb3"] == {"binds": ["*:6443"], "addresses": ["10.0.0.100/24 dev ens3"]}
+
+
+def interrupted() -> World:
+    """A move to another virtual IP that has reached everything except the workers."""
+    made = living().set("kube_api_vip", "10.0.0.101")
+    move(made, OTHER_VIP, "kubeadm-config", "admin.conf", "cluster-info", "kube-proxy")
+    for host in ("lb1", "lb2"):
+        made.facts[host]["load_balancer"]["addresses"].append("10.0.0.101/24 dev eth0")
+    return made
+
+
+def test_the_second_run_of_a_move_keeps_the_old_address_for_nodes_that_it_has_not_seen() -> None:
+    made = interrupted()
+    assert served(made) == (OLD_VIP, ["lb1", "lb2"])
+    del made.facts["w2"]
+    assert served(made) == (OLD_VIP, [])
+    move(made, OTHER_VIP, "kubelet.conf")
+    assert served(made) == (OLD_VIP, [])
+    assert served(made.group("kube_node", "w1")) == (OLD_VIP, []), "w2 is still a node of the cluster"

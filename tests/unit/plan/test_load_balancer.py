@@ -37,3 +37,12 @@ def test_keepalived_has_a_play_of_its_own_where_it_runs_on_a_node():
 
     assert apart(behind_a_vip()) == apart(world()) == []
     assert sorted(apart(behind_a_vip().group("load_balancer", "lb1", "cp1"))) == ["cp1", "lb1"]
+
+
+def test_vrrp_uses_addresses_of_the_virtual_ips_family() -> None:
+    made = behind_a_vip().set("kube_api_vip", "fd00::100")
+    for host, address in (("lb1", "fd00::5"), ("lb2", "fd00::6")):
+        for one in ("fe80::1", "fd00::100", address):
+            made.facts[host]["addresses"].append({"interface": "eth0", "address": one, "prefix": 64, "mtu": 1500})
+    lb1 = made.plan()["load_balancer"]["vip_hosts"]["lb1"]
+    assert (lb1["address"], lb1["peers"]) == ("fd00::5", ["fd00::6"])

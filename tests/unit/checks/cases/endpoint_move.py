@@ -12,12 +12,21 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     both,
     changed,
     grouped,
+    interface,
     moved,
     repaired,
     reset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, node, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
+    Change,
+    World,
+    behind_a_vip,
+    clusters,
+    living,
+    node,
+    world,
+)
 
 
 def one_balancer() -> World:
@@ -36,6 +45,23 @@ def more_control_planes(made: World) -> None:
 
 
 moves = both(value("kube_api_vip", "10.0.0.101"), value("kube_confirm_endpoint", "10.0.0.101:6443"))
+
+
+def behind_a_name() -> World:
+    """A running cluster whose endpoint is a name of the virtual IP."""
+    return changed(lambda: living(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), resolves("10.0.0.100"))
+
+
+def resolves(address: str) -> Change:
+    """The endpoint's name has this address on all hosts."""
+    return lambda made: [facts.update(resolved={"api.lab": [address]}) for facts in made.facts.values()]
+
+
+def second_address(made: World) -> None:
+    """The load balancers still have the virtual IP from before a move."""
+    for host in ("lb1", "lb2"):
+        made.facts[host]["load_balancer"]["addresses"].append("10.0.0.99/24 dev eth0")
+
 
 WRONG = [
     Case(
@@ -96,6 +122,43 @@ WRONG = [
         "these are to join again: cp3. Fix: let them join first, with kube_api_endpoint: '10.0.0.100:6443'",
         living,
         fix=repaired,
+    ),
+    Case(
+        "0441",
+        value("kube_api_vip", "10.0.0.101"),
+        "API endpoint",
+        "10.0.0.100:6443",
+        behind_a_name,
+        fix=resolves("10.0.0.101"),
+    ),
+    Case(
+        "0441",
+        value("kube_load_balancer_port", 8443),
+        "API endpoint",
+        "10.0.0.100:6443",
+        behind_a_name,
+        fix=value("kube_load_balancer_port", 6443),
+    ),
+    Case("0442", both(second_address, lambda made: made.facts.pop("w2")), "API endpoint", "w2", living, fix=repaired),
+    Case(
+        "0443",
+        both(value("kube_api_vip", "fd00::100"), value("kube_allow_vip_outside_subnet", True)),
+        "kube_api_vip",
+        "no IPv6 address on eth0",
+        behind_a_vip,
+        fix=both(interface("lb1", "eth0", "fd00::5", 64), interface("lb2", "eth0", "fd00::6", 64)),
+    ),
+    Case(
+        "0443",
+        both(
+            both(interface("lb1", "eth0", "fd00::5", 64), interface("lb2", "eth0", "fd00::6", 64)),
+            interface("lb1", "eth0", "10.0.0.100", 24),
+            both(value("kube_api_vip", "fd00::100"), value("kube_confirm_endpoint", "[fd00::100]:6443")),
+        ),
+        "kube_api_vip",
+        "10.0.0.100",
+        living,
+        fix=value("kube_api_vip", "10.0.0.100"),
     ),
 ]
 
