@@ -22,6 +22,8 @@ from ..core.runner import Runner
 PORTION_KIB = 4096
 LOOK_SECONDS = 0.05
 SYNC_SECONDS = 60.0
+# The kernel counts dirty pages for the whole host, so a busy database would cause one flush after another.
+PAUSE_SECONDS = 0.2
 
 _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
 
@@ -45,6 +47,7 @@ def in_portions(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]
             if waiting - left >= PORTION_KIB:
                 runner.run(["sync", "--file-system", *directories], timeout=SYNC_SECONDS)
                 left = _waiting_kib(disk)
+                done.wait(PAUSE_SECONDS)
 
     thread = threading.Thread(target=flush, args=[_waiting_kib(disk)], daemon=True)
     thread.start()

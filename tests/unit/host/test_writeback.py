@@ -4,6 +4,7 @@
 """A living node flushes what it writes, portion by portion, and nothing else."""
 
 import threading
+import time
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import writeback
@@ -40,6 +41,14 @@ def test_each_portion_is_flushed(waiting, flushes):
     with writeback.in_portions(runner, memory, "/usr", "/var"):
         assert memory.all_seen.wait(30)
     assert runner.lines() == ["sync --file-system /usr /var"] * flushes
+
+
+def test_a_host_that_writes_all_the_time_gets_a_pause_after_each_flush():
+    runner, memory, start = FakeRunner(), Memory(0, 9, 0, 9, 0, 9, 0), time.monotonic()
+    with writeback.in_portions(runner, memory, "/usr"):
+        assert memory.all_seen.wait(30)
+    assert len(runner.lines()) == 3
+    assert time.monotonic() - start >= 3 * writeback.PAUSE_SECONDS
 
 
 def test_a_new_host_is_not_slowed_down():
