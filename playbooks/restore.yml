@@ -174,9 +174,9 @@
         name: quorum.kubernetes.restore
         tasks_from: earlier
     - name: Record that the restore confirms the rejoin of control planes with other etcd data
-      ansible.builtin.group_by:
-        key: quorum_restored
-      changed_when: false  # a group exists in this run only
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: done
 
 # Lost control planes join, nodes are checked, the kubeconfig is fetched.
 - name: Build what is missing

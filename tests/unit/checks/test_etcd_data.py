@@ -43,4 +43,5 @@ def test_findings(change: Change, codes: set[str]) -> None:
 
 def test_restore_marks_its_hosts_before_it_builds() -> None:
     text = (ROOT / "playbooks/restore.yml").read_text()
-    assert text.index(f"key: {etcd_data.RESTORED}\n") < text.index("import_playbook: cluster.yml")
+    assert f"key: {etcd_data.RESTORED}\n" in (ROOT / "roles/restore/tasks/done.yml").read_text()
+    assert text.index("tasks_from: done") < text.index("import_playbook: cluster.yml")
