@@ -5,7 +5,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __confirmations: [kube_confirm_endpoint]
+    __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin]
   tags: [inventory]
 
 - name: Look at the hosts

@@ -32,6 +32,7 @@ _ANYWHERE = frozenset(
         "kube_restore_keep_etcd",
         "kube_restore_snapshot",
         "kube_confirm_endpoint",
+        "kube_confirm_rejoin",
         "kube_confirm_reset",
         "kube_confirm_restore",
         "kube_maintenance_hosts",

@@ -34,4 +34,6 @@ def finish(module: Any, work: Callable[[], Json]) -> None:
     except QuorumError as error:
         module.fail_json(msg=str(error), code=error.code)
     else:
+        for warning in result.pop("warnings", ()):
+            module.warn(warning)
         module.exit_json(**result)

@@ -102,7 +102,7 @@ def is_outdated(log: str) -> bool:
     return bool(_FORGOTTEN.search(log))
 
 
-def refuse_other_files(disk: Disk, ignored_checks: Sequence[str]) -> None:
+def refuse_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Sequence[str] = ()) -> None:
     """Raise QuorumError if the directory for a new member's data has other files.
 
     This replaces kubeadm's own check, which would refuse the directory that `prepare` makes.
@@ -110,7 +110,7 @@ def refuse_other_files(disk: Disk, ignored_checks: Sequence[str]) -> None:
     if {check.lower() for check in ignored_checks} & {PREFLIGHT_CHECK.lower(), _ALL_CHECKS}:
         return
     inside = [f"{folder}/{name}" for folder in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{folder}")]
-    found = [name for name in (*disk.names(ETCD_DATA), *inside) if name not in _NOTHING]
+    found = [name for name in (*disk.names(ETCD_DATA), *inside) if name not in (*_NOTHING, *allowed)]
     if found:
         raise QuorumError(
             "E2122",

@@ -130,6 +130,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "",
             "New `host:port` to which cluster.yml moves a living cluster. Give it on the command line, with `-e`.",
         ),
+        Variable(
+            "kube_confirm_rejoin",
+            "str",
+            "",
+            "Control planes, with commas between, whose etcd data a minority may replace (E1038). Give it with `-e`.",
+        ),
         Variable("kube_cert_extra_sans", "list", [], "Further names and addresses for the API server's certificate."),
     ),
     "Packages and images": (
@@ -405,7 +411,7 @@ RANGES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 """Ranges with a comma between. The inventory may have blanks there; the plan has none, because kubeadm takes none."""
 
 CONFIRMATIONS: tuple[str, ...] = (
-    *("kube_confirm_endpoint", "kube_confirm_reset", "kube_confirm_restore"),
+    *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
     *("reset_confirm", "restore_confirm"),
 )
 """Variables of the collection and of roles that confirm what must not happen by mistake."""

@@ -19,7 +19,7 @@ from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
 from ..core.threads import parallel
-from ..etcd import lost_data
+from ..etcd import data_directory, lost_data
 from ..host import balancer_files, haproxy, images, network, packet_filter, system, theirs
 from . import (
     cluster_facts,
@@ -59,6 +59,7 @@ def host(runner: Runner, disk: Disk, params: Json) -> Json:
         "running": lambda: running(runner),
         "kubernetes": lambda: kubernetes(runner, disk, params),
         "configuration": lambda: configuration(runner, disk),
+        "etcd_data": lambda: data_directory.facts(disk),
         "snapshot_timer": lambda: disk.exists(paths.SNAPSHOT_TIMER),
         "tools": lambda: disk.exists(paths.TOOLS),
         "kubelet_certificates": lambda: disk.exists(kubelet_certificates.SERVICE),

@@ -357,7 +357,8 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
     wanted = handover.nodes(inventory, facts)
     balancers = load_balancer.hosts(inventory, endpoint.kind)
     savers = plan_changes.snapshot_hosts(inventory, facts)
-    before = endpoint_move.before(inventory, facts, endpoint.kind) if former else {}
+    keeps_old = bool(existing) and endpoint_move.keeps_old(inventory, facts, endpoint)
+    before = endpoint_move.before(inventory, facts, endpoint.kind) if former or keeps_old else {}
     unneeded = endpoint_move.unneeded(inventory, facts, endpoint.kind)
     cluster = Cluster(
         inventory,
@@ -373,7 +374,7 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         endpoint.host,
         proxy.networks(addresses.values()),
         () if replaced or not existing else endpoint_move.kubeconfigs(inventory, facts, configuration),
-        () if replaced else {*unneeded, *before},
+        () if replaced or keeps_old else {*unneeded, *before},
     )
     return {
         "first_control_plane": first,

@@ -69,6 +69,7 @@ class Facts:
     reasons: tuple[str, ...] = ()
     leftovers: tuple[str, ...] = ()
     data_loss: str = ""
+    etcd_data: Mapping[str, object] = field(default_factory=dict)
     role: str = ""
     ca_sha256: str = ""
     node_name: str = ""
@@ -220,6 +221,7 @@ def read(info: Mapping[str, object]) -> Facts:
         reasons=strings(kubeadm.get("reasons")),
         leftovers=strings(kubeadm.get("leftovers")),
         data_loss=text(kubeadm, "data_loss"),
+        etcd_data=mapping(info, "etcd_data"),
         role=role if (role := text(kubeadm, "role")) in (CONTROL_PLANE, WORKER) else "",
         ca_sha256=text(kubeadm, "ca_sha256"),
         node_name=text(kubeadm, "node_name"),

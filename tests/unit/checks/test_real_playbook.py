@@ -422,7 +422,7 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
     )
     assert site.run() == 2
     asks = {
-        "cluster": ["kube_confirm_endpoint"],
+        "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin"],
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "restore": ["kube_confirm_restore", "restore_confirm"],
     }

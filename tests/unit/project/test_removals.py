@@ -64,7 +64,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "Only what etcd_data says is etcd's, and only while no process uses it.": (
         "modules/etcd_reset.py run: clear, os.rmdir, remove",
         "modules/etcd_service.py LocalMember._forget_bootstrap: remove",
-        "modules/etcd_service.py LocalMember._remove_data: empty",
+        "module_utils/etcd/data_directory.py set_aside: clear, os.rename, shutil.move",
         "modules/etcd_restore.py put_in_place: give, os.rename, remove_leftovers, shutil.rmtree",
     ),
     "A directory in which others have files, and one of the system, is refused.": (
@@ -125,6 +125,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The keys of a cluster that is lost, to where the backup found them.": (
         "module_utils/host/sealed.py _write: open, os.chmod, os.chown",
+    ),
+    "Keys and other files of the administrator are moved and moved back, or saved in a copy.": (
+        "module_utils/etcd/encryption.py restore: os.chmod",
+        "module_utils/kubeadm/cleanup.py _move_unmanaged: shutil.move",
+        "module_utils/kubeadm/cleanup.py restore_saved_pki: clear",
     ),
     "kubeadm's own file, as it was before.": ("modules/kubeadm_config.py Host._put_back: open",),
     "No file, but a setting of the kernel or an object of the cluster.": (

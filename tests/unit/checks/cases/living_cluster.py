@@ -371,7 +371,5 @@ RIGHT: dict[str, Callable[[], World]] = {
         ],
         lambda made: setattr(made, "purpose", "maintain"),
     ),
-    "the old endpoint kept": lambda: changed(
-        living, both(lambda made: made.unset("kube_api_vip"), value("kube_api_endpoint", "10.0.0.100:6443"))
-    ),
+    "the old endpoint kept": lambda: changed(living, value("kube_api_endpoint", "10.0.0.100:6443")),
 }
