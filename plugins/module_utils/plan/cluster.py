@@ -378,7 +378,8 @@ def make(
     wanted = handover.nodes(inventory, {host: own for host, own in facts.items() if host not in delegates})
     balancers = load_balancer.hosts(inventory, endpoint.kind)
     savers = plan_changes.snapshot_hosts(inventory, facts)
-    before = endpoint_move.before(inventory, facts, endpoint.kind) if former else {}
+    keeps_old = bool(existing) and endpoint_move.keeps_old(inventory, facts, endpoint)
+    before = endpoint_move.before(inventory, facts, endpoint.kind) if former or keeps_old else {}
     unneeded = endpoint_move.unneeded(inventory, facts, endpoint.kind)
     rollout = Rollout(inventory, facts, addresses, set(balancers), before)
     cluster = Cluster(
@@ -396,7 +397,7 @@ def make(
         endpoint.host,
         proxy.networks(addresses.values()),
         () if replaced or not existing else endpoint_move.kubeconfigs(inventory, facts, configuration),
-        () if replaced else {*unneeded, *before},
+        () if replaced or keeps_old else {*unneeded, *before},
     )
     left = handover.left(inventory, facts, first, administrators, cluster.is_new) if builds else {}
     if left and delegates:
