@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Settings of kubelet and kube-proxy that nobody has to write."""
+"""Defaults of kubeadm, the kubelet and kube-proxy, and how they are kept when a setting would replace them."""
 
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..core.module import Json
@@ -18,6 +18,81 @@ authentication.webhook.enabled cgroupsPerQOS cpuCFSQuota enableControllerAttachD
 enableDebuggingHandlers enableProfilingHandler enableServer enableSystemLogHandler failCgroupV1 failSwapOn
 localStorageCapacityIsolation makeIPTablesUtilChains registerNode serializeImagePulls iptables.localhostNodePorts
 """
+
+#: kubeadm's values for flags that take a list (phases/controlplane/manifests.go). extraArgs replace them as a whole.
+LIST_FLAGS = {
+    "enable-admission-plugins": ("NodeRestriction",),
+    "controllers": ("*", "bootstrapsigner", "tokencleaner"),
+    "requestheader-allowed-names": ("front-proxy-client",),
+    "requestheader-extra-headers-prefix": ("X-Remote-Extra-",),
+    "requestheader-group-headers": ("X-Remote-Group",),
+    "requestheader-username-headers": ("X-Remote-User",),
+}
+#: The kubelet drops all of these as soon as evictionHard has one signal (pkg/kubelet/eviction/defaults_linux.go).
+EVICTION_HARD = {
+    "memory.available": "100Mi",
+    "nodefs.available": "10%",
+    "nodefs.inodesFree": "5%",
+    "imagefs.available": "15%",
+    "imagefs.inodesFree": "5%",
+}
+MERGE_EVICTION = "mergeDefaultEvictionSettings"
+
+# The short alias of each controller that is looked for by name (cmd/kube-controller-manager/names).
+_CONTROLLER_ALIASES = {
+    "bootstrap-signer-controller": "bootstrapsigner",
+    "certificatesigningrequest-approving-controller": "csrapproving",
+    "certificatesigningrequest-signing-controller": "csrsigning",
+    "deployment-controller": "deployment",
+    "token-cleaner-controller": "tokencleaner",
+}
+
+
+def list_items(args: Sequence[Any], name: str) -> list[str]:
+    """The items of a list flag in extraArgs, where it may be repeated. Controllers get their short alias."""
+    items = (item.strip() for arg in args if _is_flag(arg, name) for item in str(arg.get("value", "")).split(","))
+    return ["-" * item.startswith("-") + _alias(item.removeprefix("-")) for item in items if item]
+
+
+def _alias(name: str) -> str:
+    return _CONTROLLER_ALIASES.get(name, name)
+
+
+def _is_flag(arg: Any, name: str) -> bool:
+    return isinstance(arg, Mapping) and str(arg.get("name")).replace("_", "-") == name
+
+
+def omitted_items(args: Sequence[Any], name: str) -> list[str]:
+    """kubeadm's items that a list flag neither names nor disables. An empty value disables all of them."""
+    items = list_items(args, name)
+    decided = {item.removeprefix("-") for item in items} | set(list_items(args, "disable-admission-plugins"))
+    if "deployment" in items:  # only a list that enumerates all controllers names this one
+        decided.add("*")
+    return [item for item in LIST_FLAGS[name] if item not in decided] if items else []
+
+
+def with_default_items(args: Sequence[Any]) -> list[Any]:
+    """extraArgs whose list flags start with the items that they would otherwise remove."""
+    completed = list(args)
+    for name in LIST_FLAGS:
+        if omitted := omitted_items(args, name):
+            index = next(index for index, arg in enumerate(args) if list_items([arg], name))
+            completed[index] = {**args[index], "value": ",".join([*omitted, str(args[index]["value"])])}
+    return completed
+
+
+def omitted_thresholds(config: Mapping[str, Any]) -> dict[str, str]:
+    """Default thresholds that evictionHard would remove, unless mergeDefaultEvictionSettings decides that."""
+    given = config.get("evictionHard")
+    if not (given and isinstance(given, Mapping)) or config.get(MERGE_EVICTION) is not None:
+        return {}
+    return {signal: limit for signal, limit in EVICTION_HARD.items() if signal not in given}
+
+
+def with_default_thresholds(config: Mapping[str, Any]) -> Json:
+    """A KubeletConfiguration whose evictionHard has the default for each signal that it omits."""
+    omitted = omitted_thresholds(config)
+    return {**config, "evictionHard": {**omitted, **config["evictionHard"]}} if omitted else dict(config)
 
 
 def value_of(settings: Mapping[str, Any], path: str) -> Any:

@@ -3,6 +3,8 @@
 
 """kubeadm's documents (kubeadm.k8s.io/v1beta4), made from settings. The user's dicts are merged last.
 
+Lists that add to defaults keep them: certSANs, evictionHard and the flags in `defaults.LIST_FLAGS`.
+
 v1beta4 is the only version that kubeadm 1.31 to 1.37 and later share. The documents have no secrets: kubeadm_join adds
 the token and the certificate key on the host (see `with_discovery`).
 """
@@ -17,6 +19,7 @@ from typing import Any
 
 from ..core.errors import QuorumError
 from ..core.module import Json
+from . import defaults
 
 API_VERSION = "kubeadm.k8s.io/v1beta4"
 #: Where the role etcd puts the API server's certificate: not in /etc/kubernetes, which kubeadm reset empties.
@@ -196,20 +199,29 @@ def _cluster(settings: Json) -> Json:
                 "dnsDomain": settings.get("dns_domain") or "cluster.local",
             },
             "imageRepository": settings.get("image_repository") or "registry.k8s.io",
-            "apiServer": {
-                "certSANs": list(settings.get("api_server_sans") or []),
-                "extraArgs": list(settings.get("apiserver_extra_args") or []),
-            },
-            "controllerManager": {"extraArgs": _controller_manager_args(settings)},
-            "scheduler": {"extraArgs": [*_leader_election_args(settings), *_args(settings, "scheduler_extra_args")]},
+            **{section: {"extraArgs": args} for section, args in extra_args(settings).items()},
         }
     )
+    sans = document["apiServer"]["certSANs"] = list(settings.get("api_server_sans") or [])
     if settings.get("endpoint"):
         document["controlPlaneEndpoint"] = settings["endpoint"]
     if settings.get("external_etcd"):
         document["etcd"] = {"external": _external_etcd(settings["external_etcd"])}
     merged: Json = merge(document, settings.get("cluster_configuration") or {})
+    for section in (merged["apiServer"], merged["controllerManager"]):
+        section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
+    # The collection's names stay in front: `sans.of_endpoints` relies on the order.
+    merged["apiServer"]["certSANs"] = list(dict.fromkeys([*sans, *merged["apiServer"]["certSANs"]]))
     return merged
+
+
+def extra_args(settings: Json) -> dict[str, list[Json]]:
+    """The extraArgs of each section of ClusterConfiguration, before `cluster_configuration` is merged."""
+    return {
+        "apiServer": _args(settings, "apiserver_extra_args"),
+        "controllerManager": _controller_manager_args(settings),
+        "scheduler": [*_leader_election_args(settings), *_args(settings, "scheduler_extra_args")],
+    }
 
 
 def _args(settings: Json, key: str) -> list[Json]:
@@ -251,8 +263,7 @@ def _external_etcd(etcd: Json) -> Json:
 def _kubelet(settings: Json) -> Json:
     document = _document("KubeletConfiguration", "kubelet.config.k8s.io/v1beta1")
     document["cgroupDriver"] = "systemd"
-    merged: Json = merge(document, settings.get("kubelet_config") or {})
-    return merged
+    return defaults.with_default_thresholds(merge(document, settings.get("kubelet_config") or {}))
 
 
 def _proxy(settings: Json) -> Json:

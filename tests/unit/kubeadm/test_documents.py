@@ -86,7 +86,7 @@ def test_a_control_plane_joins_with_its_own_endpoint_and_port() -> None:
     assert document["controlPlane"] == {"localAPIEndpoint": {"advertiseAddress": "10.0.0.11", "bindPort": 7443}}
 
 
-def test_the_users_dicts_are_merged_last_and_lists_replace() -> None:
+def test_the_users_dicts_are_merged_last() -> None:
     found = by_kind(
         dict(
             SETTINGS,
@@ -96,7 +96,7 @@ def test_the_users_dicts_are_merged_last_and_lists_replace() -> None:
             proxy_config={"mode": "nftables", "conntrack": {"min": 0}},
         )
     )
-    assert found["ClusterConfiguration"]["apiServer"] == {"certSANs": ["b"], "extraArgs": []}
+    assert found["ClusterConfiguration"]["apiServer"] == {"certSANs": ["a", "b"], "extraArgs": []}
     assert found["ClusterConfiguration"]["encryptionAlgorithm"] == "ECDSA-P256"
     assert found["KubeletConfiguration"]["failCgroupV1"] is False
     assert found["KubeletConfiguration"]["cgroupDriver"] == "cgroupfs"
@@ -245,3 +245,49 @@ class TestDiscovery:
 )
 def test_a_duration_is_read_as_go_writes_it(text: object, seconds: float | None) -> None:
     assert documents.seconds(text) == (None if seconds is None else pytest.approx(seconds))
+
+
+def flag_values(line: str, section: str, in_document: bool) -> str:
+    """Return the flags that kubeadm gets for these, which come from a variable or from ClusterConfiguration."""
+    given = [dict(zip(("name", "value"), word.split("="), strict=True)) for word in line.split()]
+    variable = {"apiServer": "apiserver_extra_args", "controllerManager": "controller_manager_extra_args"}[section]
+    more = {"cluster_configuration": {section: {"extraArgs": given}}} if in_document else {variable: given}
+    found = by_kind(SETTINGS | more)["ClusterConfiguration"][section]["extraArgs"]
+    return " ".join(f"{one['name']}={one['value']}" for one in found)
+
+
+@pytest.mark.parametrize("in_document", [False, True])
+@pytest.mark.parametrize(
+    ("section", "given", "completed"),
+    [
+        ("apiServer", "enable-admission-plugins=A", "enable-admission-plugins=NodeRestriction,A"),
+        ("apiServer", "enable-admission-plugins=A,NodeRestriction", None),
+        ("apiServer", "enable-admission-plugins=A enable-admission-plugins=NodeRestriction", None),
+        ("apiServer", "enable-admission-plugins=A disable-admission-plugins=B,NodeRestriction", None),
+        ("apiServer", "enable-admission-plugins=", None),
+        ("apiServer", "requestheader-allowed-names=a v=2", "requestheader-allowed-names=front-proxy-client,a v=2"),
+        ("controllerManager", "controllers=*,-ttl", "controllers=bootstrapsigner,tokencleaner,*,-ttl"),
+        ("controllerManager", "controllers=-ttl", "controllers=*,bootstrapsigner,tokencleaner,-ttl"),
+        ("controllerManager", "controllers=*,-bootstrapsigner", "controllers=tokencleaner,*,-bootstrapsigner"),
+        ("controllerManager", "controllers=*,-bootstrap-signer-controller,token-cleaner-controller", None),
+        ("controllerManager", "controllers=deployment,job,bootstrapsigner,tokencleaner", None),
+    ],
+)
+def test_a_list_flag_keeps_the_defaults_that_it_does_not_disable(
+    section: str, given: str, completed: str | None, in_document: bool
+) -> None:
+    assert flag_values(given, section, in_document) == (completed or given)
+
+
+@pytest.mark.parametrize("merge", [None, True, False])
+def test_one_eviction_threshold_keeps_the_others_unless_the_kubelet_is_told_what_to_do(merge: bool | None) -> None:
+    given = {"memory.available": "500Mi", "imagefs.available": "0%"}
+    config = {"evictionHard": given, "mergeDefaultEvictionSettings": merge}
+    others = {"nodefs.available": "10%", "nodefs.inodesFree": "5%", "imagefs.inodesFree": "5%"} if merge is None else {}
+    assert by_kind(SETTINGS | {"kubelet_config": config})["KubeletConfiguration"]["evictionHard"] == given | others
+
+
+@pytest.mark.parametrize(("given", "added"), [(["api.example.com", "cp1"], ["api.example.com"]), ([], [])])
+def test_cert_sans_are_added_behind_those_of_the_collection(given: list[str], added: list[str]) -> None:
+    more = {"api_server_sans": ["cp1", "localhost"], "cluster_configuration": {"apiServer": {"certSANs": given}}}
+    assert by_kind(SETTINGS | more)["ClusterConfiguration"]["apiServer"]["certSANs"] == ["cp1", "localhost", *added]
