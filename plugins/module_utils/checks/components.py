@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ..inventory.model import Inventory, parse_networks, split_list
 from ..inventory.spelling import closest, did_you_mean
-from ..inventory.values import show
+from ..inventory.values import show, type_name
 from ..inventory.variables import default_of
 from ..kubeadm.documents import CRI_SOCKET, seconds
 from .common import Rule, about, is_host, is_url, nested, socket_path
@@ -134,7 +134,8 @@ def mirrors(inventory: Inventory) -> Iterator[Finding]:
 
 def _mirrors_meant(registry: str, urls: object) -> str:
     key = meant(registry, _is_registry)
-    found = [_url_meant(str(url), "https") for url in (urls if isinstance(urls, list) else [urls])]
+    listed = urls if isinstance(urls, list) else [urls]
+    found = [_url_meant(url, "https") if isinstance(url, str) else "" for url in listed]
     return f"{{{key}: [{', '.join(found)}]}}" if key and found and all(found) else ""
 
 
@@ -149,12 +150,14 @@ def _mirror_problems(registry: str, urls: object) -> Iterator[tuple[str, object]
         yield "has no list of mirror URLs", registry
         return
     for url in urls:
-        if not isinstance(url, str) or not is_url(url):
+        if not isinstance(url, str):  # not shown: a dict may have credentials
+            yield f"has a {type_name(url)} in place of a URL", registry
+        elif not is_url(url):
             yield "is not an http or https URL", url
 
 
 def repositories(inventory: Inventory) -> Iterator[Finding]:
-    """Packages, keys and archives have http or https URLs. Keys and archives are files, not folders."""
+    """Packages, keys and archives have http or https URLs. That of a file rarely ends with a slash."""
     for name in _URLS:
         is_folder = name.endswith("_repository")
         for host in inventory.holders(name):
@@ -164,8 +167,10 @@ def repositories(inventory: Inventory) -> Iterator[Finding]:
                 default = default_of(name)
                 usual = str(default.get("url") if isinstance(default, dict) else default)
                 fix = f"write {_url_meant(url if is_folder else url.rstrip('/'), 'https') or usual}"
-                wrong = "is not an http or https URL" if not is_url(url) else "is a folder, not a file"
-                yield about(inventory, "0826", name, wrong, fix, host=host, seen=f"url {show(url)}")
+                code, wrong = "0826", "is not an http or https URL"
+                if is_url(url):
+                    code, wrong, fix = "0859", "ends with a slash", f"{fix} unless the server sends the file there"
+                yield about(inventory, code, name, wrong, fix, host=host, seen=f"url {show(url)}")
 
 
 def _url_meant(text: str, scheme: str) -> str:

@@ -13,9 +13,13 @@ from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..inventory.values import Misread, show, type_name
 from ..inventory.variables import default_of
-from .common import Rule, about, nested
+from ..kubeadm import drift
+from ..kubeadm.documents import DUAL_STACK_MASKS, LEADER_ELECTION_FLAGS, extra_args
+from ..plan import documents
+from .common import Rule, about, flags, nested
 from .findings import Finding
 from .releases import accepted_by
+from .space import NODE_MASKS
 
 _CONFIGURATION = "kube_cluster_configuration"
 _DOCUMENTS = {
@@ -34,19 +38,13 @@ _OWN_PLACE = {
     "networking.podSubnet": "set kube_pod_subnet",
     "networking.serviceSubnet": "set kube_service_subnet",
     "networking.dnsDomain": "set kube_dns_domain",
-    "apiServer.certSANs": "set kube_cert_extra_sans",
     "etcd.external": "put etcd's hosts into the group etcd",
 }
-# Lists of flags in ClusterConfiguration, and the variables whose flags they would replace.
+# The variable for the flags of each section of ClusterConfiguration.
 _FLAGS = {
-    "apiServer": ("kube_apiserver_extra_args",),
-    "controllerManager": (
-        "kube_controller_manager_extra_args",
-        "kube_leader_election",
-        "kube_node_cidr_mask",
-        "kube_node_cidr_mask_ipv6",
-    ),
-    "scheduler": ("kube_scheduler_extra_args", "kube_leader_election"),
+    "apiServer": "kube_apiserver_extra_args",
+    "controllerManager": "kube_controller_manager_extra_args",
+    "scheduler": "kube_scheduler_extra_args",
 }
 # Directories that backups, joins and resets rely on.
 _FIXED = {"certificatesDir": "/etc/kubernetes/pki", "etcd.local.dataDir": "/var/lib/etcd"}
@@ -64,7 +62,7 @@ _CODES = {
 }
 
 
-class _Problem(NamedTuple):
+class Problem(NamedTuple):
     """What is wrong in a document, with the path to it."""
 
     code: str
@@ -87,26 +85,50 @@ def _contradictions(inventory: Inventory, configuration: Mapping[str, object]) -
         if nested(configuration, *path.split(".")) not in (None, directory):
             wrong = f"is not {directory}, where backups, joins and resets look"
             yield path, wrong, "remove it; a disk can be mounted there"
-    for section, variables in _FLAGS.items():
-        lost = [name for name in variables if inventory.value(name) != default_of(name)]
-        if nested(configuration, section, "extraArgs") and lost:
-            wrong = f"would replace the flags of {' and '.join(lost)}"
-            yield f"{section}.extraArgs", wrong, f"put its flags into {variables[0]}"
     if inventory.etcd_hosts and nested(configuration, "etcd", "local") is not None:
         wrong = "is for etcd on control planes, and this cluster has hosts for etcd"
         yield "etcd.local", wrong, "remove it and set kube_etcd_config"
+
+
+def variable_flags(inventory: Inventory) -> dict[str, dict[tuple[str, str], str]]:
+    """For each section of ClusterConfiguration: name and value of the flags that variables give it -> the variable."""
+    networks = inventory.pod_networks()
+    given = {**documents.settings(inventory), "pod_subnet": ",".join(map(str, networks))}
+    sources = dict.fromkeys(LEADER_ELECTION_FLAGS.values(), "kube_leader_election")
+    for network in networks:
+        sources[DUAL_STACK_MASKS[network.version]] = sources["node-cidr-mask-size"] = NODE_MASKS[network.version]
+    return {
+        section: {flag: sources.get(flag[0], _FLAGS[section]) for flag in flags(args)}
+        for section, args in extra_args(given).items()
+    }
+
+
+def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
+    """extraArgs in ClusterConfiguration replace the flags of the variables, so they repeat each that matters."""
+    for section, own in variable_flags(inventory).items():
+        listed = nested(inventory.mapping(_CONFIGURATION), section, "extraArgs")
+        repeated = {drift.meaning("=".join(flag)) for flag in flags(listed)}
+        lost = {
+            variable: None
+            for flag, variable in own.items()
+            if drift.meaning("=".join(flag)) not in repeated and inventory.value(variable) != default_of(variable)
+        }
+        if lost and isinstance(listed, list):
+            wrong = f"would replace the flags of {' and '.join(lost)}"
+            code, fix = ("0831", f"put its flags into {_FLAGS[section]}") if listed else ("0852", "drop the empty list")
+            yield about(inventory, code, _CONFIGURATION, wrong, fix, seen=f"{section}.extraArgs")
 
 
 def fields(inventory: Inventory) -> Iterator[Finding]:
     """This release knows all fields, and can read their values."""
     for variable, kind in _DOCUMENTS.items():
         given = inventory.mapping(variable)
-        for problem in _problems(accepted_by(inventory), kind, "", given) if given else ():
+        for problem in problems(accepted_by(inventory), kind, "", given) if given else ():
             code = _CODES.get(variable) or _CODES.get(problem.path, problem.code)
             yield about(inventory, code, variable, problem.wrong, problem.fix, seen=problem.path)
 
 
-def _problems(table: Table, kind: str, path: str, value: object) -> Iterator[_Problem]:
+def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Problem]:
     """What is wrong in a value and below it, unless another check says so."""
     if not table or path in _OWN_PLACE or isinstance(value, Misread) or (value is None and kind != "duration"):
         return  # Go reads null as the default, but not as a duration
@@ -115,31 +137,31 @@ def _problems(table: Table, kind: str, path: str, value: object) -> Iterator[_Pr
             yield from _field_problems(table, kind, path, str(key), item)
     elif kind.startswith("{}") and isinstance(value, Mapping):
         for key, item in value.items():
-            yield from _problems(table, kind[2:], f"{path}.{key}", item)
+            yield from problems(table, kind[2:], f"{path}.{key}", item)
     elif kind.startswith("[]") and isinstance(value, list):
         for number, item in enumerate(value):
-            yield from _problems(table, kind[2:], f"{path}[{number}]", item)
+            yield from problems(table, kind[2:], f"{path}[{number}]", item)
     elif kind.startswith("="):
         choices = kind[1:].split("|")
         if value not in ("", *choices):
             fix = f"write {closest(str(value), choices, likeness=0.6) or 'one of them'}"
             one_of = "one of " if len(choices) > 1 else ""
-            yield _Problem("0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
+            yield Problem("0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
     elif kind.split("|")[0] not in KINDS or not is_kind(kind, value):
         name, fix = _wanted(table, kind, value)
         seen = "null" if value is None else f"the {type_name(value)} {show(value)}"
-        yield _Problem("0840", path, f"must be {name}, not {seen}", fix)
+        yield Problem("0840", path, f"must be {name}, not {seen}", fix)
 
 
-def _field_problems(table: Table, kind: str, path: str, key: str, value: object) -> Iterator[_Problem]:
+def _field_problems(table: Table, kind: str, path: str, key: str, value: object) -> Iterator[Problem]:
     known = table[kind]
     right = key if key in known else _meant(key, known)
     place = f"{path}.{right or key}".lstrip(".")
     if right != key:
         fix = _OWN_PLACE.get(place, f"write {right}") if right else _advice(table, key)
-        yield _Problem("0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
+        yield Problem("0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
     if right:
-        yield from _problems(table, known[right], place, value)
+        yield from problems(table, known[right], place, value)
 
 
 def _meant(key: str, known: Iterable[str]) -> str:
@@ -183,5 +205,6 @@ def _wanted(table: Table, kind: str, value: object) -> tuple[str, str]:
 
 RULES = (
     Rule("0831", own_places),
+    Rule("0831", replaced_flags),
     Rule("0839", fields),
 )

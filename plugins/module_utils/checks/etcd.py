@@ -9,15 +9,20 @@ from collections.abc import Iterator
 
 from ..core import versions
 from ..etcd.release import default_version
+from ..inventory.accepted import KINDS
+from ..inventory.etcd_flags import FLAGS
 from ..inventory.model import Inventory
+from ..inventory.spelling import closest
 from ..kubeadm.documents import seconds
+from . import settings
 from .common import Rule, about, flags, nested
 from .findings import Finding
-from .releases import target
+from .releases import accepted_by, target
 
 GIB = 1 << 30
 
 _VARIABLE = "kube_cluster_configuration"
+_QUOTA = "quota-backend-bytes"
 _MANY = 7
 _DEFAULT_HEARTBEAT_MS = 100
 _DEFAULT_ELECTION_MS = 1000
@@ -111,7 +116,7 @@ def quota(inventory: Inventory) -> Iterator[Finding]:
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
         yield about(inventory, "0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "write 2048 to 8192")
-    text = extra_flags(inventory).get("quota-backend-bytes")
+    text = extra_flags(inventory).get(_QUOTA)
     if text is None:
         return
     size = int(text) if text.isdigit() else 0
@@ -188,6 +193,34 @@ def _gone_since(flag: str, deployed: versions.Version) -> str:
     return next((line for line in passed if _GONE[line].fullmatch(flag)), "")
 
 
+def known_flags(inventory: Inventory) -> Iterator[Finding]:
+    """etcd has each flag and can read its value.
+
+    External etcd gets its flags as environment variables, and only logs one that it does not know.
+    """
+    if not accepted_by(inventory):  # an untested release may have a newer etcd
+        return
+    for name, flag in settings.of_etcd(inventory).items():
+        if name not in FLAGS and not any(gone.fullmatch(name) for gone in _GONE.values()):
+            code, effect = ("0617", "it is ignored") if inventory.etcd_hosts else ("0816", "etcd would not start")
+            similar = closest(name, FLAGS)
+            fix = f"remove it{', or use ' + similar if similar else ''}"
+            yield flag.finding(inventory, code, f"is unknown: {effect}", fix, f"etcd flag '{name}'")
+        elif flag.text and name != _QUOTA and not re.fullmatch((kind := KINDS[FLAGS.get(name, "")]).form, flag.text):
+            wrong = f"must be {kind.name}, or etcd would not start"
+            yield flag.finding(inventory, "0842", wrong, f"write its value as {kind.example}")
+
+
+def for_stacked(inventory: Inventory, variable: str) -> str:
+    """How to give stacked etcd what a variable sets for external etcd, "" if no flag does that."""
+    flag = {
+        "kube_etcd_quota_mib": f"{_QUOTA} ({inventory.number('kube_etcd_quota_mib') << 20})",
+        "kube_etcd_compaction_retention": "auto-compaction-retention",
+        "kube_etcd_config": "these flags",
+    }.get(variable)
+    return f"remove it, and add {flag} to etcd.local.extraArgs in {_VARIABLE}" if flag else ""
+
+
 RULES = (
     Rule("0601", members),
     Rule("0508", external),
@@ -197,4 +230,5 @@ RULES = (
     Rule("0607", election),
     Rule("0815", managed_flags),
     Rule("0610", removed_flags),
+    Rule("0816", known_flags),
 )

@@ -4,39 +4,45 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ..core.paths import COMPONENTS, MANIFESTS
+from ..core import paths
 from ..inventory.accepted import KINDS, gone_since
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
 from ..kubeadm.documents import LEADER_ELECTION_FLAGS
+from ..plan import addons
+from . import documents, settings
 from .common import Rule, about, flags, nested
 from .findings import Finding
 from .releases import accepted_by
+from .settings import (
+    API_SERVER,
+    CONFIGURATION,
+    CONTROLLER_MANAGER,
+    KUBELET,
+    KUBELET_CONFIG,
+    SCHEDULER,
+    SECTIONS,
+    Setting,
+    all_flags,
+    is_true,
+)
 
-API_SERVER, CONTROLLER_MANAGER, SCHEDULER = COMPONENTS
-KUBELET = "kubelet"
-
-_CONFIGURATION = "kube_cluster_configuration"
-_KUBELET_CONFIG = "kube_kubelet_config"
 _PARTS = ("kube", "system")  # the kubelet can reserve resources for each
 _FLAG = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*", re.IGNORECASE)
-_VARIABLES = {
-    "kube_apiserver_extra_args": API_SERVER,
-    "kube_controller_manager_extra_args": CONTROLLER_MANAGER,
-    "kube_scheduler_extra_args": SCHEDULER,
-    "kube_kubelet_extra_args": KUBELET,
-}
-# The section of each component in ClusterConfiguration.
-_SECTIONS = {API_SERVER: "apiServer", CONTROLLER_MANAGER: "controllerManager", SCHEDULER: "scheduler"}
+_FILE_FLAG = re.compile(r".+(file|config|filepath-.+|-manifest|-authority|-cert|-key|-bundle)")
+_AUDIT_BACKENDS = ("audit-log-path", "audit-webhook-config-file")
 # Paths that kubeadm mounts into the containers (phases/controlplane/volumes.go), without those of managed flags.
 _CERTIFICATES = (
     "/etc/kubernetes/pki",
     "/etc/ssl/certs",
+    "/etc/pki/ca-trust",
+    "/etc/pki/tls/certs",
     "/etc/ca-certificates",
     "/usr/share/ca-certificates",
     "/usr/local/share/ca-certificates",
@@ -108,53 +114,53 @@ _MANAGED: dict[str, dict[str, str]] = {
 """Flags that kubeadm or this collection sets, each with its variable ("" if it has none)."""
 
 
-class _Flag(NamedTuple):
-    """A flag of the user, without dashes, with its variable and host."""
-
-    component: str
-    name: str
-    value: str
-    variable: str
-    host: str = ""
-
-
-def _of_variables(inventory: Inventory) -> Iterator[_Flag]:
-    for variable, component in _VARIABLES.items():
-        for host in inventory.holders(variable):
-            for record in inventory.records(variable, host):
-                yield _Flag(component, str(record.get("name", "")), str(record.get("value", "")), variable, host)
+# Settings of the kubelet that a node relies on: the value, and what another one does.
+_KUBELET_NEEDS: dict[str, tuple[object, str]] = {
+    "staticPodPath": (paths.MANIFESTS, f"is not {paths.MANIFESTS}, where kubeadm puts the control plane"),
+    "enableServer": (True, "keeps API servers from asking kubelets, for logs among others"),
+    "registerNode": (True, "keeps hosts from becoming nodes"),
+    "cert-dir": (
+        posixpath.dirname(paths.KUBELET_CERTIFICATE),
+        "moves the kubelet's client certificate, so every run would take the node for half joined and reset it",
+    ),
+}
 
 
-def _given(inventory: Inventory) -> Iterator[_Flag]:
-    yield from _of_variables(inventory)
-    configuration = inventory.mapping(_CONFIGURATION)
-    for component, section in _SECTIONS.items():
-        for name, value in flags(nested(configuration, section, "extraArgs")):
-            yield _Flag(component, name.replace("_", "-"), value, _CONFIGURATION)  # Kubernetes takes both
-
-
-def _found(inventory: Inventory, code: str, flag: _Flag, wrong: str, fix: str, seen: str = "") -> Finding:
-    seen = seen or f"{flag.component} flag {show(flag.name)}"
-    return about(inventory, code, flag.variable, wrong, fix, host=flag.host, seen=seen)
+def _found(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, seen: str = "") -> Finding:
+    return flag.finding(inventory, code, wrong, fix, seen or f"{flag.component} flag {show(flag.name)}")
 
 
 def names(inventory: Inventory) -> Iterator[Finding]:
-    """Flags are written without dashes, none is managed by this collection, and this version takes them."""
-    for flag in _given(inventory):
+    """Flags are written without dashes, none contradicts this collection, and this version takes them."""
+    for flag in all_flags(inventory):
         variable = _MANAGED[flag.component].get(flag.name)
         # In kubeadm's own document, certificates and leases may be set by hand: nothing else follows them.
-        is_free = flag.variable == _CONFIGURATION and variable in ("", "kube_leader_election")
+        is_free = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
         if not _FLAG.fullmatch(flag.name):
             fix = f"write '{flag.name.lstrip('-').split('=')[0]}', without dashes in front and without the value"
             yield _found(inventory, "0913", flag, "is not the name of a flag", fix)
-        elif variable is not None and not is_free:
+        elif variable is None or is_free or _is_harmless(inventory, flag, variable):
+            yield from accepted(inventory, flag)
+        elif flag.name == "allocate-node-cidrs":
+            wrong = f"leaves nodes without the pod CIDR that {inventory.text('kube_network_plugin')} needs"
+            yield flag.finding(inventory, "0815", wrong, "remove it, or use a pod network with its own IPAM")
+        else:
             fix = f"remove it and set {variable}" if variable else "remove it"
             yield _found(inventory, "0815", flag, "is managed by this collection", fix)
-        else:
-            yield from _taken(inventory, flag)
 
 
-def _taken(inventory: Inventory, flag: _Flag) -> Iterator[Finding]:
+def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
+    """Whether a managed flag has the value that it gets anyway, or one that nothing depends on."""
+    if flag.name == "allocate-node-cidrs":
+        plugin = inventory.text("kube_network_plugin")
+        ipam = nested(inventory.mapping("kube_cilium_values"), "ipam", "mode") or "kubernetes"
+        return is_true(flag.value) or not (plugin == "flannel" or (plugin == "cilium" and ipam == "kubernetes"))
+    if flag.name.startswith("node-cidr-mask-size"):
+        return (flag.name, flag.text) in documents.variable_flags(inventory)[SECTIONS[CONTROLLER_MANAGER]]
+    return bool(variable and flag.text) and flag.text == inventory.text(variable, flag.host)
+
+
+def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     """Whether this version has the flag, can read its value, and knows the admission plugins in it."""
     known = accepted_by(inventory)
     section = f"flags of {flag.component}"
@@ -163,17 +169,29 @@ def _taken(inventory: Inventory, flag: _Flag) -> Iterator[Finding]:
         yield _found(inventory, "0816", flag, *_unknown(flag, section, flag.name, free))
     elif known:
         kind = KINDS[known[section][flag.name]]
-        if not re.fullmatch(kind.form, flag.value):
+        if not re.fullmatch(kind.form, flag.text):
             wrong = f"must be {kind.name}, or the {flag.component} would not start"
             seen = f"{flag.component} flag {flag.name} {show(flag.value)}"
             yield _found(inventory, "0842", flag, wrong, f"write its value as {kind.example}", seen)
-    for plugin in split_list(flag.value) if known and flag.name.endswith("-admission-plugins") else ():
+        elif flag.component == KUBELET:
+            yield from _like_its_field(inventory, flag)
+    for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
         if plugin not in known["admission plugins"]:
             problem = _unknown(flag, "admission plugins", plugin, known["admission plugins"])
             yield _found(inventory, "0816", flag, *problem, f"admission plugin {show(plugin)}")
 
 
-def _unknown(flag: _Flag, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
+def _like_its_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
+    """A kubelet flag has the choices and quantities that its field takes."""
+    known = accepted_by(inventory)
+    field, value = settings.as_field(known, flag)
+    kind = known["KubeletConfiguration"].get(field, "")
+    if kind.lstrip("[]{}").startswith(("=", "size", "threshold", "duration")):
+        for problem in documents.problems(known, kind, flag.name, value):
+            yield _found(inventory, "0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
+
+
+def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
     """What is wrong with a name that this version does not have, and what to do."""
     gone = gone_since(section, name)
     suggestion = "" if gone else closest(name, known)
@@ -189,23 +207,23 @@ class _Gate(NamedTuple):
 
     name: str
     value: str
-    flag: _Flag
+    flag: Setting
     section: str
 
 
 def _gates(inventory: Inventory) -> Iterator[_Gate]:
-    for flag in _given(inventory):
-        for setting in split_list(flag.value) if flag.name == "feature-gates" else ():
+    for flag in all_flags(inventory):
+        for setting in flag.items if flag.name == "feature-gates" else ():
             name, _equals, value = setting.removeprefix("kube:").partition("=")
             yield _Gate(name, value, flag, "feature gates")
     for variable, component, section in (
-        (_KUBELET_CONFIG, KUBELET, "feature gates"),
+        (KUBELET_CONFIG, KUBELET, "feature gates"),
         ("kube_proxy_config", "kube-proxy", "feature gates"),
-        (_CONFIGURATION, "first control plane", "kubeadm's feature gates"),
+        (CONFIGURATION, "first control plane", "kubeadm's feature gates"),
     ):
         gates = inventory.mapping(variable).get("featureGates")
         for name, value in gates.items() if isinstance(gates, Mapping) else ():
-            yield _Gate(str(name), str(value), _Flag(component, "feature-gates", "", variable), section)
+            yield _Gate(str(name), str(value), Setting(component, "feature-gates", "", variable), section)
 
 
 def feature_gates(inventory: Inventory) -> Iterator[Finding]:
@@ -215,54 +233,53 @@ def feature_gates(inventory: Inventory) -> Iterator[Finding]:
         fixed = known.get(gate.name, "")
         if known and gate.name not in known:
             problem = _unknown(gate.flag, gate.section, gate.name, known)
-        elif fixed and _is_true(gate.value) != _is_true(fixed):
-            always = "on" if _is_true(fixed) else "off"
+        elif fixed and is_true(gate.value) != is_true(fixed):
+            always = "on" if is_true(fixed) else "off"
             problem = f"is always {always}: the {gate.flag.component} would not start", "remove it"
         else:
             continue
         yield _found(inventory, "0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
 
 
-def _is_true(value: str) -> bool:
-    return value.lower() in ("true", "t", "1")
-
-
 def service(inventory: Inventory) -> Iterator[Finding]:
     """No flag is set with which API servers would run, but not answer."""
-    for flag in _given(inventory):
+    for flag in all_flags(inventory):
         problem = _out_of_service(flag) if flag.component == API_SERVER else None
         if problem:
             yield _found(inventory, "0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
 
 
-def _out_of_service(flag: _Flag) -> tuple[str, str] | None:
-    if flag.name == "anonymous-auth" and not _is_true(flag.value):
+def _out_of_service(flag: Setting) -> tuple[str, str] | None:
+    if flag.name == "anonymous-auth" and not is_true(flag.value):
         wrong = "takes API servers out of service: the kubelet and haproxy ask for their health without credentials"
         return wrong, "remove it, and name the paths that are open in a file for authentication-config"
-    if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.value.split(",")):
+    if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
         return "locks nodes and components out", "write Node,RBAC, and others behind them"
-    address = parse_address(flag.value) if flag.name == "bind-address" else None
+    address = parse_address(flag.text) if flag.name == "bind-address" else None
     if address is not None and address.is_loopback:
         return "hides API servers from the load balancers and all other hosts", "remove it"
     return None
 
 
 def kubelet(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet can start, has its health check, and runs the control plane's static pods."""
-    configured = inventory.mapping(_KUBELET_CONFIG)
-    for key, wrong, fix in _kubelet_problems(configured):
-        yield about(inventory, "0837", _KUBELET_CONFIG, wrong, fix, seen=f"{key} {show(configured.get(key))}")
+    """The kubelet has its health check, runs the control plane's static pods, and has its files where they belong."""
+    for host in inventory.nodes:
+        given = settings.of_kubelet(inventory, host)
+        for name, (needed, wrong) in _KUBELET_NEEDS.items():
+            one = given.get(name)
+            is_optional = name == "staticPodPath" and not inventory.is_control_plane(host)
+            if one and not is_optional and isinstance(one.value, type(needed)) and _differs(one, needed):
+                yield one.finding(inventory, "0837", wrong, "leave it out")
+        if (port := given.get("healthzPort")) and port.value == 0:
+            wrong = "lets nobody ask whether the kubelet is healthy, as kubeadm does"
+            yield port.finding(inventory, "0837", wrong, "leave it out")
+        if (root := given.get("root-dir")) and _differs(root, paths.KUBELET):
+            wrong = "is not checked for free space, and reset.yml leaves the pods' volumes there"
+            yield root.finding(inventory, "0858", wrong, f"remove it, and mount the disk at {paths.KUBELET}")
 
 
-def _kubelet_problems(configured: Mapping[str, object]) -> Iterator[tuple[str, str, str]]:
-    if configured.get("staticPodPath", MANIFESTS) != MANIFESTS:
-        yield "staticPodPath", f"is not {MANIFESTS}, where kubeadm puts the control plane", "leave it out"
-    if configured.get("enableServer") is False:
-        yield "enableServer", "keeps API servers from asking kubelets, for logs among others", "leave it out"
-    if configured.get("registerNode") is False:
-        yield "registerNode", "keeps hosts from becoming nodes", "leave it out"
-    if configured.get("healthzPort") == 0:
-        yield "healthzPort", "lets nobody ask whether the kubelet is healthy, as kubeadm does", "leave it out"
+def _differs(setting: Setting, needed: object) -> bool:
+    return posixpath.normpath(setting.text) != str(needed)
 
 
 def reservations(inventory: Inventory) -> Iterator[Finding]:
@@ -270,13 +287,13 @@ def reservations(inventory: Inventory) -> Iterator[Finding]:
 
     These are warnings, because /etc/default/kubelet on the host may have the missing flags.
     """
-    configured = inventory.mapping(_KUBELET_CONFIG)
+    configured = inventory.mapping(KUBELET_CONFIG)
     for host in inventory.nodes:
         given = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
         for key, wrong, fix in _unreserved(configured, given):
             fix = f"set {fix}, unless /etc/default/kubelet does"
             seen = f"{key} {show(configured[key])}"
-            yield about(inventory, "0838", _KUBELET_CONFIG, wrong, fix, host=host, seen=seen)
+            yield about(inventory, "0838", KUBELET_CONFIG, wrong, fix, host=host, seen=seen)
 
 
 def _unreserved(configured: Mapping[str, object], given: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
@@ -296,20 +313,61 @@ def _unreserved(configured: Mapping[str, object], given: Mapping[str, str]) -> I
 
 
 def files(inventory: Inventory) -> Iterator[Finding]:
-    """The file that a flag names is mounted into the component's container."""
-    for flag in _given(inventory):
-        is_file = flag.name.endswith(("file", "config")) and flag.value.startswith("/")
-        section = _SECTIONS.get(flag.component)
-        if is_file and section and not _is_mounted(inventory, section, flag):
-            wrong = f"is not mounted into the container of the {flag.component}, which would not start"
-            fix = f"add it to {section}.extraVolumes of {_CONFIGURATION}, and put it on every control plane"
-            yield _found(inventory, "0836", flag, wrong, fix, f"{flag.name} {show(flag.value)}")
+    """The files that a flag names are mounted into the component's container."""
+    for flag in all_flags(inventory):
+        if flag.component not in SECTIONS or not _FILE_FLAG.fullmatch(flag.name):
+            continue
+        for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
+            if path.startswith("/") and _mount(inventory, flag.component, path) is None:
+                wrong = f"is not mounted into the container of the {flag.component}, which would not start"
+                volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
+                fix = f"add it to {volumes}, and put it on every control plane"
+                yield _found(inventory, "0836", flag, wrong, fix, f"{flag.name} {show(path)}")
 
 
-def _is_mounted(inventory: Inventory, section: str, flag: _Flag) -> bool:
-    volumes = nested(inventory.mapping(_CONFIGURATION), section, "extraVolumes")
-    own = [str(nested(volume, "mountPath")) for volume in volumes] if isinstance(volumes, list) else []
-    return any(f"{flag.value}/".startswith(path.rstrip("/") + "/") for path in (*_MOUNTED[flag.component], *own))
+def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
+    """The innermost volume that has this path of the container."""
+    own = nested(inventory.mapping(CONFIGURATION), SECTIONS[component], "extraVolumes")
+    volumes = [
+        *(own if isinstance(own, list) else []),
+        *({"mountPath": one, "readOnly": True} for one in _MOUNTED[component]),
+    ]
+    by_path = {
+        str(one.get("mountPath")).rstrip("/") + "/": one for one in reversed(volumes) if isinstance(one, Mapping)
+    }
+    return by_path.get(max((one for one in by_path if f"{path}/".startswith(one)), key=len, default=""))
+
+
+def audit(inventory: Inventory) -> Iterator[Finding]:
+    """Auditing has a policy and a backend, and its log is written to the host."""
+    given = {name: one for name, one in settings.of_control_plane(inventory, API_SERVER).items() if one.value}
+    backends = [given[name] for name in _AUDIT_BACKENDS if name in given]
+    policy, log = given.get("audit-policy-file"), given.get("audit-log-path")
+    if backends and not policy:
+        yield backends[0].finding(inventory, "0857", "records no events without a policy", "set audit-policy-file too")
+    if policy and not backends:
+        fix = f"set {' or '.join(_AUDIT_BACKENDS)} too"
+        yield policy.finding(inventory, "0857", "records no events without a backend", fix)
+    if log and log.text != "-" and not log.text.startswith("/dev/"):
+        volume = _mount(inventory, API_SERVER, log.text)
+        fix = f"mount its directory writable with apiServer.extraVolumes in {CONFIGURATION}"
+        if volume is None:
+            yield log.finding(inventory, "0857", "is inside the container, and is lost when that restarts", fix)
+        elif volume.get("readOnly") is True:
+            yield log.finding(inventory, "0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
+
+
+def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
+    """If API servers verify the kubelets' serving certificates, those are not self-signed."""
+    flag = settings.of_control_plane(inventory, API_SERVER).get("kubelet-certificate-authority")
+    if not (flag and flag.value) or addons.kubelet_settings(inventory):
+        return
+    for host in inventory.nodes:
+        given = settings.of_kubelet(inventory, host)
+        if not any(name in given and given[name].value for name in (addons.SIGNED, "tlsCertFile")):
+            wrong = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
+            yield flag.finding(inventory, "0857", wrong, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
+            return
 
 
 RULES = (
@@ -319,4 +377,6 @@ RULES = (
     Rule("0836", files),
     Rule("0837", kubelet),
     Rule("0838", reservations),
+    Rule("0857", audit),
+    Rule("0857", kubelet_certificates),
 )

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from ..inventory.model import Inventory, IPNetwork, parse_address, split_list
 from ..inventory.values import show
 from ..inventory.variables import RANGES
+from . import settings
 from .common import Rule, about, nested
 from .findings import Finding
 from .space import (
@@ -30,6 +31,7 @@ from .space import (
 )
 
 _LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
+_UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
 
 
 def _example(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
@@ -180,6 +182,20 @@ def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "0317" if asked is None else "0310", name, wrong, fix, seen=f"maxPods {limit}")
 
 
+def pods_by_flag(inventory: Inventory) -> Iterator[Finding]:
+    """The same for the kubelet's flag max-pods. It is a warning: the node works until its addresses run out."""
+    for host in inventory.nodes:
+        flag = settings.of_kubelet(inventory, host).get("maxPods")
+        if not (flag and flag.host and isinstance(flag.value, int)):
+            continue
+        for network in inventory.pod_networks():
+            mask = inventory.number(NODE_MASKS[network.version])
+            room = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
+            if flag.value > room:
+                wrong = f"needs more addresses than a /{mask} node range has ({room})"
+                yield flag.finding(inventory, "0317", wrong, f"remove it, or lower it to {room}")
+
+
 def families(inventory: Inventory) -> Iterator[Finding]:
     """Services only have address families that pods have too."""
     pods = {network.version for network in inventory.pod_networks()}
@@ -206,7 +222,7 @@ def node_families(inventory: Inventory) -> Iterator[Finding]:
 def dns_address(inventory: Inventory) -> Iterator[Finding]:
     """The DNS address is in the service range, and is not its first address, which belongs to the API.
 
-    A DNS cache on every node (NodeLocal DNSCache) listens on a link-local address.
+    A DNS cache on every node (NodeLocal DNSCache) listens on a link-local address, or with IPv6 on a unique local one.
     """
     name = "kube_kubelet_config"
     listed = nested(inventory.mapping(name), "clusterDNS")
@@ -214,6 +230,11 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
     for text in listed if isinstance(listed, list) else []:
         address = parse_address(str(text))
         inside = next((network for network in services if address is not None and address in network), None)
+        if address is not None and inside is None and address in _UNIQUE_LOCAL:
+            wrong = f"is outside {SERVICE}, so only NodeLocal DNSCache can serve it"
+            fix = "run that cache on every node, or leave clusterDNS out"
+            yield about(inventory, "0318", name, wrong, fix, seen=f"clusterDNS {text}")
+            continue
         if address is not None and inside is None and services and not address.is_link_local:
             wrong = f"is outside {SERVICE} {', '.join(str(network) for network in services)}"
         elif inside is not None and address == inside.network_address + 1:
@@ -233,6 +254,7 @@ RULES = (
     Rule("0307", service_size),
     Rule("0308", node_range),
     Rule("0310", pods_per_node),
+    Rule("0317", pods_by_flag),
     Rule("0312", families),
     Rule("0313", node_families),
     Rule("0314", dns_address),

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from typing import Any
 
+import netaddr
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import accepted
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import CARRIERS, SETTINGS
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import GROUPS, VARIABLES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, living
-from hypothesis import given, settings
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, living, world
+from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
 SCALARS = st.one_of(
@@ -124,3 +126,85 @@ def test_any_inventory_without_errors_can_be_planned(raw: RawInventory) -> None:
         return
     inventory = reading.inventory_of(raw, TODAY)
     assert cluster.make(inventory, {})["hosts"].keys() == set(inventory.hosts)  # type: ignore[attr-defined]  # a dict
+
+
+TAKEN = accepted("1.37")
+TEXTS = st.sampled_from(["", "0", "-1", "0s", "1m", "true", "a=b,c", "a<1", "/a", "10.0.0.11", "*", "-", "http://[:1"])
+
+
+def flags_of(component: str) -> st.SearchStrategy[list[dict[str, str]]]:
+    """Flags that a component has, with any text."""
+    names = st.sampled_from(sorted(TAKEN[f"flags of {component}"]))
+    return st.lists(st.fixed_dictionaries({"name": names, "value": TEXTS}), max_size=40)
+
+
+@seed(1)
+@settings(max_examples=60, deadline=None)
+@given(
+    flags_of("kube-apiserver"),
+    flags_of("kubelet"),
+    st.dictionaries(st.sampled_from(sorted(TAKEN["KubeletConfiguration"])), VALUES | TEXTS, max_size=30),
+)
+def test_any_value_of_a_real_setting_is_judged(api: object, kubelet: object, fields: object) -> None:
+    made = world(1, 1).set("kube_apiserver_extra_args", api).set("kube_kubelet_extra_args", kubelet)
+    assert internal(checks_report.check_inventory(made.set("kube_kubelet_config", fields).raw, TODAY)) == []
+
+
+# The checks compute with Python's ipaddress. netaddr is a second implementation, which says what they must find.
+def cidrs(space: str, shortest: int, longest: int) -> st.SearchStrategy[Any]:
+    """CIDRs in a space that is so small that they often overlap, or just do not."""
+    whole = netaddr.IPNetwork(space)
+    firsts = st.integers(0, 15).map(lambda step: whole.first + step * whole.size // 16)
+    lengths = st.integers(shortest, longest)
+    return st.builds(lambda *pair: netaddr.IPNetwork(pair, version=whole.version).cidr, firsts, lengths)
+
+
+def edges(network: Any) -> st.SearchStrategy[Any]:
+    """The addresses on both sides of a CIDR's borders."""
+    numbers = (network.first - 1, network.first, network.first + 1, network.last, network.last + 1)
+    return st.sampled_from([netaddr.IPAddress(number, network.version) for number in numbers])
+
+
+def codes(**variables: object) -> set[str]:
+    """The codes that an inventory of five nodes gets with these variables."""
+    made = world()
+    for name, value in variables.items():
+        made.set(name, value, *(["w1"] if name == "kube_node_ip" else []))
+    return {finding.code for finding in checks_report.check_inventory(made.raw, TODAY).findings}
+
+
+CIDRS = st.sampled_from([cidrs("172.16.0.0/12", 10, 30), cidrs("fd00:1::/106", 104, 126)])
+
+
+@seed(2)
+@settings(max_examples=150, deadline=None)
+@given(st.data(), CIDRS)
+def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, family: st.SearchStrategy[Any]) -> None:
+    pods, services = data.draw(family), data.draw(family)
+    node = data.draw(edges(pods) | edges(services))
+    found = codes(kube_pod_subnet=str(pods), kube_service_subnet=str(services), kube_node_ip=str(node))
+    assert ("0303" in found) == bool(netaddr.IPSet(pods) & netaddr.IPSet(services))
+    assert ("0304" in found) == (node in netaddr.IPSet([pods, services]))
+    assert ("0307" in found) == (not 10 <= services.size <= 2**20)
+
+
+@seed(3)
+@settings(max_examples=100, deadline=None)
+@given(cidrs("172.16.0.0/12", 16, 26), st.integers(1, 4), st.sampled_from([14, 15, 62, 63, 126, 127, 254, 255]))
+def test_room_for_nodes_and_pods_is_what_netaddr_counts(pods: Any, bits: int, max_pods: int) -> None:
+    mask = pods.prefixlen + bits
+    parts = list(pods.subnet(mask))
+    found = codes(kube_pod_subnet=str(pods), kube_node_cidr_mask=mask, kube_kubelet_config={"maxPods": max_pods})
+    assert ("0309" in found) == (len(parts) < 5)
+    assert ("0310" in found) == (len(list(parts[0].iter_hosts())) < max_pods)
+
+
+@seed(4)
+@settings(max_examples=100, deadline=None)
+@given(st.data(), cidrs("172.16.0.0/12", 14, 20))
+def test_an_address_range_for_services_collides_where_netaddr_says_so(data: st.DataObject, pods: Any) -> None:
+    first, last = sorted((data.draw(edges(pods)), data.draw(edges(pods))))
+    found = codes(
+        kube_pod_subnet=str(pods), kube_addons=["load-balancer"], kube_load_balancer_addresses=[f"{first}-{last}"]
+    )
+    assert ("0465" in found) == bool(netaddr.IPSet(netaddr.IPRange(first, last)) & netaddr.IPSet(pods))

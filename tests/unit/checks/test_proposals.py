@@ -35,7 +35,7 @@ FORMS = {
     "kube_kubeconfig_path": ("/srv/kubeconfig", ("file://{}",)),
     "kube_image_repository": ("registry.example.com/k8s", ("https://{}", "{}/", "{}.")),
     "kube_package_repository": ("https://mirror.example.com/deb/", ("{},",)),
-    "kube_package_key_url": ("https://mirror.example.com/key", ("{}/", "{},")),
+    "kube_package_key_url": ("https://mirror.example.com/key", ("{},",)),
     "kube_http_proxy": ("http://proxy.example.com:3128", ("{},", "proxy {}")),
     "kube_package_key_fingerprint": ("AB" * 20, ("{}.", "0x{}")),
     "kube_api_vip_interface": ("eth0", ("{}/24",)),

@@ -110,7 +110,7 @@ WRONG = [
         "is not an http or https URL",
         fix=value("kube_containerd_repository", {"url": "https://mirror.example.com/deb/", "suite": "x"}),
     ),
-    Case("0826", value("kube_package_key_url", "https://m.example.com/key/"), "kube_package_key_url", "is a folder"),
+    Case("0859", value("kube_package_key_url", "https://m.example.com/key/"), "kube_package_key_url", "a slash"),
     Case(
         "0827",
         value(KUBELET, {"clusterDomain": "other.local"}),

@@ -36,7 +36,14 @@ WRONG = [
     elsewhere({"etcd": {"local": {"dataDir": "/data"}}}, "dataDir is not /var/lib/etcd"),
     elsewhere({"certificatesDir": "/pki"}, "certificatesDir is not /etc/kubernetes/pki"),
     elsewhere({"etcd": {"external": {"endpoints": ["http://192.0.2.31:2379"]}}}, "into the group etcd"),
-    elsewhere({"apiServer": {"certSANs": ["k8s.example.com"]}}, "set kube_cert_extra_sans"),
+    of(CONF, "0840", {"apiServer": {"certSANs": "k8s.example.com"}}, "certSANs must be a list", {}),
+    Case(
+        "0852",
+        both(value(CONF, {"scheduler": {"extraArgs": []}}), value("kube_scheduler_extra_args", FLAGS["extraArgs"])),
+        CONF,
+        "scheduler.extraArgs",
+        fix=value(CONF, {}),
+    ),
     elsewhere({"etcd": {"local": {"imageTag": "3.7.0-0"}}}, "hosts for etcd", external_etcd),
     Case(
         "0831",
@@ -86,6 +93,15 @@ WRONG = [
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "certSANs in kubeadm's configuration": lambda: world().set(CONF, {"apiServer": {"certSANs": ["k8s.example.com"]}}),
+    "extraArgs that repeat the variable": lambda: (
+        world()
+        .set("kube_apiserver_extra_args", FLAGS["extraArgs"])
+        .set(CONF, {"apiServer": {"extraArgs": [*args("profiling", value="false"), *FLAGS["extraArgs"]]}})
+    ),
+    "extraArgs beside a mask of a family that the cluster does not have": lambda: (
+        world().set("kube_node_cidr_mask_ipv6", 80).set(CONF, {"controllerManager": FLAGS})
+    ),
     "timeouts": lambda: world().set("kube_timeouts", {"kubernetesAPICall": "2m30s", "tlsBootstrap": "1h"}),
     "the kubelet's document as kubeadm keeps it": lambda: world().set(
         KUBELET,
@@ -130,6 +146,7 @@ RIGHT: dict[str, Callable[[], World]] = {
         {
             "containerLogMaxSize": "20Mi",
             "evictionHard": {"memory.available": "5%", "nodefs.available": "1Gi"},
+            "mergeDefaultEvictionSettings": True,
             "evictionSoftGracePeriod": {"memory.available": "1m30s"},
             "systemReserved": {"cpu": "0.5", "memory": "512Mi", "pid": "1000"},
         },

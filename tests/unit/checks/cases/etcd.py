@@ -118,6 +118,9 @@ WRONG = [
         "0815", value("kube_etcd_config", {"data_dir": "/data"}), "kube_etcd_config", "etcd flag 'data-dir' is managed"
     ),
     Case("0815", value(CONF, etcd_args(wal_dir="/wal")), CONF, "etcd flag 'wal-dir' is managed"),
+    Case("0816", value(CONF, etcd_args(quota_backend_size="8589934592")), CONF, "quota-backend-bytes"),
+    Case("0842", value(CONF, etcd_args(snapshot_count="10k")), CONF, "snapshot-count", fix=value(CONF, {})),
+    Case("0617", value("kube_etcd_config", {"snapshot_cout": 5}), "kube_etcd_config", "snapshot-count", external_etcd),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -7,8 +7,19 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import (
+    API,
+    FILE,
+    FLAGS,
+    MANAGER,
+    OIDC,
+    line,
+    of,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, KUBELET, Case, args, both, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
+
+AUDIT = f"audit-policy-file={FILE} audit-log-path="
 
 WRONG = [
     Case(
@@ -195,11 +206,47 @@ WRONG = [
         "write 'v', without dashes",
     ),
     Case("0913", value("kube_kubelet_extra_args", args("v=4")), "kube_kubelet_extra_args", "without the value"),
+    of("0815", MANAGER, "allocate-node-cidrs=false", "flannel", "allocate-node-cidrs=true"),
+    of("0815", CONF, {"controllerManager": {"extraArgs": line("node-cidr-mask-size=25")}}, "kube_node_cidr_mask", {}),
+    of("0837", FLAGS, "cert-dir=/data/pki", "cert-dir", "cert-dir=/var/lib/kubelet/pki/"),
+    of("0837", FLAGS, "pod-manifest-path=/etc/kubelet.d", "pod-manifest-path", ""),
+    of("0837", FLAGS, "healthz-port=0", "healthz-port", ""),
+    of("0837", FLAGS, "register-node=false", "register-node", ""),
+    of("0858", FLAGS, "root-dir=/data/kubelet", "root-dir", "root-dir=/var/lib/kubelet"),
+    of("0842", FLAGS, "cpu-manager-policy=Static", "static", "cpu-manager-policy=none"),
+    of("0842", FLAGS, "system-reserved=cpu=1,memory=1GB", "a quantity", "system-reserved=cpu=1,memory=1G"),
+    of("0836", API, "tls-sni-cert-key=/etc/tls/a.crt,/etc/tls/a.key:a.example.com", "/etc/tls/a.key'", ""),
+    of("0836", API, "allow-metric-labels-manifest=/etc/labels.yml", "extraVolumes", ""),
+    of("0836", API, f"{AUDIT}/etc/kubernetes/pki/audit.log", "read-only", f"{AUDIT}-"),
+    of("0857", API, f"{AUDIT}/var/log/audit.log", "audit-log-path", f"{AUDIT}/dev/stdout"),
+    of("0857", API, "audit-log-path=-", "audit-policy-file", f"{AUDIT}-"),
+    of("0857", API, f"audit-policy-file={FILE}", "audit-webhook-config-file", f"{AUDIT}-"),
+    Case(
+        "0857",
+        value(API, line(f"kubelet-certificate-authority={FILE}")),
+        API,
+        "serverTLSBootstrap",
+        fix=(value(KUBELET, {"serverTLSBootstrap": True}), value("kube_addons", ["metrics-server"])),
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "reserved CPUs by flag": lambda: (
+        world().set(KUBELET, {"cpuManagerPolicy": "static"}).set(FLAGS, line("reserved-cpus=0-1"))
+    ),
+    "a CA where Red Hat keeps them": lambda: world().set(API, line("peer-ca-file=/etc/pki/ca-trust/source/ca.crt")),
+    "the static pod directory with a slash": lambda: world().set(
+        KUBELET, {"staticPodPath": "/etc/kubernetes/manifests/"}
+    ),
+    "static pods of a worker": lambda: world().set(FLAGS, line("pod-manifest-path=/etc/kubelet.d"), "w1"),
+    "managed flags with the values that they have anyway": lambda: world().set(
+        CONF, {"controllerManager": {"extraArgs": line("node-cidr-mask-size=24 cluster-cidr=10.244.0.0/16")}}
+    ),
+    "a pod network with its own IPAM": lambda: (
+        world().set("kube_network_plugin", "calico").set(MANAGER, line("allocate-node-cidrs=false"))
+    ),
     "flags that kubeadm leaves alone": lambda: world().set(
-        "kube_apiserver_extra_args", [{"name": "v", "value": 4}, {"name": "audit-log-path", "value": "-"}]
+        "kube_apiserver_extra_args", [{"name": "v", "value": 4}, {"name": "etcd-prefix", "value": "/registry"}]
     ),
     "flags and feature gates that Kubernetes still has": lambda: (
         world()
@@ -221,7 +268,7 @@ RIGHT: dict[str, Callable[[], World]] = {
     "what is reserved by flags, which each host has of its own": lambda: (
         world()
         .set(KUBELET, {"cpuManagerPolicy": "static", "enforceNodeAllocatable": ["pods", "system-reserved"]})
-        .set("kube_kubelet_extra_args", args("reserved-cpus", "system-reserved-cgroup", value="0-1"))
+        .set("kube_kubelet_extra_args", line("system-reserved=cpu=1 system-reserved-cgroup=/system.slice"))
         .set(
             "kube_kubelet_extra_args",
             args("kube-reserved", value="memory=1Gi,cpu=500m") + args("system-reserved-cgroup", value="/system.slice"),
@@ -238,8 +285,8 @@ RIGHT: dict[str, Callable[[], World]] = {
         .set(
             "kube_apiserver_extra_args",
             args("audit-policy-file", value="/etc/kubernetes/audit/policy.yml")
-            + args("oidc-ca-file", value="/etc/kubernetes/pki/oidc.crt")
-            + args("audit-log-path", value="/var/log/audit.log"),
+            + line(f"{OIDC} oidc-ca-file=/etc/kubernetes/pki/oidc.crt")
+            + args("audit-log-path", value="/etc/kubernetes/audit/audit.log"),
         )
         .set(CONF, {"apiServer": {"extraVolumes": [{"name": "audit", "mountPath": "/etc/kubernetes/audit/"}]}})
     ),

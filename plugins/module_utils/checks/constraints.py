@@ -1,0 +1,327 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Values of the right type that a component rejects at startup, alone or in combination.
+
+The tables follow the components' own validation: pkg/kubelet/apis/config/validation, pkg/kubelet/eviction,
+pkg/proxy/apis/config/validation, pkg/kubeapiserver/options, k8s.io/apiserver/pkg/server/options and etcd's embed.
+A name with dashes is a flag, one in camel case a field. Rules that depend on a feature gate are left out.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+from math import inf
+from typing import NamedTuple
+
+from ..inventory.model import Inventory, parse_address
+from ..inventory.values import show
+from ..kubeadm import kubelet_environment
+from ..kubeadm.documents import seconds
+from ..kubeadm.host_state import COMPLETE
+from . import flags, settings
+from .common import Rule
+from .context import BUILD, UPGRADE, Context
+from .findings import Finding
+from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
+
+_INVALID, _CONFLICT, _INCOMPLETE = "0853", "0854", "0855"
+
+# Lowest and highest value, in seconds for a duration.
+_RANGES = {
+    name: limits
+    for names, limits in (
+        ("audit-log-maxage audit-log-maxbackup audit-log-maxsize min-request-timeout", (0, inf)),
+        ("max-requests-inflight max-mutating-requests-inflight", (0, inf)),
+        ("apiserver-count containerLogMaxWorkers maxParallelImagePulls", (1, inf)),
+        ("goaway-chance", (0, 0.02)),
+        ("eventBurst eventRecordQPS kubeAPIBurst kubeAPIQPS registryBurst registryPullQPS", (0, inf)),
+        ("maxOpenFiles maxPods podsPerCore nodeLeaseDurationSeconds conntrack.maxPerCore conntrack.min", (0, inf)),
+        ("imageGCHighThresholdPercent imageGCLowThresholdPercent", (0, 100)),
+        ("healthzPort port readOnlyPort", (0, 65535)),
+        ("iptablesDropBit iptablesMasqueradeBit iptables.masqueradeBit nftables.masqueradeBit", (0, 31)),
+        ("containerLogMaxFiles", (2, inf)),
+        ("containerLogMonitorInterval", (3, inf)),
+        ("cpuCFSQuotaPeriod", (0.001, 1)),
+        ("crashLoopBackOff.maxContainerRestartPeriod", (1, 300)),
+        ("memoryThrottlingFactor", (0, 1)),
+        ("nodeStatusMaxImages", (-1, inf)),
+        ("oomScoreAdj", (-1000, 1000)),
+    )
+    for name in names.split()
+}
+
+
+class _Form(NamedTuple):
+    """What a value, each item of a list or each key of a map looks like."""
+
+    pattern: str
+    description: str
+    advice: str = "correct it"
+
+
+def _one_of(choices: str) -> _Form:
+    names = choices.split()
+    return _Form("|".join(map(re.escape, names)), f"one of {', '.join(names)}" if names[1:] else choices)
+
+
+_SIGNALS = _one_of(
+    "memory.available allocatableMemory.available nodefs.available nodefs.inodesFree imagefs.available"
+    " imagefs.inodesFree containerfs.available containerfs.inodesFree pid.available"
+)
+# Keys in Kubernetes' own namespaces, except those that a kubelet may set (k8s.io/kubelet/pkg/apis).
+_KUBELET_LABEL = (
+    r"(?:(?![^/=]*\b(?<![\w-])(?:kubernetes|k8s)\.io/)[^=]+"
+    r"|(?:[^/=]+\.)?(?:kubelet|node)\.kubernetes\.io/[^=]+"
+    r"|kubernetes\.io/(?:hostname|os|arch)|beta\.kubernetes\.io/(?:os|arch|instance-type)"
+    r"|(?:topology|failure-domain\.beta)\.kubernetes\.io/(?:zone|region))(=\s*[\w.-]{0,63})?"
+)
+_FORMS = {
+    name: form
+    for names, form in (
+        ("cloud-provider", _Form("external", "external", "use external, with your cloud's cloud-controller-manager")),
+        ("cidr-allocator-type", _one_of("RangeAllocator")),
+        ("tls-min-version tlsMinVersion", _one_of("VersionTLS10 VersionTLS11 VersionTLS12 VersionTLS13")),
+        (
+            "tls-cipher-suites tlsCipherSuites cipher-suites",
+            _Form(r"TLS_[A-Z0-9_]+", "an IANA name, beginning with TLS_"),
+        ),
+        ("audit-log-format", _one_of("json legacy")),
+        ("audit-log-mode audit-webhook-mode", _one_of("batch blocking blocking-strict")),
+        ("logging-format", _one_of("text json")),
+        ("storage-backend", _one_of("etcd3")),
+        ("endpoint-reconciler-type", _one_of("lease master-count none")),
+        ("oidc-issuer-url service-account-jwks-uri", _Form(r"(?i:https)://\S+", "an https URL")),
+        ("service-node-port-range", _Form(r"\d+([-+]\d+)?", "a port range, FIRST-LAST")),
+        ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _SIGNALS),
+        ("kubeReserved systemReserved", _one_of("cpu memory ephemeral-storage pid")),
+        ("reservedSystemCPUs", _Form(r"\d+(-\d+)?", "a CPU number or a range of them")),
+        ("podLogsDir", _Form(r"[^/].*|(/[^/]+)*|/", "a path without a slash at the end")),
+        ("nodePortAddresses", _Form(r"primary|localhost|all|.+/\d+", "a CIDR or primary")),
+        ("node-labels", _Form(_KUBELET_LABEL, "a label that a kubelet may set", "move it to kube_node_labels")),
+    )
+    for name in names.split()
+}
+_ETCD_FORMS = {
+    "tls-min-version": _one_of("TLS1.2 TLS1.3"),
+    "tls-max-version": _one_of("TLS1.2 TLS1.3"),
+    "auto-compaction-mode": _one_of("periodic revision"),
+    "cipher-suites": _FORMS["cipher-suites"],
+}
+
+# The flags of an audit backend are validated only if the backend is on.
+_BACKENDS = {"audit-log-": "audit-log-path", "audit-webhook-": "audit-webhook-config-file"}
+
+# A setting is a name, which may have a *, or NAME=ITEM for an item in its list.
+_REQUIRES = (
+    ("oidc-*", "oidc-issuer-url"),
+    ("oidc-*", "oidc-client-id"),
+    ("authorization-mode=Webhook", "authorization-webhook-config-file"),
+    ("authorization-mode=ABAC", "authorization-policy-file"),
+    ("authorization-webhook-config-file", "authorization-mode=Webhook"),
+    ("authorization-policy-file", "authorization-mode=ABAC"),
+    ("enable-admission-plugins=EventRateLimit", "admission-control-config-file"),
+    ("enable-admission-plugins=ImagePolicyWebhook", "admission-control-config-file"),
+    ("encryption-provider-config-automatic-reload", "encryption-provider-config"),
+    ("systemCgroups", "cgroupRoot"),
+)
+_EXCLUDES = (
+    ("oidc-*", "authentication-config"),
+    ("authorization-mode", "authorization-config"),
+    ("authorization-webhook-*", "authorization-config"),
+    ("reservedSystemCPUs", "kubeReservedCgroup"),
+    ("reservedSystemCPUs", "systemReservedCgroup"),
+    ("shutdownGracePeriodByPodPriority", "shutdownGracePeriod"),
+)
+
+
+class _Order(NamedTuple):
+    """Two settings with their defaults. The first must be less than the second, or may equal it."""
+
+    low: str
+    low_default: float
+    high: str
+    high_default: float
+    may_equal: bool = False
+
+
+_ORDERS = (
+    _Order("imageGCLowThresholdPercent", 80, "imageGCHighThresholdPercent", 85),
+    _Order("imageMinimumGCAge", 120, "imageMaximumGCAge", inf),
+    _Order("shutdownGracePeriodCriticalPods", 0, "shutdownGracePeriod", 0, may_equal=True),
+    *(_Order(f"{mode}.minSyncPeriod", 0, f"{mode}.syncPeriod", 30, True) for mode in ("iptables", "ipvs", "nftables")),
+)
+
+_LISTENING = ("bind-address", "address", "listen-*-urls")
+
+
+class _Problem(NamedTuple):
+    """Why a component would not start. With `_INCOMPLETE`, a setting that is not there would repair it."""
+
+    code: str
+    setting: Setting
+    wrong: str
+    fix: str
+    seen: str = ""
+
+
+def _number(setting: Setting | None) -> float | None:
+    """The value as a number, in seconds for a duration."""
+    if setting is None:
+        return None
+    return float(setting.text) if re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", setting.text) else seconds(setting.value)
+
+
+def _invalid(given: Settings) -> Iterator[_Problem]:
+    for name, one in given.items():
+        if any(name.startswith(prefix) and not _find(given, switch) for prefix, switch in _BACKENDS.items()):
+            continue
+        number, (lowest, highest) = _number(one), _RANGES.get(name, (-inf, inf))
+        if number is not None and not lowest <= number <= highest:
+            limits = f"at least {lowest}" if highest == inf else f"from {lowest} to {highest}"
+            yield _Problem(_INVALID, one, f"must be {limits}{' seconds' * one.text[-1].isalpha()}", "correct it")
+        form = (_ETCD_FORMS if one.component == ETCD else _FORMS).get(name)
+        for item in one.items if form else ():
+            if form and not re.fullmatch(form.pattern, item):
+                yield _Problem(_INVALID, one, f"is not {form.description}", form.advice, f"{one.name} {show(item)}")
+
+
+def _find(given: Settings, wanted: str) -> Setting | None:
+    """The first setting that matches an entry of the tables and is not off."""
+    pattern, _equals, item = wanted.partition("=")
+    found = (one for name, one in given.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
+    return next((one for one in found if one.value and one.text.lower() not in ("false", "0s")), None)
+
+
+def _combinations(given: Settings) -> Iterator[_Problem]:
+    excluded = set()
+    for first, second in _EXCLUDES:
+        one, other = _find(given, first), _find(given, second)
+        if one and other:
+            excluded.add(one.name)
+            yield _Problem(_CONFLICT, one, f"cannot be combined with {other.name}", "keep only one of them", one.name)
+    for first, second in _REQUIRES:
+        one = _find(given, first)
+        if one and one.name not in excluded and not _find(given, second):
+            yield _Problem(
+                _INCOMPLETE, one, f"requires {second}", f"set {second} too", first if "=" in first else one.name
+            )
+
+
+def _orders(given: Settings) -> Iterator[_Problem]:
+    for order in _ORDERS:
+        # Go replaces a duration of zero by the default.
+        low, high = (
+            one if one and seconds(one.value) != 0 else None for one in map(given.get, (order.low, order.high))
+        )
+        smaller = _number(low) if low else order.low_default
+        larger = _number(high) if high else order.high_default
+        one = high or low
+        if not one or smaller is None or larger is None or smaller < larger or (order.may_equal and smaller == larger):
+            continue
+        other, limit = (order.low, smaller) if high else (order.high, larger)
+        relation = (
+            ("at least" if order.may_equal else "greater than")
+            if high
+            else "at most"
+            if order.may_equal
+            else "less than"
+        )
+        wrong = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
+        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, wrong, f"change it, or set {other} to match")
+
+
+def _admission(given: Settings) -> Iterator[_Problem]:
+    enabled, disabled = given.get("enable-admission-plugins"), given.get("disable-admission-plugins")
+    for plugin in disabled.items if disabled else ():
+        if disabled and plugin in (enabled.items if enabled else ["NodeRestriction"]):
+            wrong = f"is also in {'' if enabled else 'the default of '}enable-admission-plugins"
+            fix = "set enable-admission-plugins without it, if need be to an empty value"
+            yield _Problem(_CONFLICT, disabled, wrong, fix, f"{disabled.name} {show(plugin)}")
+    if "admission-control" in given:
+        wrong = "cannot be combined with enable-admission-plugins, which kubeadm sets"
+        yield _Problem(_CONFLICT, given["admission-control"], wrong, "use enable-admission-plugins instead")
+
+
+def _kubelet(given: Settings) -> Iterator[_Problem]:
+    soft, grace = given.get("evictionSoft"), given.get("evictionSoftGracePeriod")
+    for signal, limit in soft.value.items() if soft and isinstance(soft.value, dict) else ():
+        if soft and limit not in ("0%", "100%") and signal not in (grace.items if grace else ()):
+            fix = "add the signal to evictionSoftGracePeriod"
+            yield _Problem(_INCOMPLETE, soft, "has no grace period", fix, f"{soft.name} {show(signal)}")
+    parallel = given.get("maxParallelImagePulls")
+    if parallel and (_number(parallel) or 0) > 1 and _find(given, "serializeImagePulls"):
+        yield _Problem(_CONFLICT, parallel, "cannot be combined with serializeImagePulls", "keep only one of them")
+
+
+def _problems(given: Settings) -> list[_Problem]:
+    checks = (_invalid, _combinations, _orders, _admission, _kubelet) if given else ()
+    return [problem for check in checks for problem in check(given)]
+
+
+def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str = "") -> Finding:
+    wrong = f"{problem.wrong}: {problem.setting.component} would not start"
+    code = code or (_CONFLICT if problem.code == _INCOMPLETE else problem.code)
+    return problem.setting.finding(inventory, code, wrong, fix or problem.fix, problem.seen)
+
+
+def _shared(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
+    """The settings of each component but the kubelet, with the hosts that it runs on."""
+    for component in (API_SERVER, settings.CONTROLLER_MANAGER, settings.SCHEDULER):
+        yield settings.of_control_plane(inventory, component), inventory.control_planes
+    yield settings.of_etcd(inventory), inventory.etcd_hosts or inventory.control_planes
+    yield settings.of_proxy(inventory), inventory.nodes
+
+
+def startup(inventory: Inventory) -> Iterator[Finding]:
+    """Every component accepts its settings.
+
+    What a kubelet lacks may be on its host, so that is a warning here, and `on_hosts` decides.
+    """
+    for given, _hosts in _shared(inventory):
+        yield from (_finding(inventory, problem) for problem in _problems(given))
+    for host in inventory.nodes:
+        for problem in _problems(settings.of_kubelet(inventory, host)):
+            if problem.code == _INCOMPLETE:
+                yield _finding(
+                    inventory, problem, _INCOMPLETE, f"{problem.fix}, unless {kubelet_environment.PATH} does"
+                )
+            else:
+                yield _finding(inventory, problem)
+
+
+def on_hosts(context: Context) -> Iterator[Finding]:
+    """A kubelet that is about to be installed or upgraded accepts its settings together with /etc/default/kubelet."""
+    inventory = context.inventory
+    for host, own in context.found(inventory.nodes):
+        if context.purpose != (UPGRADE if own.state == COMPLETE else BUILD):
+            continue
+        found = kubelet_environment.flags(own.kubelet_extra_args)
+        more = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
+        for flag in more:
+            yield from flags.accepted(inventory, flag)
+        given = settings.of_kubelet(inventory, host, more)
+        # Drop-ins are not read, and an existing node's own unit may pass further flags.
+        is_known = "config-dir" not in given and own.state != COMPLETE
+        for problem in _problems(given):
+            if is_known or problem.code != _INCOMPLETE:
+                yield _finding(inventory, problem)
+
+
+def listeners(inventory: Inventory) -> Iterator[Finding]:
+    """A setting that several hosts share does not make them listen on the address of one of them."""
+    owners = {parse_address(text): host for host in inventory.hosts for text in inventory.declared_addresses(host)}
+    kubelets = ((settings.of_kubelet(inventory, host), [host]) for host in inventory.nodes)
+    for given, hosts in (*_shared(inventory), *kubelets):
+        for one in (one for name, one in given.items() if any(fnmatchcase(name, pattern) for pattern in _LISTENING)):
+            for item in one.items:
+                address = parse_address(item) or parse_address(re.sub(r"^\w+://\[?|\]?:\d+/?$", "", item))
+                if address and address in owners and set(hosts) - {owners[address]}:
+                    wrong = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
+                    fix = "listen on 0.0.0.0 instead, or leave the default"
+                    yield one.finding(inventory, "0856", wrong, fix, f"{one.name} {show(item)}")
+
+
+RULES = (Rule(_INVALID, startup), Rule("0856", listeners))
+HOST_RULES = (Rule(_CONFLICT, on_hosts),)

@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Settings that replace a list of defaults. `kubeadm.defaults` keeps the defaults where it can."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..inventory.model import Inventory
+from ..kubeadm import defaults, disk_limits
+from ..plan.facts import mapping
+from . import settings
+from .common import Rule, about
+from .context import BUILD, Context
+from .findings import Finding
+from .settings import API_SERVER, CONTROLLER_MANAGER, KUBELET_ARGS, KUBELET_CONFIG
+
+_FOR_JOINS = ("bootstrapsigner", "csrapproving", "csrsigning")
+_OPT_OUT = {
+    "enable-admission-plugins": ", or to disable-admission-plugins to turn it off",
+    "controllers": "; a minus in front turns a controller off",
+}
+
+
+def flag_lists(inventory: Inventory) -> Iterator[Finding]:
+    """List flags name kubeadm's defaults, and the controllers that joins need are on."""
+    for component in (API_SERVER, CONTROLLER_MANAGER):
+        given = settings.of_control_plane(inventory, component)
+        args = [{"name": name, "value": one.value} for name, one in given.items()]
+        for name in defaults.LIST_FLAGS:
+            if omitted := ",".join(defaults.omitted_items(args, name)):
+                fix = f"add {omitted} to the list to silence this{_OPT_OUT.get(name, '')}"
+                yield given[name].finding(inventory, "0851", f"omits kubeadm's default {omitted}, which is kept", fix)
+        for name in _FOR_JOINS:
+            if f"-{name}" in defaults.list_items(args, "controllers"):
+                wrong = f"turns off {name}, without which no node can join"
+                yield given["controllers"].finding(inventory, "0852", wrong, "turn it on before you add nodes")
+
+
+def eviction(inventory: Inventory) -> Iterator[Finding]:
+    """Hard eviction thresholds name all signals that have a default."""
+    if omitted := defaults.omitted_thresholds(inventory.mapping(KUBELET_CONFIG)):
+        wrong = f"omits the kubelet's defaults {_thresholds(omitted)}, which are kept"
+        fix = f"set {defaults.MERGE_EVICTION}: true to silence this, or false to drop them"
+        yield about(inventory, "0851", KUBELET_CONFIG, wrong, fix, seen="evictionHard")
+    for host in inventory.nodes:
+        flag = settings.of_kubelet(inventory, host).get("evictionHard")
+        if (
+            flag
+            and flag.variable == KUBELET_ARGS
+            and (omitted := defaults.omitted_thresholds({"evictionHard": flag.value}))
+        ):
+            wrong = f"replaces all thresholds, so nothing is evicted for {', '.join(omitted)}"
+            yield flag.finding(inventory, "0852", wrong, f"add {_thresholds(omitted)} to it", flag.name)
+
+
+def evicting(context: Context) -> Iterator[Finding]:
+    """A default threshold that a running kubelet does not have yet would not make it evict pods at once."""
+    omitted = defaults.omitted_thresholds(context.inventory.mapping(KUBELET_CONFIG))
+    for host, own in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
+        running = mapping(own.configuration, "kubelet")
+        added = {signal: omitted[signal] for signal in defaults.omitted_thresholds(running) if signal in omitted}
+        for path, signal in disk_limits.SIGNALS.items():
+            available, total = (own.disk.get(path, {}).get(key) for key in ("available_mib", "total_mib"))
+            if (
+                isinstance(available, int)
+                and isinstance(total, int)
+                and available < disk_limits.least_mib(added, path, total)
+            ):
+                wrong = (
+                    f"has {available} of {total} MiB available: the default {signal}<{added[signal]} would evict pods"
+                )
+                fix = f"free some space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
+                yield Finding("0821", path, "", wrong, fix, host)
+
+
+def _thresholds(limits: dict[str, str]) -> str:
+    return ",".join(f"{signal}<{limit}" for signal, limit in limits.items())
+
+
+RULES = (Rule("0851", flag_lists), Rule("0852", eviction))
+HOST_RULES = (Rule("0821", evicting),)

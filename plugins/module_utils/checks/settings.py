@@ -1,0 +1,179 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The settings that each component gets from the inventory, whichever variable they are written in.
+
+The kubelet takes most settings both as a field and as a flag. Such flags are converted to their field here, so that one
+rule covers both.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from ..core.paths import COMPONENTS
+from ..inventory.accepted import KINDS, Table
+from ..inventory.model import Inventory, split_list
+from ..inventory.other_tools import plain
+from ..inventory.values import show
+from ..kubeadm.defaults import LIST_FLAGS
+from .common import flags, nested
+from .findings import Finding
+from .releases import accepted_by
+
+API_SERVER, CONTROLLER_MANAGER, SCHEDULER = COMPONENTS
+KUBELET, PROXY, ETCD = "kubelet", "kube-proxy", "etcd"
+
+CONFIGURATION = "kube_cluster_configuration"
+KUBELET_CONFIG = "kube_kubelet_config"
+KUBELET_ARGS = "kube_kubelet_extra_args"
+VARIABLES = {
+    API_SERVER: "kube_apiserver_extra_args",
+    CONTROLLER_MANAGER: "kube_controller_manager_extra_args",
+    SCHEDULER: "kube_scheduler_extra_args",
+    KUBELET: KUBELET_ARGS,
+}
+SECTIONS = {API_SERVER: "apiServer", CONTROLLER_MANAGER: "controllerManager", SCHEDULER: "scheduler"}
+"""The section of each component in ClusterConfiguration."""
+
+# A repeated flag replaces the earlier one, but these accumulate.
+_ACCUMULATING = (*LIST_FLAGS, "disable-admission-plugins", "authorization-mode", "node-labels", "tls-cipher-suites")
+# Kubelet flags whose field has another name (AddKubeletConfigFlags in cmd/kubelet/app/options).
+_RENAMED = {
+    "event-qps": "eventRecordQPS",
+    "image-gc-high-threshold": "imageGCHighThresholdPercent",
+    "image-gc-low-threshold": "imageGCLowThresholdPercent",
+    "minimum-image-ttl-duration": "imageMinimumGCAge",
+    "pod-manifest-path": "staticPodPath",
+    "registry-qps": "registryPullQPS",
+    "reserved-cpus": "reservedSystemCPUs",
+    "rotate-server-certificates": "serverTLSBootstrap",
+}
+_NESTED = ("crashLoopBackOff", "iptables", "ipvs", "nftables", "conntrack")
+_PROXY_MODES = ("iptables", "ipvs", "nftables")
+
+
+class Setting(NamedTuple):
+    """A flag without dashes or a field, under the name that the user wrote, with its variable and host."""
+
+    component: str
+    name: str
+    value: object
+    variable: str
+    host: str = ""
+
+    @property
+    def text(self) -> str:
+        """The value as a flag has it."""
+        return str(self.value)
+
+    @property
+    def items(self) -> list[str]:
+        """The items of a list or of a comma-separated value, or the keys of a map."""
+        if isinstance(self.value, (list, Mapping)):
+            return [str(item) for item in self.value]
+        return [item for item in split_list(self.text) if item]
+
+    def finding(self, inventory: Inventory, code: str, wrong: str, fix: str, seen: str = "") -> Finding:
+        """A finding about this setting. By default it shows the name and the value."""
+        seen = seen or f"{self.name} {show(self.value)}"
+        return Finding(code, self.variable, seen, wrong, fix, self.host, inventory.origin(self.variable, self.host))
+
+
+Settings = Mapping[str, Setting]
+
+
+def is_true(value: object) -> bool:
+    """Whether Go reads the value as true."""
+    return str(value).lower() in ("true", "t", "1")
+
+
+def all_flags(inventory: Inventory) -> Iterator[Setting]:
+    """Every flag for the control plane components and the kubelets."""
+    for component, variable in VARIABLES.items():
+        for host in inventory.holders(variable):
+            for name, value in flags(inventory.records(variable, host)):
+                yield Setting(component, name, value, variable, host)
+    for component in SECTIONS:
+        yield from _of_configuration(inventory, component, SECTIONS[component])
+
+
+def _of_configuration(inventory: Inventory, component: str, *path: str) -> Iterator[Setting]:
+    for name, value in flags(nested(inventory.mapping(CONFIGURATION), *path, "extraArgs")):
+        yield Setting(component, name.replace("_", "-"), value, CONFIGURATION)  # Kubernetes takes both
+
+
+def flag_list(inventory: Inventory, component: str) -> list[Setting]:
+    """The flags of a control plane component. extraArgs in ClusterConfiguration replace those of its variable."""
+    variable = VARIABLES[component]
+    of_variable = [Setting(component, name, value, variable) for name, value in flags(inventory.records(variable))]
+    return list(_of_configuration(inventory, component, SECTIONS[component])) or of_variable
+
+
+def of_control_plane(inventory: Inventory, component: str) -> Settings:
+    """The same by name."""
+    return _by_name(flag_list(inventory, component))
+
+
+def _by_name(given: Iterable[Setting]) -> dict[str, Setting]:
+    found: dict[str, Setting] = {}
+    for one in given:
+        is_added = one.name in found and one.name in _ACCUMULATING
+        found[one.name] = one._replace(value=f"{found[one.name].value},{one.value}") if is_added else one
+    return found
+
+
+def of_etcd(inventory: Inventory) -> Settings:
+    """The flags of stacked etcd, or of external etcd if the inventory has hosts for it."""
+    if not inventory.etcd_hosts:
+        return _by_name(_of_configuration(inventory, ETCD, "etcd", "local"))
+    variable = "kube_etcd_config"
+    given = inventory.mapping(variable).items()
+    return _by_name(Setting(ETCD, key.replace("_", "-").lower(), str(value), variable) for key, value in given)
+
+
+def of_proxy(inventory: Inventory) -> Settings:
+    """kube-proxy's fields by path, without the sections of the modes that it is not in."""
+    unused = set(_PROXY_MODES) - {inventory.text("kube_proxy_mode")}
+    fields = _fields(inventory, PROXY, "kube_proxy_config")
+    return {path: one for path, one in fields.items() if path.partition(".")[0] not in unused}
+
+
+def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Setting]:
+    found: dict[str, object] = {}
+    for key, value in inventory.mapping(variable).items():
+        if key in _NESTED and isinstance(value, Mapping):
+            found.update((f"{key}.{inner}", item) for inner, item in value.items())
+        else:
+            found[key] = value
+    return {path: Setting(component, path, value, variable) for path, value in found.items() if value is not None}
+
+
+def of_kubelet(inventory: Inventory, host: str, more: Iterable[Setting] = ()) -> Settings:
+    """The kubelet's settings on a host, by field where there is one. Flags override fields, and `more` flags both."""
+    found = _fields(inventory, KUBELET, KUBELET_CONFIG)
+    own = (Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host)))
+    table = accepted_by(inventory)
+    for flag in _by_name([*own, *more]).values():
+        field, value = as_field(table, flag)
+        found[field] = flag._replace(value=value)
+    return found
+
+
+def as_field(table: Table, flag: Setting) -> tuple[str, object]:
+    """The field of KubeletConfiguration for a flag, and the value in its type; the flag itself if there is none."""
+    kinds = table.get("KubeletConfiguration", {})
+    spelling = plain(flag.name)
+    field = _RENAMED.get(flag.name) or next((one for one in kinds if one.lower() == spelling), "")
+    kind = kinds.get(field)
+    if kind is None:
+        return field or flag.name, flag.value
+    if kind.startswith("{}"):
+        pairs = ([*re.split("[=<]", item, maxsplit=1), ""] for item in flag.items)
+        return field, {pair[0].strip(): pair[1].strip() for pair in pairs}
+    if kind.startswith("[]"):
+        return field, flag.items
+    if kind in ("bool", "int") and re.fullmatch(KINDS[kind].form, flag.text):
+        return field, is_true(flag.value) if kind == "bool" else int(flag.text.partition(".")[0])
+    return field, flag.value

@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The flags that an administrator gives the kubelet in /etc/default/kubelet. They override all other settings."""
+
+from __future__ import annotations
+
+import re
+
+PATH = "/etc/default/kubelet"
+
+# An assignment in a systemd EnvironmentFile: in quotes, or up to a line break without a backslash.
+_ASSIGNMENT = re.compile(
+    r"""^[ \t]*KUBELET_EXTRA_ARGS[ \t]*=[ \t]*("(?:\\.|[^"])*"|'[^']*'|(?:\\.|[^\n])*)""", re.M | re.S
+)
+_SECRET = re.compile(r"(--manifest-url-header|--storage-driver-password)[=\s](?:(?!\s--).)*", re.S)
+
+
+def words(text: str) -> list[str]:
+    """The words of KUBELET_EXTRA_ARGS in the text of that file, without the values of flags that hold credentials."""
+    found = _ASSIGNMENT.findall(text)
+    value = _SECRET.sub(r"\1=", found[-1].replace("\\\n", "")) if found else ""
+    return re.sub(r"""["'\\]""", "", value).split()
+
+
+def flags(arguments: tuple[str, ...]) -> list[tuple[str, str]]:
+    """Name and value of each long flag: `--name=value`, `--name value`, or `--name` alone for true."""
+    found = []
+    for word, following in zip(arguments, (*arguments[1:], "--")):
+        if word.startswith("--"):
+            name, equals, value = word[2:].partition("=")
+            found.append(
+                (name.replace("_", "-"), value if equals else "true" if re.match(r"-\D", following) else following)
+            )
+    return found

@@ -1,0 +1,172 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""What checks/constraints.py refuses or warns of, and what lies at the border and is right."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    CONF,
+    KUBELET,
+    Case,
+    both,
+    changed,
+    etcd_args,
+    fact,
+    unset,
+    value,
+)
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, living, world
+
+API = "kube_apiserver_extra_args"
+MANAGER = "kube_controller_manager_extra_args"
+SCHEDULER = "kube_scheduler_extra_args"
+FLAGS = "kube_kubelet_extra_args"
+PROXY = "kube_proxy_config"
+FILE = "/etc/kubernetes/pki/file.yml"
+DEFAULT_FILE = "/etc/default/kubelet"
+AUDIT = f"audit-policy-file={FILE} audit-log-path=-"
+OIDC = "oidc-issuer-url=https://id.example.com oidc-client-id=kubernetes"
+
+
+def line(text: str) -> list[dict[str, str]]:
+    """The flags of a command line without dashes."""
+    return [dict(zip(("name", "value"), word.split("=", 1), strict=True)) for word in text.split()]
+
+
+def of(code: str, variable: str, wrong: Any, text: str, right: Any, site: Callable[[], World] = world) -> Case:
+    """A wrong value of a variable and the corrected one. Text stands for flags."""
+    wrong, right = (line(one) if isinstance(one, str) else one for one in (wrong, right))
+    return Case(code, value(variable, wrong), variable, text, site, value(variable, right))
+
+
+def on_host(host: str, *flags: str) -> Change:
+    """Put flags into /etc/default/kubelet."""
+    return fact(host, "kubelet_extra_args", list(flags))
+
+
+SOFT = {"evictionSoft": {"memory.available": "1Gi"}}
+GRACE = {"evictionSoftGracePeriod": {"memory.available": "1m"}}
+
+WRONG = [
+    of("0853", MANAGER, "cloud-provider=openstack", "cloud-provider 'openstack'", "cloud-provider=external"),
+    of("0853", FLAGS, "cloud-provider=aws", "cloud-provider 'aws'", "cloud-provider=external"),
+    of("0853", MANAGER, "cidr-allocator-type=CloudAllocator", "RangeAllocator", ""),
+    of("0853", API, "tls-min-version=1.2", "VersionTLS12", "tls-min-version=VersionTLS12"),
+    of("0853", SCHEDULER, "tls-cipher-suites=ECDHE-RSA-AES128-GCM-SHA256", "tls-cipher-suites", ""),
+    of("0853", API, "service-node-port-range=30000:32767", "port-range", "service-node-port-range=30000-32767"),
+    of("0853", API, "goaway-chance=0.5", "0 to 0.02", "goaway-chance=0.001"),
+    of("0853", API, f"{AUDIT} audit-log-maxage=-1", "at least 0", f"{AUDIT} audit-log-maxage=30"),
+    of("0853", API, f"{AUDIT} audit-log-format=text", "audit-log-format", f"{AUDIT} audit-log-format=json"),
+    of("0853", API, OIDC.replace("https", "http"), "oidc-issuer-url", OIDC),
+    of("0853", KUBELET, {"containerLogMaxFiles": 1}, "containerLogMaxFiles", {"containerLogMaxFiles": 2}),
+    of("0853", FLAGS, "container-log-max-files=1", "container-log-max-files", "container-log-max-files=2"),
+    of("0853", KUBELET, {"tlsMinVersion": "TLS1.2"}, "tlsMinVersion", {"tlsMinVersion": "VersionTLS12"}),
+    of("0853", KUBELET, {"kubeReserved": {"disk": "1Gi"}}, "ephemeral-storage", {"kubeReserved": {"pid": "100"}}),
+    of("0853", KUBELET, {"evictionMinimumReclaim": {"memory.free": "1Gi"}}, "memory.free", {}),
+    of("0853", KUBELET, {"podLogsDir": "/data/logs/"}, "podLogsDir", {"podLogsDir": "/data/logs"}),
+    of("0853", KUBELET, {"crashLoopBackOff": {"maxContainerRestartPeriod": "10m"}}, "1 to 300", {}),
+    of("0853", FLAGS, "node-labels=disk=ssd,node-role.kubernetes.io/worker=", "kube_node_labels", "node-labels=a=b"),
+    of("0853", FLAGS, "node-labels=disk=a/b", "node-labels", "node-labels=disk=ssd"),
+    of("0853", PROXY, {"nodePortAddresses": ["10.0.0.1"]}, "nodePortAddresses", {"nodePortAddresses": ["primary"]}),
+    of("0853", PROXY, {"iptables": {"masqueradeBit": 32}}, "0 to 31", {}),
+    of("0853", CONF, etcd_args(tls_min_version="VersionTLS12"), "TLS1.2", etcd_args(tls_min_version="TLS1.2")),
+    of("0853", "kube_etcd_config", {"auto-compaction-mode": "hourly"}, "periodic", {}, external_etcd),
+    of("0854", API, f"authentication-config={FILE} {OIDC}", "authentication-config", OIDC),
+    of("0854", API, "oidc-issuer-url=https://id.example.com", "oidc-client-id", OIDC),
+    of("0854", API, "oidc-groups-claim=groups", "oidc-issuer-url", f"{OIDC} oidc-groups-claim=groups"),
+    of("0854", API, f"authorization-config={FILE} authorization-mode=Node,RBAC", "authorization-mode", ""),
+    of("0854", API, "authorization-mode=Node,RBAC,Webhook", "authorization-webhook-config-file", ""),
+    of("0854", API, f"authorization-webhook-config-file={FILE}", "Webhook", ""),
+    of("0854", API, "enable-admission-plugins=NodeRestriction,EventRateLimit", "admission-control-config-file", ""),
+    of("0854", API, "encryption-provider-config-automatic-reload=true", "encryption-provider-config", ""),
+    of("0854", API, "enable-admission-plugins=NodeRestriction,Priority disable-admission-plugins=Priority", "Prio", ""),
+    of(
+        "0854",
+        API,
+        "disable-admission-plugins=NodeRestriction",
+        "NodeRestriction",
+        "disable-admission-plugins=NodeRestriction enable-admission-plugins=",
+    ),
+    of("0854", API, "admission-control=NodeRestriction", "enable-admission-plugins", ""),
+    of("0854", KUBELET, {"imageGCHighThresholdPercent": 60, "imageGCLowThresholdPercent": 60}, "imageGCLow", {}),
+    of("0854", KUBELET, {"serializeImagePulls": True, "maxParallelImagePulls": 5}, "serializeImagePulls", {}),
+    of("0854", KUBELET, {"shutdownGracePeriod": "10s", "shutdownGracePeriodCriticalPods": "1m"}, "CriticalPods", {}),
+    of("0854", KUBELET, {"reservedSystemCPUs": "0", "kubeReservedCgroup": "/kube.slice"}, "kubeReservedCgroup", {}),
+    of("0854", PROXY, {"iptables": {"minSyncPeriod": "1m"}}, "iptables.syncPeriod", {}),
+    Case(
+        "0854",
+        both(
+            value(KUBELET, {"imageGCLowThresholdPercent": 75}), value(FLAGS, line("image-gc-high-threshold=70"), "w1")
+        ),
+        "w1",
+        "image-gc-high-threshold",
+        fix=unset(FLAGS),
+    ),
+    # A running kubelet may have the missing half in /etc/default/kubelet. Of a new host that is known.
+    of("0855", KUBELET, {"imageGCHighThresholdPercent": 70}, "imageGCLowThresholdPercent", {}, living),
+    of("0855", KUBELET, SOFT, "evictionSoftGracePeriod", SOFT | GRACE, living),
+    of("0855", FLAGS, "eviction-soft=memory.available<1Gi", "eviction-soft", "", living),
+    of("0855", KUBELET, {"shutdownGracePeriodCriticalPods": "10s"}, "shutdownGracePeriod", {}, living),
+    of("0855", KUBELET, {"imageMaximumGCAge": "1m"}, "imageMinimumGCAge", {"imageMaximumGCAge": "1h"}, living),
+    of("0854", KUBELET, {"imageGCHighThresholdPercent": 70}, "imageGCLowThresholdPercent", {}),
+    of("0854", KUBELET, SOFT, "evictionSoftGracePeriod", SOFT | GRACE),
+    Case("0853", on_host("w1", "--cloud-provider=aws"), f"w1 {DEFAULT_FILE}", "cloud-provider", fix=on_host("w1")),
+    Case("0816", on_host("w1", "--network-plugin", "cni"), f"w1 {DEFAULT_FILE}", "network-plugin", fix=on_host("w1")),
+    Case("0816", on_host("w2", "--containerd=/c.sock"), f"w2 {DEFAULT_FILE}", "1.37", upgrading, on_host("w2")),
+    of(
+        "0856",
+        CONF,
+        etcd_args(listen_metrics_urls="http://127.0.0.1:2381,http://10.0.0.11:2381"),
+        "listen-metrics-urls",
+        etcd_args(listen_metrics_urls="http://0.0.0.0:2381"),
+    ),
+    of("0856", MANAGER, "bind-address=10.0.0.12", "cp2", "bind-address=0.0.0.0"),
+    of("0856", KUBELET, {"address": "10.0.0.21"}, "w1", {}),
+]
+
+RIGHT: dict[str, Callable[[], World]] = {
+    "OIDC, a webhook and hardened TLS": lambda: world().set(
+        API,
+        line(
+            f"{OIDC} oidc-groups-claim=groups authorization-mode=Node,RBAC,Webhook"
+            f" authorization-webhook-config-file={FILE} tls-min-version=VersionTLS13"
+            " tls-cipher-suites=TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
+            " service-node-port-range=30000+2000 encryption-provider-config-automatic-reload=false"
+        ),
+    ),
+    "flags of an audit backend that is off": lambda: world().set(API, line("audit-log-format=text")),
+    "kubelet settings at their limits": lambda: world().set(
+        KUBELET,
+        {
+            "imageGCHighThresholdPercent": 1,
+            "imageGCLowThresholdPercent": 0,
+            "imageMinimumGCAge": "0s",
+            "imageMaximumGCAge": "0s",
+            "shutdownGracePeriod": "30s",
+            "shutdownGracePeriodCriticalPods": "30s",
+            "maxParallelImagePulls": 5,
+            "tlsMinVersion": "",
+            "evictionSoft": {"nodefs.available": "0%"},
+        },
+    ),
+    "a kubelet flag that completes or overrides the document": lambda: (
+        world()
+        .set(KUBELET, {**SOFT, "containerLogMaxFiles": 1})
+        .set(FLAGS, line("eviction-soft-grace-period=memory.available=1m container-log-max-files=3"))
+    ),
+    "labels that a kubelet may set": lambda: world().set(
+        FLAGS,
+        line(
+            "node-labels=topology.kubernetes.io/zone=a,node.kubernetes.io/pool=,example.com/disk=ssd,gpu,not-k8s.io/a=b"
+        ),
+    ),
+    "flags in /etc/default/kubelet": lambda: changed(world, on_host("w1", "--node-ip", "10.0.0.21", "--fail_swap_on")),
+    "a host's own address in its own flags": lambda: world().set(FLAGS, line("address=10.0.0.21"), "w1"),
+    "the address of the only control plane": lambda: living(world(1, 1).set(MANAGER, line("bind-address=10.0.0.11"))),
+    "settings for a mode that kube-proxy is not in": lambda: world().set(PROXY, {"ipvs": {"minSyncPeriod": "1m"}}),
+}
