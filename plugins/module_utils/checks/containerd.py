@@ -1,0 +1,197 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""kube_containerd_config: what stops containerd 2 or its CRI plugin, and what containerd ignores with a log line.
+
+The keys are those of cmd/containerd/server/config and internal/cri/config in containerd 2.0 to 2.4. An unknown key is a
+warning, because a later release may have it. Values are not shown: this variable can hold registry credentials.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from ..inventory.accepted import KINDS, is_kind
+from ..inventory.model import Inventory
+from ..inventory.spelling import closest
+from ..kubeadm.documents import CRI_SOCKET
+from .common import Rule, about, nested, socket_path
+from .findings import Finding
+
+VARIABLE = "kube_containerd_config"
+
+_FATAL, _IGNORED = "0860", "0861"
+_IMAGES, _RUNTIME = "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime"
+_SERVER = "io.containerd.grpc.v1.cri"  # containerd 1 had all CRI settings here
+_REGISTRIES, _CNI = "/etc/containerd/certs.d", "/etc/cni/net.d"
+_RUNC = "io.containerd.runc.v2"
+_NEWEST_FORMAT = 4
+
+Path = tuple[str, ...]
+_AUTH = "username password auth identitytoken"
+_REGISTRY: Path = ("plugins", _IMAGES, "registry")
+_RUNTIMES: Path = ("plugins", _RUNTIME, "containerd", "runtimes")
+
+# The keys of each table, with the kind of their value: one of inventory/accepted.py, [] for a list, {} for a table.
+_TABLES: dict[Path, str] = {
+    (): """version:int root state temp plugin_dir oom_score:int imports:[] disabled_plugins:[] required_plugins:[]
+        grpc:{} ttrpc:{} debug:{} metrics:{} cgroup:{} plugins:{} proxy_plugins:{} timeouts:{} stream_processors:{}""",
+    ("plugins", _IMAGES): """snapshotter disable_snapshot_annotations:bool discard_unpacked_layers:bool pinned_images:{}
+        runtime_platforms:{} registry:{} image_decryption:{} max_concurrent_downloads:int stats_collect_period:int
+        concurrent_layer_fetch_buffer:int image_pull_progress_timeout:duration image_pull_with_sync_fs:bool
+        use_local_image_pull:bool""",
+    _REGISTRY: "config_path mirrors:{} configs:{} auths:{} headers:{}",
+    (*_REGISTRY, "configs", "*"): "auth:{}",
+    (*_REGISTRY, "configs", "*", "auth"): _AUTH,
+    ("plugins", _RUNTIME): """containerd:{} cni:{} enable_selinux:bool selinux_category_range:int enable_criu:bool
+        max_container_log_line_size:int disable_apparmor:bool restrict_oom_score_adj:bool disable_proc_mount:bool
+        unset_seccomp_profile tolerate_missing_hugetlb_controller:bool disable_hugetlb_controller:bool
+        device_ownership_from_security_context:bool ignore_image_defined_volumes:bool netns_mounts_under_state_dir:bool
+        enable_unprivileged_ports:bool enable_unprivileged_icmp:bool enable_cdi:bool cdi_spec_dirs:[]
+        drain_exec_sync_io_timeout:duration ignore_deprecation_warnings:[] stats_collect_period:duration
+        stats_retention_period:duration""",
+    ("plugins", _RUNTIME, "cni"): """bin_dir bin_dirs:[] conf_dir max_conf_num:int setup_serially:bool conf_template
+        ip_pref use_internal_loopback:bool""",
+    _RUNTIMES[:-1]: """default_runtime_name runtimes:{} ignore_blockio_not_enabled_errors:bool
+        ignore_rdt_not_enabled_errors:bool""",
+    (*_RUNTIMES, "*"): """runtime_type runtime_path pod_annotations:[] container_annotations:[] options:{} snapshotter
+        privileged_without_host_devices:bool privileged_without_host_devices_all_devices_allowed:bool sandboxer io_type
+        cgroup_writable:bool base_runtime_spec cni_conf_dir cni_max_conf_num:int disable_pause_image_pull:bool""",
+    ("plugins", _SERVER): """disable_tcp_service:bool stream_server_address stream_server_port enable_tls_streaming:bool
+        stream_idle_timeout:duration x509_key_pair_streaming:{}""",
+}
+_KEYS = {path: dict(word.partition(":")[::2] for word in words.split()) for path, words in _TABLES.items()}
+_INSTEAD = {
+    "mirrors": "use kube_registry_mirrors",
+    "sandbox_image": "use kube_sandbox_image",
+    "systemd_cgroup": "drop it: runc uses the systemd cgroup driver already",
+    "tls": f"add the CA to the host's trust store, or put it into {_REGISTRIES}/REGISTRY/ or its hosts.toml",
+}
+
+
+class _Problem(NamedTuple):
+    code: str
+    path: Path
+    wrong: str
+    fix: str
+
+
+def _toml(path: Path) -> str:
+    return ".".join(f'"{key}"' if "." in key else key for key in path)
+
+
+def _table(value: object) -> dict[str, object]:
+    return {str(key): item for key, item in value.items()} if isinstance(value, Mapping) else {}
+
+
+def _keys(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Problem]:
+    """Unknown keys and values of a wrong type in a table and below it."""
+    known = _KEYS.get(pattern)
+    for key, value in _table(table).items():
+        here = (*path, key)
+        if known is None:
+            yield from _keys(value, here, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
+        elif key not in known:
+            yield from _misplaced(here, value, known)
+        elif value is not None and (wanted := _other_type(known[key], value)):
+            yield _Problem(_FATAL, here, f"must be {wanted}, or containerd would not load it", "correct its type")
+        else:
+            yield from _keys(value, here, (*pattern, key))
+
+
+def _other_type(kind: str, value: object) -> str:
+    """The name of the kind, if the value is not of it."""
+    if kind == "[]":
+        return "" if isinstance(value, list) else "a list"
+    if kind == "{}":
+        return "" if isinstance(value, Mapping) else "a dict"
+    if kind == "" or (kind == "duration" and value == ""):
+        return "" if isinstance(value, str) else KINDS[""].name
+    return "" if is_kind(kind, value) else KINDS[kind].name
+
+
+def _misplaced(path: Path, value: object, siblings: Mapping[str, str]) -> Iterator[_Problem]:
+    """Where a key belongs that its table does not have."""
+    key, is_old = path[-1], path[:2] == ("plugins", _SERVER)
+    if is_old and key in ("containerd", "registry") and _table(value):  # these were split up
+        for inner, item in _table(value).items():
+            yield from _misplaced((*path, inner), item, {})
+        return
+    homes = [(*table, key) for table, keys in _KEYS.items() if key in keys]
+    homes += [("plugins", key)] if key.startswith("io.containerd.") else []
+    similar = closest(key, siblings)
+    fix = f"move it to {_toml(homes[0])}" if homes else f"rename it {similar}" if similar else "drop it"
+    wrong = "is in the table of containerd 1, which containerd 2 may ignore" if is_old else "is ignored by containerd"
+    yield _Problem(_IGNORED, path, wrong, _INSTEAD.get(key, fix))
+
+
+def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
+    """containerd loads the file, and serves the CRI where the kubelet looks for it."""
+    version = config.get("version")
+    if isinstance(version, int) and version > _NEWEST_FORMAT:
+        yield _Problem(_FATAL, ("version",), "is a format that containerd does not read", "leave version out")
+    for key in ("disabled_plugins", "required_plugins"):
+        names = config.get(key)
+        for name in map(str, names if isinstance(names, list) else ()):
+            if key == "disabled_plugins" and name in ("cri", _SERVER, _IMAGES, _RUNTIME):
+                yield _Problem(_FATAL, (key,), f"has {name}, and the kubelet needs the CRI", "take it off the list")
+            elif "." not in name:
+                wrong = f"has {name}, which is not a plugin ID: containerd would not start"
+                yield _Problem(_FATAL, (key,), wrong, "use TYPE.ID as `ctr plugins ls` prints them")
+    for name in _table(config.get("plugins")):
+        if name.count(".") < 3:
+            fix = f"use the full plugin ID as one key: io.containerd.TYPE.VERSION.NAME, for the CRI {_RUNTIME}"
+            yield _Problem(_IGNORED, ("plugins", name), "is not a plugin ID", fix)
+    socket = socket_path(CRI_SOCKET)
+    for path in (("grpc", "address"), ("plugins", "io.containerd.server.v1.grpc", "address")):
+        if socket_path(str(nested(config, *path) or socket)) != socket:
+            yield _Problem(_FATAL, path, f"is not {socket}, which the kubelet and kubeadm use", "drop it")
+
+
+def _registries(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Problem]:
+    registry = _table(nested(config, *_REGISTRY))
+    directories = str(registry.get("config_path", _REGISTRIES))
+    if registry.get("mirrors") and directories:
+        wrong = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
+        yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), wrong, _INSTEAD["mirrors"])
+    if has_mirrors and _REGISTRIES not in map(posixpath.normpath, directories.split(":")):
+        wrong = f"does not have {_REGISTRIES}, so kube_registry_mirrors has no effect"
+        yield _Problem(_IGNORED, (*_REGISTRY, "config_path"), wrong, "drop it, or add that directory with a colon")
+
+
+def _runtimes(config: Mapping[str, object]) -> Iterator[_Problem]:
+    """These are warnings, because an imported file may complete a runtime."""
+    runtimes = _table(nested(config, *_RUNTIMES))
+    default = (*_RUNTIMES[:-1], "default_runtime_name")
+    if nested(config, *default) not in (None, "runc", *runtimes):
+        wrong = "names a runtime that is not defined here: the CRI plugin would not load"
+        yield _Problem(_IGNORED, default, wrong, "define it in runtimes, unless an imported file does")
+    for name, runtime in runtimes.items():
+        driver = nested(_table(runtime), "options", "SystemdCgroup")
+        if driver is False or (driver is None and name != "runc" and _table(runtime).get("runtime_type") == _RUNC):
+            wrong = "uses the cgroupfs driver, and the kubelet uses systemd"
+            yield _Problem(_IGNORED, (*_RUNTIMES, name), wrong, "set SystemdCgroup: true in its options")
+
+
+def _network(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
+    path = ("plugins", _RUNTIME, "cni", "conf_dir")
+    if plugin not in ("manifests", "none") and posixpath.normpath(str(nested(config, *path) or _CNI)) != _CNI:
+        yield _Problem(_IGNORED, path, f"is not {_CNI}, where {plugin} puts its configuration", "drop it")
+
+
+def configuration(inventory: Inventory) -> Iterator[Finding]:
+    """containerd starts with the user's settings, and they take effect."""
+    for host in inventory.holders(VARIABLE):
+        config = inventory.mapping(VARIABLE, host)
+        for problem in (
+            *_keys(config),
+            *_daemon(config),
+            *_registries(config, bool(inventory.mapping("kube_registry_mirrors", host))),
+            *_runtimes(config),
+            *_network(config, inventory.text("kube_network_plugin")),
+        ):
+            yield about(inventory, problem.code, VARIABLE, problem.wrong, problem.fix, host, _toml(problem.path))
+
+
+RULES = (Rule(_FATAL, configuration),)
