@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import replace
 
+from ..inventory import credentials
 from ..inventory.codes import CATALOGUE
 from ..inventory.model import Inventory
 from ..inventory.variables import VARIABLES
@@ -29,7 +30,11 @@ _PUBLIC = words((CATALOGUE, VARIABLES))
 def hide(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     """The findings. Of those that would tell a secret, only what their code means is left."""
     own = {name: words(values) for name, values in inventory.secrets.items()}
-    long = {word for found in own.values() for word in found - _PUBLIC if len(word) >= _SHORT}
+    findings = list(findings)
+    # Hosts share the values of their groups.
+    values = {id(value): value for mine in inventory.values.values() for value in mine.values()} if findings else {}
+    embedded = words(list(credentials.find(list(values.values()))))
+    long = {word for found in (*own.values(), embedded) for word in found - _PUBLIC if len(word) >= _SHORT}
     return [_only_meaning(one) if _tells(one, own.get(one.subject), long) else one for one in findings]
 
 

@@ -7,10 +7,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
+from ..host.sealed import MINIMUM_LENGTH
 from ..inventory.model import Inventory, RawInventory
 from ..inventory.variables import VARIABLES
 from ..kubeadm.documents import seconds
 from .common import Rule, about, has_password
+from .context import BUILD, Context
 from .findings import Finding
 
 _CONFIGURATION = "kube_cluster_configuration"
@@ -19,6 +21,8 @@ _CHECKSUM = re.compile(r"sha256:[0-9A-Fa-f]{64}")
 _FINGERPRINTS = ("kube_package_key_fingerprint", "kube_containerd_key_fingerprint")
 _DEFAULT_LIFETIME_H = 8760
 _DEFAULT_CA_LIFETIME_H = 87600
+# These ship OpenSSL 3.0. ML-DSA came with 3.5, which Debian 13 and Ubuntu 26.04 have.
+_WITHOUT_ML_DSA = (("debian", "12"), ("ubuntu", "22.04"), ("ubuntu", "24.04"))
 
 
 def exposed(raw: RawInventory) -> Iterator[Finding]:
@@ -69,6 +73,25 @@ def lifetimes(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "0710", _CONFIGURATION, wrong, "shorten it, or lengthen the CA's", seen=seen)
 
 
+def passphrase(inventory: Inventory) -> Iterator[Finding]:
+    """A backup passphrase, if there is one, is one that backup.yml takes."""
+    name = "kube_backup_passphrase"
+    text = inventory.text(name)
+    if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
+        wrong = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
+        yield about(inventory, "0713", name, wrong, "choose a longer one, on one line", seen="")
+
+
+def key_algorithm(context: Context) -> Iterator[Finding]:
+    """The hosts' OpenSSL, with which health checks and backups use the cluster's keys, supports their algorithm."""
+    algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
+    for host, own in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
+        if (own.os_id, own.os_version) in _WITHOUT_ML_DSA:
+            wrong = f"needs OpenSSL 3.5, which {own.os_id} {own.os_version} does not have"
+            fix = "leave encryptionAlgorithm out, or use Debian 13 or Ubuntu 26.04"
+            yield about(context.inventory, "0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}")
+
+
 def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
     """No URL has a password, because URLs appear in files, logs and error messages."""
     wrong = "(value not shown) has a URL with a password in it"
@@ -97,4 +120,6 @@ RULES = (
     Rule("0712", checksum),
     Rule("0710", lifetimes),
     Rule("0711", passwords_in_urls),
+    Rule("0713", passphrase),
 )
+HOST_RULES = (Rule("0714", key_algorithm),)

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import secrecy
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
+from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import Site
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 HIDDEN = "(value not shown) A value that must be an IP address is not one. Fix: correct the value."
 
@@ -25,3 +29,41 @@ def test_a_finding_that_would_tell_a_secret_tells_its_meaning(secret: str, subje
     inventory = Inventory({}, {}, secrets={"kube_node_ip": [secret, {"more": [secret]}]})
     [finding] = secrecy.hide([Finding("0209", subject, seen, "is not an address", "write another")], inventory)
     assert str(finding) == f"E0209 {subject}: {said}"
+
+
+SECRET = "hunter2.hunter2hunter2"
+MIRROR = {"header": {"authorization": f"Basic {SECRET}"}, "host": "https://r.example.com"}
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("kube_registry_mirrors", {"r.example.com": [MIRROR]}),
+        ("kube_registry_mirrors", {"r.example.com": {"x-custom": SECRET}}),
+        ("kube_registry_mirrors", [MIRROR]),
+        ("kube_containerd_config", [{"password": SECRET}]),
+        ("kube_containerd_config", f'password = "{SECRET}"'),
+        ("kube_containerd_config", f'{{"auth":"{SECRET}"'),
+        ("kube_containerd_config", {"password": SECRET}),
+        ("kube_kubelet_config", {"staticPodURLHeader": {"Authorization": f"Bearer {SECRET}"}}),
+        ("kube_cluster_configuration", {"apiServer": {"extraEnvs": {"API_TOKEN": SECRET}}}),
+        ("kube_cilium_values", {"password": SECRET}),
+        ("containerd_registry_auth", [{"password": SECRET}]),
+    ],
+    ids=repr,
+)
+def test_no_finding_shows_a_credential_inside_a_variable(name: str, value: object) -> None:
+    lines = world().set(name, value, "cp1").check().lines
+    assert lines
+    assert "hunter" not in str(lines)
+
+
+@pytest.mark.parametrize(("password", "codes"), [(SECRET, ["W0707"]), ("{{ lookup('env', 'HOME') }}", [])])
+def test_a_registry_password_in_plain_text_gets_a_warning(tmp_path: Path, password: str, codes: list[str]) -> None:
+    registry = {"configs": {"r.example.com": {"auth": {"username": "me", "password": password}}}}
+    config = {"plugins": {"io.containerd.cri.v1.images": {"registry": registry}}}
+    site = Site(tmp_path)
+    site.write("host_vars/w1.yml", f"kube_containerd_config: {config}\n", 0o644)
+    site.run()
+    assert [line.split()[0] for line in site.lines] == codes
+    assert "hunter" not in site.output

@@ -10,6 +10,14 @@ from collections.abc import Callable
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, Case, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
+PASSPHRASE = "kube_backup_passphrase"
+
+
+def newest() -> World:
+    """A new cluster of the first release with ML-DSA keys."""
+    return world().set("kube_version", "1.38.0")
+
+
 WRONG = [
     Case(
         "0707",
@@ -31,6 +39,18 @@ WRONG = [
         "kube_containerd_key_fingerprint",
         "40 hexadecimal digits",
         fix=value("kube_containerd_key_fingerprint", "AB" * 20),
+    ),
+    *(
+        Case("0713", value(PASSPHRASE, weak), PASSPHRASE, "12 characters", fix=value(PASSPHRASE, "x" * 12))
+        for weak in ("x" * 11, "x" * 12 + "\n")
+    ),
+    Case(
+        "0714",
+        value(CONF, {"encryptionAlgorithm": "ML-DSA-65"}),
+        CONF,
+        "OpenSSL 3.5",
+        newest,
+        fix=lambda made: [facts["os"].update(version_id="13") for facts in made.facts.values()],
     ),
     Case("0710", value(CONF, {"certificateValidityPeriod": "0h"}), CONF, "must not be zero"),
     Case(

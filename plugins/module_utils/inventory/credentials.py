@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Credentials inside a variable that is not a secret as a whole, such as a registry password for containerd."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+
+HIDDEN = "(hidden)"
+
+_NAME = r"(?:[\w.-]*(?:password|passwd|passphrase|secret|token|authorization|api.?key|access.?key)|auth)"
+_KEY = re.compile(_NAME, re.IGNORECASE)
+# In text, such as TOML or JSON in place of a dict, everything behind the first key is hidden.
+_IN_TEXT = re.compile(rf"""((?<![\w.-]){_NAME}["']?\s*(?:=|:(?=[\s"']))\s*).+""", re.IGNORECASE | re.DOTALL)
+
+
+def _is_secret(holder: Mapping[object, object], key: object) -> bool:
+    """Whether a key names a credential. In {name: NAME, value: VALUE} of flags and variables, NAME does."""
+    is_mode = key == "authorization" and holder[key] in ("Webhook", "AlwaysAllow")  # the kubelet's, not a header
+    return bool(_KEY.fullmatch(str(holder.get("name") if key == "value" else key))) and not is_mode
+
+
+def find(value: object, is_secret: bool = False) -> Iterator[object]:
+    """Every credential in a value."""
+    if isinstance(value, Mapping):
+        for key, item in value.items():
+            yield from find(item, _is_secret(value, key))
+    elif isinstance(value, list):
+        for item in value:
+            yield from find(item, is_secret)
+    elif is_secret and not isinstance(value, bool) and value is not None:
+        yield value
+
+
+def masked(value: object, is_secret: bool = False) -> object:
+    """A copy of the value without its credentials."""
+    if isinstance(value, Mapping):
+        return {key: masked(item, _is_secret(value, key)) for key, item in value.items()}
+    if isinstance(value, list):
+        return [masked(item, is_secret) for item in value]
+    if any(True for _credential in find(value, is_secret)):
+        return HIDDEN
+    return _IN_TEXT.sub(rf"\1{HIDDEN}", value) if isinstance(value, str) else value
