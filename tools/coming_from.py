@@ -70,6 +70,12 @@ def render() -> str:
     parts = [HEAD, table("there | here", groups), REST]
     for tool, settings in other_tools.SETTINGS.items():
         parts += [f"### {tool}\n", table("there | here | for ever?", rows(settings))]
+    features = ((code(names), how) for names, how in other_tools.FEATURES.items())
+    parts += [
+        "## Features\n",
+        "These cannot just be renamed. Each gets W0925 if it is on.\n",
+        table("there | here", features),
+    ]
     return "\n".join(parts)
 
 

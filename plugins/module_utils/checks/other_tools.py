@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from ..inventory.model import Inventory, parse_networks
-from ..inventory.other_tools import DECISIVE, Setting, chooses_runtime, settings
+from ..inventory.other_tools import DECISIVE, Setting, chooses_runtime, replacement, settings
 from ..inventory.values import show
 from ..inventory.variables import CLUSTER, RANGES, VARIABLES
 from ..plan.endpoint import is_loopback, split_host_port
@@ -25,6 +26,32 @@ def other_names(inventory: Inventory) -> Iterator[Finding]:
         for setting in settings(mine):
             if not _is_said(inventory, host, setting):
                 yield _finding(inventory, host, setting)
+
+
+def features(inventory: Inventory) -> Iterator[Finding]:
+    """No feature is asked for in a way that only another tool understands. Values are not shown: some are secrets."""
+    for host, mine in _others(inventory):
+        found: dict[tuple[str, str], list[str]] = {}
+        for name, value in mine.items():
+            how = replacement(name)
+            if (
+                how
+                and value
+                and str(value).lower() not in ("false", "no")
+                and not _is_used(inventory, host, value, how)
+            ):
+                found.setdefault((how, inventory.origins.get(host, {}).get(name, "")), []).append(name)
+        for (how, file), names in found.items():
+            wrong = f"{'have' if names[1:] else 'has'} no effect in this collection"
+            fix = f"{how}; then delete the variable, or name it in kube_own_variables"
+            yield Finding("0925", ", ".join(names), "", wrong, fix, host, file)
+
+
+def _is_used(inventory: Inventory, host: str, value: object, how: str) -> bool:
+    """Whether a variable that the advice names has this text already, as when it refers to the other one."""
+    ours = (name for name in re.findall(r"kube_\w+", how) if inventory.has(host, name))
+    pattern = rf"(?<![\w.]){re.escape(str(value))}(?![\w.])"
+    return isinstance(value, str) and any(re.search(pattern, inventory.text(name, host)) for name in ours)
 
 
 def runtime(inventory: Inventory) -> Iterator[Finding]:
@@ -83,4 +110,4 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
     return Finding(code, name, seen, f"is called {ours} here", fix, host, inventory.origins.get(host, {}).get(name, ""))
 
 
-RULES = (Rule("0907", other_names), Rule("0942", runtime))
+RULES = (Rule("0907", other_names), Rule("0925", features), Rule("0942", runtime))

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from fnmatch import fnmatchcase
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -87,6 +88,65 @@ SETTINGS: dict[str, dict[str, str]] = {
     },
 }
 """Tool -> variable of this collection -> what the tool calls it: variables, flags, and fields of documents."""
+
+_API = "kube_apiserver_extra_args"
+_VOLUME = "with apiServer.extraVolumes in kube_cluster_configuration"
+_CONTAINERD = "in kube_containerd_config"
+
+FEATURES: dict[str, str] = {
+    "kubernetes_audit kubernetes_audit_webhook audit_log_path audit_log_max* audit_policy_* audit_webhook_*": (
+        f"set audit-policy-file and audit-log-path in {_API}, {_VOLUME}"
+    ),
+    "kube_encrypt_secret_data kube_encryption_*": f"set encryption-provider-config in {_API}, {_VOLUME}",
+    "kube_oidc_*": f"set oidc-issuer-url, oidc-client-id and the other oidc flags in {_API}",
+    "kube_apiserver_*_admission_plugins": f"set enable-admission-plugins or disable-admission-plugins in {_API}",
+    "kube_pod_security_* kube_apiserver_admission_*": f"set admission-control-config-file in {_API}, {_VOLUME}",
+    "kube_apiserver_node_port_range": f"set service-node-port-range in {_API}",
+    "authorization_modes": f"set authorization-mode in {_API}",
+    "tls_min_version tls_cipher_suites": f"set the tls flags in {_API}, and the tls fields in kube_kubelet_config",
+    "kube_feature_gates": f"set feature-gates in {_API} and its siblings, and featureGates in kube_kubelet_config",
+    "apiserver_extra_volumes controller_manager_extra_volumes scheduler_extra_volumes": (
+        "set the component's extraVolumes in kube_cluster_configuration"
+    ),
+    "kubeadm_patches": "put the patches into /etc/kubernetes/patches on the control planes",
+    "auto_renew_certificates": "run renew_certs.yml on a schedule",
+    "cloud_provider external_cloud_provider": (
+        "set cloud-provider to external in kube_kubelet_extra_args, and install the cloud-controller-manager"
+    ),
+    "kubelet_rotate_server_certificates": "set serverTLSBootstrap in kube_kubelet_config",
+    "kubelet_* eviction_hard* kube_reserved system_reserved kube_*_reserved system_*_reserved": (
+        "set the matching field in kube_kubelet_config"
+    ),
+    "kube_proxy_strict_arp kube_proxy_scheduler kube_proxy_metrics_bind_address kube_proxy_nodeport_addresses": (
+        "set the matching field in kube_proxy_config"
+    ),
+    "kube_proxy_remove cilium_kube_proxy_replacement": "set proxy.disabled in kube_cluster_configuration",
+    "containerd_registry_auth": f'set plugins."io.containerd.cri.v1.images".registry.configs {_CONTAINERD}',
+    "containerd_additional_runtimes containerd_default_runtime kata_containers_enabled gvisor_enabled crun_enabled": (
+        f'install the runtime, and set plugins."io.containerd.cri.v1.runtime".containerd {_CONTAINERD}'
+    ),
+    "containerd_storage_dir": f"mount the disk at /var/lib/containerd, or set root {_CONTAINERD}",
+    "containerd_version": "set kube_containerd_version",
+    "containerd_*registries* docker_registry_mirrors": "set kube_registry_mirrors",
+    "containerd_*": f"set the matching key {_CONTAINERD}",
+    "enable_nodelocaldns": "install NodeLocal DNSCache, and set clusterDNS in kube_kubelet_config",
+    "upstream_dns_servers": "put them into a file on every node, and set resolvConf in kube_kubelet_config",
+    "coredns_external_zones coredns_additional_configs": "edit the ConfigMap coredns",
+    "etcd_metrics* etcd_listen_metrics_urls etcd_quota_backend_bytes etcd_election_timeout etcd_heartbeat_interval": (
+        "set etcd.local.extraArgs in kube_cluster_configuration, or kube_etcd_config for external etcd"
+    ),
+    "cilium_version": "set kube_cilium_version",
+    "cilium_*": "set the chart's value in kube_cilium_values",
+    "calico_*": "set kube_calico_version, kube_calico_vxlan or kube_network_mtu, or edit Calico's own resources",
+    "metrics_server_enabled metallb_enabled ingress_nginx_enabled cert_manager_enabled local_*_provisioner_enabled": (
+        "choose an add-on in kube_addons"
+    ),
+    "helm_enabled": "add helm to kube_tools",
+    "lb_vip vip virtual_ip api_vip apiserver_vip control_plane_vip keepalived_vip keepalived_virtual_ip k8s_vip": (
+        "set kube_api_vip with hosts in load_balancer, or kube_api_endpoint for a load balancer of your own"
+    ),
+}
+"""Variables of kubespray and of tutorials that cannot just be renamed -> what to do here. The first match counts."""
 
 GROUPS: dict[str, str] = {
     "kube_control_plane": "control_plane master server controller",
@@ -186,9 +246,17 @@ def meanings(name: str) -> tuple[str, ...]:
 
 
 @lru_cache(maxsize=8192)
+def replacement(name: str) -> str:
+    """What to do here in place of a variable in `FEATURES`, "" for other names."""
+    if name in VARIABLES or meanings(name):
+        return ""
+    return next((how for names, how in FEATURES.items() if any(fnmatchcase(name, one) for one in names.split())), "")
+
+
+@lru_cache(maxsize=8192)
 def matters(name: str) -> bool:
     """Whether the checks look at this variable of another tool."""
-    return name in CARRIERS or name in DUAL_STACK or chooses_runtime(name) or bool(meanings(name))
+    return name in CARRIERS or name in DUAL_STACK or chooses_runtime(name) or bool(meanings(name) or replacement(name))
 
 
 def chooses_runtime(name: str) -> bool:

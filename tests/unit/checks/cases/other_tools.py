@@ -47,6 +47,19 @@ WRONG = [
     Case(
         "0925", value("proxy_env", {"http_proxy": "http://proxy:3128"}), "proxy_env", "http_proxy 'http://proxy:3128'"
     ),
+    *(
+        Case("0925", value(name, setting), name, text)
+        for name, setting, text in (
+            ("kubernetes_audit", True, "audit-policy-file"),
+            ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "registry.configs"),
+            ("containerd_max_container_log_line_size", 16384, "kube_containerd_config"),
+            ("kube_encrypt_secret_data", True, "encryption-provider-config"),
+            ("kube_oidc_url", "https://id.example.com", "oidc-issuer-url"),
+            ("kubelet_rotate_server_certificates", True, "serverTLSBootstrap"),
+            ("cilium_kube_proxy_replacement", True, "proxy.disabled"),
+            ("lb_vip", "10.0.0.100", "kube_api_vip"),
+        )
+    ),
     Case("0925", value("cluster_name", "prod"), "cluster_name", "is called kube_cluster_name here"),
     Case(
         "0925", value("supplementary_addresses_in_ssl_keys", ["a.example.com"]), "supplementary", "kube_cert_extra_sans"
@@ -54,6 +67,10 @@ WRONG = [
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "features of kubespray that are off": lambda: (
+        world().set("kubernetes_audit", False).set("kube_oidc_auth", "false").set("upstream_dns_servers", [])
+    ),
+    "a variable that kube_api_vip is taken from": lambda: behind_a_vip().set("lb_vip", "10.0.0.100"),
     "names of other tools that come to the same": lambda: (
         world()
         .set("ip", "10.0.0.11", "cp1")
