@@ -14,6 +14,7 @@ from ..plan.facts import Facts, mapping, text
 from .common import Rule, flags, nested
 from .context import Context
 from .findings import Finding
+from .releases import target
 from .space import networks
 
 _FIX = (
@@ -56,16 +57,21 @@ def reached_by_pods(context: Context) -> Iterator[Finding]:
 def _file(context: Context, host: str, own: Facts) -> str:
     """The file with the name servers of pods on this host, "" if a flag of its own names one.
 
-    Until 1.37, kubeadm stores what it chooses on the first control plane, and the kubelets of all nodes read that.
+    Before 1.36.5 and 1.37.1, kubeadm stores what it chooses on the first control plane, and all kubelets read that.
     """
     if "resolv-conf" in dict(flags(context.inventory.records("kube_kubelet_extra_args", host))):
         return ""
     chosen = text(context.inventory.mapping("kube_kubelet_config"), "resolvConf")
     first = context.facts.get(cluster.first_control_plane(context.inventory, context.facts), own)
     stored = text(mapping(first.cluster or {}, "kubelet_configuration"), "resolvConf")
-    if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE:
+    if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE and _is_shared(context):
         stored = first.resolver_file
     return chosen or stored or own.resolver_file
+
+
+def _is_shared(context: Context) -> bool:
+    version = target(context.inventory)
+    return version is not None and (version < (1, 36, 5) or version == (1, 37, 0))
 
 
 RULES = (

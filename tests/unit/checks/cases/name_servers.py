@@ -55,13 +55,22 @@ WRONG = [
     Case("0848", servers("cp1", OWN, "10.0.0.2", "::1"), "cp1 /etc/resolv.conf", "name server ::1"),
     Case("0848", servers("w2", OWN), "w2 /etc/resolv.conf", "names no name server, so CoreDNS would not start"),
     Case("0848", value(KUBELET, {"resolvConf": MINE}), f"cp1, cp2, cp3 and 2 more {MINE}", "is missing"),
-    # kubeadm gives all kubelets the file of the first one.
-    Case("0848", with_systemd("cp1"), f"cp2, cp3, w1 and 1 more {SYSTEMD}", "is missing, and the kubelets"),
+    # Older releases of kubeadm give all kubelets the file of the first one.
+    *(
+        Case(
+            "0848",
+            both(with_systemd("cp1"), value("kube_version", old)),
+            f"cp2, cp3, w1 and 1 more {SYSTEMD}",
+            "is missing",
+        )
+        for old in ("1.36.4", "1.37.0")
+    ),
     Case("0848", both(stored(SYSTEMD), joins("w3")), f"w3 {SYSTEMD}", "is missing", living),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
     "systemd-resolved everywhere": lambda: changed(world, with_systemd("cp1", "cp2", "cp3", "w1", "w2")),
+    "systemd-resolved on the first control plane": lambda: changed(world, with_systemd("cp1")),
     "systemd-resolved on a worker": lambda: changed(world, with_systemd("w1")),
     "a resolver on every host, and a file for pods": lambda: changed(
         world,
