@@ -149,6 +149,7 @@ def what_containers_force() -> Mapping[str, object]:
             "failCgroupV1": False,
             "featureGates": {"KubeletInUserNamespace": True},
             "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1Gi", "imagefs.available": "1Gi"},
+            "mergeDefaultEvictionSettings": False,
             "imageGCHighThresholdPercent": 100,  # otherwise kubelets delete images that the next run pulls again
         },
         "kube_ignore_preflight_errors": ["SystemVerification"],

@@ -15,7 +15,7 @@ description:
     ClusterConfiguration, KubeletConfiguration, KubeProxyConfiguration) or of C(kubeadm join) (JoinConfiguration), all
     C(v1beta4).
   - The user's dicts C(kubelet_config), C(proxy_config) and C(cluster_configuration) are merged last, key by key; lists
-    are replaced.
+    are replaced. C(certSANs), C(evictionHard) and list flags such as C(enable-admission-plugins) keep their defaults.
   - The documents have no secrets. M(quorum.kubernetes.kubeadm_join) adds the token and the certificate key on the host.
 options:
   _input:

@@ -187,6 +187,10 @@ host:
         etcd's data on a control plane that was complete, C(ca_sha256), C(node_name), C(server), C(cri_socket) of the
         kubelet's container runtime, C(manifests) and C(unknown_manifests).
       type: dict
+    kubelet_extra_args:
+      description: The words of C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
+      type: list
+      elements: str
     snapshot_timer:
       description: Whether a timer of M(quorum.kubernetes.etcd_snapshot_timer) is installed.
       type: bool

@@ -15,7 +15,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString
 from ansible.utils.vars import load_extra_vars
 
-from ..module_utils.inventory import other_tools, reading
+from ..module_utils.inventory import credentials, other_tools, reading
 from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.values import Misread, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
@@ -156,8 +156,8 @@ def _read_host(
 def _exposed(variables: Mapping[str, Any], origins: Origins, where: dict[str, str]) -> dict[str, str]:
     """Secrets in files that everybody may read: variable -> mode. Their files are added to `where`."""
     found: dict[str, str] = {}
-    for name in SECRET_VARIABLES:
-        value = variables.get(name)
+    inside = [(name, one) for name in ("kube_containerd_config",) for one in credentials.find(variables.get(name))]
+    for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *inside]:
         mode = "" if has_template(value) else origins.open_mode(value)
         if mode:
             found[name] = mode

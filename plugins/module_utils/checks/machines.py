@@ -11,7 +11,7 @@ from ..core import versions
 from ..core.quantities import mib
 from ..inventory.model import Inventory
 from ..inventory.values import show
-from ..kubeadm import disk_limits
+from ..kubeadm import defaults, disk_limits
 from ..kubeadm.host_state import NONE
 from ..plan import addons, endpoint
 from ..plan.facts import Facts, text
@@ -191,7 +191,9 @@ def disks(context: Context) -> Iterator[Finding]:
 
 def disk_pressure(context: Context) -> Iterator[Finding]:
     """The disk has more room than the kubelet's hard limit. Below it, the kubelet evicts pods and takes none."""
-    limits = context.inventory.mapping("kube_kubelet_config").get("evictionHard", disk_limits.DEFAULTS)
+    limits = defaults.with_default_thresholds(context.inventory.mapping("kube_kubelet_config")).get(
+        "evictionHard", disk_limits.DEFAULTS
+    )
     for host, own in context.joining():
         for path, signal in disk_limits.SIGNALS.items():
             disk = own.disk.get(path, {})

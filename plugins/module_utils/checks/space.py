@@ -87,8 +87,9 @@ def node_mask(inventory: Inventory, network: IPNetwork) -> int:
     pods = asked if isinstance(asked, int) and 0 < asked < 1 << 16 else DEFAULT_PODS
     shortest = network.prefixlen + max(1, (len(inventory.nodes) - 1).bit_length())
     longest = min(network.max_prefixlen - (pods + 1).bit_length(), network.prefixlen + LARGEST_DIFFERENCE)
-    usual = default_of(NODE_MASKS[network.version])
-    return min(max(int(str(usual)), shortest), longest) if shortest <= longest else 0
+    usual = int(str(default_of(NODE_MASKS[network.version])))
+    # The mask can never change, so any but the usual one leaves room for as many nodes as possible.
+    return (usual if shortest <= usual <= longest else longest) if shortest <= longest else 0
 
 
 def _fitting(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:

@@ -10,13 +10,14 @@ from collections.abc import Iterator, Sequence
 
 from ..core.versions import DEFAULT
 from ..inventory.model import Inventory, RawInventory
-from ..inventory.other_tools import DECISIVE, LASTING, meanings
+from ..inventory.other_tools import DECISIVE, LASTING, meanings, replacement
 from ..inventory.reading import own_groups, strings
 from ..inventory.spelling import closest
 from ..inventory.values import WrongType, misread, not_a_choice, show, typed
 from ..inventory.variables import CLUSTER, GROUPS, VARIABLES, VERSIONS, default_of
 from ..plan import endpoint
 from .common import Rule, about
+from .etcd import for_stacked
 from .findings import Finding
 from .proposals import write
 
@@ -75,6 +76,8 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
         others: dict[str, list[str]] = {}
         for name in dict.fromkeys([*mine, *raw.broken.get(host, {})]):
             if name in VARIABLES or name in own or name in GROUPS or name.startswith(_ROLE_PREFIXES) or meanings(name):
+                continue
+            if replacement(name):  # other_tools.features names it
                 continue
             file, suggestion = raw.origins.get(host, {}).get(name, ""), _suggestion(name)
             # kube_network_plugin_multus beside kube_network_plugin is no slip.
@@ -292,7 +295,8 @@ def idle(inventory: Inventory) -> Iterator[Finding]:
             first = inventory.deciding_host(name)
             if first and not is_there and not _is_default(name, inventory.host_value(first, name)):
                 disk = "; a disk for etcd on control planes is mounted at /var/lib/etcd" if name == _OF_ETCD[0] else ""
-                yield about(inventory, "0940", name, f"has no effect without {part}", f"remove it{disk}", seen="")
+                fix = for_stacked(inventory, name) or f"remove it{disk}"
+                yield about(inventory, "0940", name, f"has no effect without {part}", fix, seen="")
 
 
 def paths(inventory: Inventory) -> Iterator[Finding]:

@@ -112,6 +112,9 @@ CATALOGUE: dict[str, Entry] = {
     "0317": _warning(
         "The kubelet allows 110 pods by default, and the node's part of the pod range has fewer addresses."
     ),
+    "0318": _warning(
+        "clusterDNS is an IPv6 unique local address outside the service CIDR: it needs NodeLocal DNSCache."
+    ),
     # Endpoint and load balancer
     "0401": _error("The endpoint is not written as host:port."),
     "0402": _error("A virtual address needs hosts in the group load_balancer."),
@@ -194,6 +197,7 @@ CATALOGUE: dict[str, Entry] = {
     ),
     "0615": _error("The directory for backups lies in one that reset.yml empties."),
     "0616": _warning("The directory for backups is on the same disk as etcd's data, and both could be lost together."),
+    "0617": _warning("External etcd does not have this flag and ignores it."),
     # Secrets and certificates
     "0707": _warning("A secret stands in plain text in a file that everybody may read."),
     "0708": _error("The fingerprint of a signing key is not 40 hexadecimal digits."),
@@ -201,6 +205,8 @@ CATALOGUE: dict[str, Entry] = {
     "0710": _error("The lifetime of certificates is not a duration, or is longer than that of their CA."),
     "0712": _error("A checksum is not written as sha256: and 64 hexadecimal digits."),
     "0711": _warning("A URL carries a password in plain text."),
+    "0713": _error("The backup passphrase has fewer than 12 characters, or a line break."),
+    "0714": _error("The host's OpenSSL does not support this key algorithm."),
     # Network, runtime and operating system
     "0801": _error("The pod network comes from your manifests, but none are named."),
     "0802": _warning("Manifests are named, but another pod network is chosen."),
@@ -252,6 +258,17 @@ CATALOGUE: dict[str, Entry] = {
     "0848": _error("Pods would get no name server from their host.", "kube_allow_local_resolver"),
     "0849": _error("The address of a proxy is not a URL."),
     "0850": _error("The firewall of a new host is closed to other hosts or to pods.", "kube_allow_closed_ports"),
+    "0851": _warning("A list omits defaults that the cluster needs, and they are kept."),
+    "0852": _warning("A setting removes defaults that the cluster needs."),
+    "0853": _error("A component rejects this value and would not start."),
+    "0854": _error("A setting conflicts with another one or requires one, so the component would not start."),
+    "0855": _warning("The kubelet would not start unless /etc/default/kubelet or a drop-in completes this setting."),
+    "0856": _error("A setting for several hosts has the address of one of them, which the others cannot bind."),
+    "0857": _warning("An audit or hardening flag does not work without another setting."),
+    "0858": _warning("The kubelet's root directory is moved, and this collection manages only /var/lib/kubelet."),
+    "0859": _warning("The URL of a file ends with a slash."),
+    "0860": _error("With this setting containerd would not start, or would not serve the CRI to the kubelet."),
+    "0861": _warning("containerd ignores this setting, or it disagrees with the rest of the node."),
     # Variables and their values
     "0901": _error("A kube_* variable does not exist, and one with almost the same name does."),
     "0902": _error("A value that is not one of the choices."),

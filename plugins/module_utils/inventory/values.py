@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Callable
 
+from .credentials import masked
 from .variables import RANGES, VERSIONS, Variable
 
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})")
@@ -40,7 +41,8 @@ class WrongType(Exception):
 
 
 def show(value: object, limit: int = 60) -> str:
-    """A value for a message: text in quotes, on one line, at most `limit` characters, no logins of URLs."""
+    """A value for a message: text in quotes, on one line, at most `limit` characters, no credentials."""
+    value = masked(value)
     shown = _LOGIN.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
     shown = " ".join(shown.split())
     return shown if len(shown) <= limit else shown[: limit - 3] + "..."

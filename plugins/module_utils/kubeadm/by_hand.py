@@ -15,7 +15,7 @@ from typing import Any
 from ..core.module import Json
 from ..core.paths import API_SERVER
 from . import drift
-from .defaults import value_of
+from .defaults import value_of, with_default_items
 from .documents import find
 from .drift import Configuration, Running
 
@@ -67,7 +67,7 @@ def settings(
     for name in drift.COMPONENTS:
         said = {drift.meaning(one) for one in drift.component_settings(wanted.cluster, name)}
         set_before = [*drift.component_settings(kept.cluster, name), *_edited(running.components.get(name, ()))]
-        found[name] = [one for one in dict.fromkeys(set_before) if drift.meaning(one) not in said]
+        found[name] = [one for one in dict.fromkeys(set_before) if not said & {drift.meaning(one), _completed(one)}]
     names = drift.certificate_names(wanted.cluster)
     found[drift.CERTIFICATE] = [name for name in drift.certificate_names(kept.cluster) if name not in names]
     for part, seen, kind, whole in (
@@ -81,6 +81,12 @@ def settings(
         for line in lines:
             texts.setdefault(CLUSTER if line.startswith("mount ") else VARIABLES[part], {})[line] = None
     return {name: list(lines) for name, lines in texts.items()}
+
+
+def _completed(setting: str) -> str:
+    """The meaning of a flag once the inventory has it: a list gets kubeadm's defaults."""
+    name, _equals, value = setting.removeprefix("--").partition("=")
+    return drift.meaning(next(drift.flag_lines(with_default_items([{"name": name, "value": value}]))))
 
 
 def _edited(arguments: Sequence[str]) -> Iterator[str]:

@@ -28,6 +28,7 @@ from . import (
     host_state,
     kubeconfigs,
     kubelet_certificates,
+    kubelet_environment,
     network_facts,
     tokens,
 )
@@ -59,6 +60,7 @@ def host(runner: Runner, disk: Disk, params: Json) -> Json:
         "running": lambda: running(runner),
         "kubernetes": lambda: kubernetes(runner, disk, params),
         "configuration": lambda: configuration(runner, disk),
+        "kubelet_extra_args": lambda: kubelet_environment.words(disk.read(kubelet_environment.PATH)),
         "snapshot_timer": lambda: disk.exists(paths.SNAPSHOT_TIMER),
         "tools": lambda: disk.exists(paths.TOOLS),
         "kubelet_certificates": lambda: disk.exists(kubelet_certificates.SERVICE),

@@ -79,6 +79,7 @@ class Facts:
     tools: bool = False
     load_balancer: Mapping[str, object] = field(default_factory=dict)
     containerd_package: str = ""
+    kubelet_extra_args: tuple[str, ...] = ()
     theirs: Mapping[str, object] = field(default_factory=dict)
     configuration: Mapping[str, object] = field(default_factory=dict)
     cluster: Mapping[str, object] | None = None
@@ -216,6 +217,7 @@ def read(info: Mapping[str, object]) -> Facts:
         unmounted=strings(info.get("unmounted")),
         versions={name: text(mapping(info, "versions"), name) for name in mapping(info, "versions")},
         images=strings(info.get("images")),
+        kubelet_extra_args=strings(info.get("kubelet_extra_args")),
         state=text(kubeadm, "state") or NONE,
         reasons=strings(kubeadm.get("reasons")),
         leftovers=strings(kubeadm.get("leftovers")),

@@ -159,7 +159,7 @@ RIGHT: dict[str, Callable[[], World]] = {
     ),
     "a fuller disk where limits in bytes take the place of all of the kubelet's own": lambda: changed(
         world,
-        value(KUBELET, {"evictionHard": {"imagefs.available": "3Gi"}}),
+        value(KUBELET, {"evictionHard": {"imagefs.available": "3Gi"}, "mergeDefaultEvictionSettings": False}),
         fact("w1", "disk", "/var/lib/containerd", "available_mib", 4096),
         fact("w1", "disk", "/var/lib/kubelet", "available_mib", 4096),
     ),

@@ -75,7 +75,17 @@ WRONG = [
         "kube_apiserver_extra_args",
         "would be lost: --oidc-issuer-url=https://login.example.com",
         by_hand,
-        fix=value("kube_apiserver_extra_args", args("oidc-issuer-url", value="https://login.example.com")),
+        fix=value(
+            "kube_apiserver_extra_args", args("oidc-issuer-url", "oidc-client-id", value="https://login.example.com")
+        ),
+    ),
+    Case(
+        "1050",
+        configured("apiServer", "extraArgs", args("enable-admission-plugins", value="AlwaysPullImages")),
+        "kube_apiserver_extra_args",
+        "would be lost: --enable-admission-plugins",
+        by_hand,
+        fix=value("kube_apiserver_extra_args", args("enable-admission-plugins", value="AlwaysPullImages")),
     ),
     Case(
         "1050",

@@ -178,11 +178,11 @@ WRONG = [
         fix=value("kube_version", "1.37.1"),
     ),
     Case("0906", value("kube_api_endpoint", None), "kube_api_endpoint", "is set to nothing (null)"),
-    Case("0908", value("kube_oidc_auth", True), "kube_oidc_auth", "has no effect"),
+    Case("0908", value("kube_basic_auth", True), "kube_basic_auth", "has no effect"),
     Case(
         "0908",
-        both(value("kube_oidc_auth", True), value("kube_log_level", 2)),
-        "kube_oidc_auth, kube_log_level (group_vars/all/cluster.yml)",
+        both(value("kube_basic_auth", True), value("kube_log_level", 2)),
+        "kube_basic_auth, kube_log_level (group_vars/all/cluster.yml)",
         "have no effect",
     ),
     Case(
@@ -248,6 +248,7 @@ WRONG = [
             ("kube_local_load_balancer_port", 9443, "haproxy on every node", behind_a_vip),
         )
     ),
+    Case("0940", value("kube_etcd_quota_mib", 8192), "kube_etcd_quota_mib", "quota-backend-bytes (8589934592)"),
     Case(
         "0943",
         lambda w: w.raw.repeated.update(kube_pod_subnet=FILE),
