@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/container_runtime.py refuses, and what is right."""
+"""What checks/containerd_edits.py refuses, and what is right."""
 
 from __future__ import annotations
 
