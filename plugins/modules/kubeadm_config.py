@@ -15,7 +15,12 @@ description:
   - Changes arguments and mounts of static pods, names in the API server's certificate, and the kubelet's configuration
     and flags, with kubeadm's own phases if it has one. Settings that are right already stay, so an interrupted run can
     be repeated.
-  - Waits until each changed part works. If one does not come up, its old file is restored and the module fails.
+  - Waits until each changed part works, and for the kubelet until it has renewed the node's lease. If a part crashes or
+    does not come up, its previous file is restored and verified, and the module fails with the component's reason.
+  - The previous file stays in C(/etc/kubernetes/tmp/quorum-previous) until then. After an interruption the next call
+    verifies the change or rolls it back.
+  - Refuses to drop flags and mounts that were added to a manifest by hand, see O(overwrite), and to start etcd on
+    another data directory.
   - Before anything names another endpoint, an API server of this cluster must answer there.
   - Removes arguments, mounts and names that were set earlier and are no longer wanted. Settings of the kubelet and of
     kube-proxy, and flags in C(kubeadm-flags.env), that are not wanted return to their defaults, whoever has set them.
@@ -41,9 +46,14 @@ options:
         on a control plane after all control planes were changed.
       - V(kubeconfigs) lets the kubeconfigs of a control plane name the endpoint. Use it after V(cluster). On workers
         V(host) does it.
+      - V(unverified) only verifies or rolls back an interrupted change. The others do that first.
     type: str
-    choices: [host, cluster, kubeconfigs]
+    choices: [host, cluster, kubeconfigs, unverified]
     default: host
+  overwrite:
+    description: Whether manual changes of static pod manifests are removed. A moved etcd data directory never is.
+    type: bool
+    default: false
   timeout:
     description: Seconds to wait for each part.
     type: int
@@ -69,14 +79,20 @@ changes:
   returned: success
   type: dict
   sample: {"kube-apiserver": ["+ --profiling=false"]}
+unverified:
+  description: For each interrupted change, V(verified) or why it was rolled back. V(pending) in check mode.
+  returned: success
+  type: dict
+  sample: {"kube-apiserver": "verified"}
 """
 
 import contextlib
 import http.client
 import shlex
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
@@ -99,9 +115,13 @@ from ..module_utils.kubeadm import (
     kubeconfigs,
     kubelet,
     manifests,
+    manual_changes,
     static_pods,
 )
 from ..module_utils.kubeadm.drift import Configuration
+from ..module_utils.kubeadm.journal import Journal
+from ..module_utils.kubeadm.kube_proxy import KubeProxy
+from ..module_utils.kubeadm.verification import KUBELET_UNIT, Verifier
 
 KUBEADM_SECONDS = 300
 RUNNING_SECONDS = 900  # to wait for commands that an interrupted run has left running
@@ -109,7 +129,7 @@ ENDPOINT_SECONDS = 60.0  # a virtual address and its load balancers may just hav
 HOST = "host"
 CLUSTER = "cluster"
 KUBECONFIGS = "kubeconfigs"
-KUBELET_UNIT = "kubelet.service"
+UNVERIFIED = "unverified"
 KUBELET_FIX = "look at: journalctl -u kubelet"
 
 # kubeadm's phases for ConfigMaps and static pods.
@@ -123,9 +143,16 @@ PHASES = {
     "kube-controller-manager": ["control-plane", "controller-manager"],
     "kube-scheduler": ["control-plane", "scheduler"],
 }
+# The parts that are a file of the kubelet.
+KUBELET_FILES = {
+    drift.KUBELET: paths.KUBELET_CONFIG,
+    drift.KUBELET_FLAGS: paths.KUBELET_FLAGS,
+    "kubelet.conf": paths.KUBELET_CONF,
+}
 # On the same file system as the certificates, so that a finished one is moved in one step.
 # It serves all components. With this name, a folder that an earlier release has left goes too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
+GENERATED = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
 
 
 class Host:
@@ -146,10 +173,35 @@ class Host:
         self._timeout = timeout
         self._sleep = sleep
         self._clock = clock
+        self._journal = Journal(disk)
+        self._verifier = Verifier(runner, disk, timeout, sleep, clock)
+        self._manifests = manifests.Manifests(disk, static_pods.Containers(runner, sleep), sleep, clock)
+        self._kube_proxy = KubeProxy(Kubectl(runner), self._journal, timeout, sleep, clock)
 
     def running(self) -> drift.Running:
         """What this host runs with."""
         return config_facts.running(Kubectl(self._runner, paths.KUBELET_CONF), self._disk)
+
+    def unverified(self) -> list[str]:
+        """The parts whose change was interrupted, each after those that it needs."""
+        return [part for part in (*PHASES, *KUBELET_FILES, drift.PROXY_MAP) if part in self._journal.unverified()]
+
+    def resume(self, part: str) -> str:
+        """Keep an interrupted change if the part works, else roll it back. Return which of the two it was."""
+        if part == drift.PROXY_MAP:
+            self._kube_proxy.roll_back()
+            return "rolled back: its rollout was interrupted"
+        try:
+            if part in PHASES:
+                self._verifier.static_pod(part)
+            else:
+                self._restart_kubelet()  # it may not have read the file
+                self._verifier.kubelet(ready=False)
+        except QuorumError as error:
+            self._roll_back(part, error)
+            return f"rolled back: {error.seen}"
+        self._journal.end(part)
+        return "verified"
 
     def change(self, part: str, wanted: Configuration) -> None:
         """Change one part and wait until it works; `wanted` is the configuration to store in the cluster."""
@@ -163,13 +215,14 @@ class Host:
             self._phase(UPLOADS[part], wanted, f"--kubeconfig={paths.ADMIN_CONF}")
         elif part == drift.CERTIFICATE:
             self._certificate(wanted)
-            self._wait(lambda: self._certificate_lacks(wanted), "look at the log of the API server on this host")
+            lacks, fix = partial(self._certificate_lacks, wanted), "look at the log of the API server on this host"
+            wait_until(lacks, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
         elif part == drift.KUBELET:
-            self._kubelet(paths.KUBELET_CONFIG, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
+            self._kubelet(part, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
         elif part == drift.KUBELET_FLAGS:
             # kubeadm writes this file during a join, and has no phase for it.
             flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), wanted.kubelet_args)
-            self._kubelet(paths.KUBELET_FLAGS, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
+            self._kubelet(part, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
         else:
             self._static_pod(part, wanted)
 
@@ -195,13 +248,49 @@ class Host:
             lost_data.protect(self._disk)
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-        self._try_phase(PHASES[name], wanted)
-        containers = static_pods.Containers(self._runner, self._sleep)
-        pods = manifests.Manifests(self._disk, containers, self._sleep, self._clock)
-        with self._put_back(paths.manifest(name)):
-            pods.replace(name, lambda: self._phase(PHASES[name], wanted))
-            settings = self.running().components[name]
-            self._wait(lambda: self._pod_lacks(name, settings))
+        generated = self._try_phase(name, wanted)
+        previous = self._disk.read(paths.manifest(name))
+        if name == drift.ETCD:
+            actual, new = map(lost_data.log_folder, (previous, generated))
+            manual_changes.refuse_moved_data(manual_changes.MovedData(actual, new) if actual != new else None)
+        # Recorded first: whatever an interruption leaves in the manifest must not be taken for a manual change.
+        applied, settings = self._journal.applied().get(name, []), drift.component_settings(wanted.cluster, name)
+        self._journal.record(name, [*applied, *settings])
+        self._journal.begin(name, previous)
+        try:
+            self._replace(name, lambda: self._phase(PHASES[name], wanted))
+        except QuorumError as error:
+            self._roll_back(name, error)
+            self._journal.record(name, applied)
+            raise rolled_back(error) from error
+        self._journal.end(name)
+        self._journal.record(name, settings)
+
+    def _replace(self, name: str, write: Callable[[], None]) -> None:
+        """Write a manifest, and wait until its pod serves."""
+        self._manifests.replace(name, write)
+        self._verifier.static_pod(name)
+
+    def _roll_back(self, part: str, cause: QuorumError) -> None:
+        """Restore the previous file of a static pod or of the kubelet, and wait until it works with that."""
+        path = KUBELET_FILES.get(part) or paths.manifest(part)
+        restore = partial(self._journal.restore, part, path)
+        try:
+            if part in KUBELET_FILES:
+                restore()
+                self._restart_kubelet()
+                self._verifier.kubelet(ready=False)
+            elif self._disk.read(path) == self._journal.previous(part):
+                self._verifier.static_pod(part)
+            else:
+                self._replace(part, restore)
+        except QuorumError as error:
+            seen = f"{cause.seen}; the rollback of {path} failed too: {error.seen}"
+            fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
+            raise QuorumError("E2579", seen, fix) from error
+        finally:
+            if self._disk.read(path) == self._journal.previous(part):
+                self._journal.end(part)
 
     def _cluster_info(self, wanted: Configuration) -> None:
         """Let hosts that join learn the endpoint. The controller manager signs the ConfigMap again for each token."""
@@ -216,7 +305,7 @@ class Host:
         text = kubeconfigs.with_server(self._disk.read(path), kubeconfigs.url(wanted.cluster))
         write = [["cp", self._command.config_path, f"{path}.new"], ["mv", f"{path}.new", path]]
         if path == paths.KUBELET_CONF:
-            self._kubelet(path, write, text)
+            self._kubelet(name, write, text)
         else:
             self._script(write, text)
 
@@ -232,30 +321,34 @@ class Host:
         moves = [["mv", f"{scratch}/apiserver.{end}", pki] for end in ("key", "crt")]
         self._with_scratch([*links, kubeadm, *moves], self._text(elsewhere))
 
-    def _kubelet(self, path: str, write: Sequence[Sequence[str]], config: str = "") -> None:
-        """Write a file of the kubelet, restart the kubelet and wait until it is healthy.
+    def _kubelet(self, part: str, write: Sequence[Sequence[str]], config: str = "") -> None:
+        """Write a file of the kubelet, restart the kubelet and wait until it has renewed the node's lease.
 
         One command does both and continues if this module is killed. Otherwise the next run would find the new file,
         and not know that the kubelet has not read it.
         """
-        with self._put_back(path, self._restart_kubelet):
+        was_ready = self._verifier.node_is_ready()
+        self._journal.begin(part, self._disk.read(KUBELET_FILES[part]))
+        try:
             self._script([*write, ["systemctl", "restart", KUBELET_UNIT]], config)
-            self._wait(self._kubelet_lacks)
+            self._verifier.kubelet(ready=was_ready)
+        except QuorumError as error:
+            self._roll_back(part, error)
+            raise rolled_back(error) from error
+        self._journal.end(part)
 
     def _proxy(self, wanted: Configuration) -> None:
         """Change the configuration of kube-proxy and restart its pods, node by node.
 
-        One command does both and continues if this module is killed. Otherwise the next run would not know that the
-        pods still use the old configuration.
+        kubeadm only prints the ConfigMap. It would also replace the DaemonSet, which starts a rollout of its own.
         """
-        admin = f"--kubeconfig={paths.ADMIN_CONF}"
-        rollout = ["kubectl", admin, "--namespace=kube-system", "rollout"]
-        steps = [
-            ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}", admin],
-            [*rollout, "restart", "daemonset/kube-proxy"],
-            [*rollout, "status", "daemonset/kube-proxy", f"--timeout={int(self._timeout)}s"],
-        ]
-        self._script(steps, self._text(wanted))
+        kubeadm = ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}"]
+        printing = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED))}"
+        texts = self._generate([["sh", "-c", printing]], wanted).split("\n---")  # the last one has no line of its own
+        found = Kubectl(self._runner).yaml_to_json([text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"])
+        if not found:
+            raise QuorumError("E2571", "kubeadm printed no ConfigMap for kube-proxy", "report this as a defect")
+        self._kube_proxy.change(found[0]["data"])
 
     def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
         self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
@@ -271,18 +364,26 @@ class Host:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
         self._run(argv, self._text(wanted))
 
-    def _try_phase(self, phase: Sequence[str], wanted: Configuration) -> None:
-        """Let a phase write into a directory that is removed again."""
-        kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
-        self._with_scratch(
-            [["env", f"KUBEADM_INIT_DRYRUN_DIR={self._disk.path(SCRATCH)}", *kubeadm]], self._text(wanted)
-        )
+    def _try_phase(self, name: str, wanted: Configuration) -> str:
+        """The manifest that kubeadm would write for a component. It validates the configuration for that."""
+        scratch = self._disk.path(SCRATCH)
+        kubeadm = ["kubeadm", "init", "phase", *PHASES[name], f"--config={self._command.config_path}", "--dry-run"]
+        keep = ["cp", f"{scratch}/{name}.yaml", self._disk.path(GENERATED)]
+        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], keep], wanted)
+
+    def _generate(self, steps: Sequence[Sequence[str]], wanted: Configuration) -> str:
+        """What these steps write to GENERATED."""
+        try:
+            self._with_scratch(steps, self._text(wanted))
+            return self._disk.read(GENERATED)
+        finally:
+            self._disk.remove(GENERATED)
 
     def _text(self, wanted: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
         init = documents.of_node(on_disk.node_name, on_disk.api)
         found = [init, *(one for one in (wanted.cluster, wanted.kubelet, wanted.proxy) if one)]
-        return documents.to_text(lost_data.with_patches(found) if self._disk.exists(lost_data.PATCHES) else found)
+        return documents.to_text(lost_data.with_existing_patches(self._disk, found))
 
     def _run(self, argv: list[str], config: str) -> None:
         title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])
@@ -290,41 +391,32 @@ class Host:
         if not outcome.ok:
             raise failure(title, outcome, self._command.log_path, "E2571")
 
-    @contextlib.contextmanager
-    def _put_back(self, path: str, then: Callable[[], None] = lambda: None) -> Iterator[None]:
-        """Restore the file if its change fails, so that the component works again."""
-        before = self._disk.read(path)
-        try:
-            yield
-        except QuorumError:
-            with open(self._disk.path(path), "w") as stream:
-                stream.write(before)
-            then()
-            raise
-
-    def _wait(self, lacks: Callable[[], list[str]], fix: str = kubelet.PUT_BACK) -> None:
-        wait_until(lacks, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
-
     def _certificate_lacks(self, wanted: Configuration) -> list[str]:
         lacking = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), wanted)
         return [f"the certificate that the API server shows has no {name}" for name in lacking]
 
-    def _pod_lacks(self, name: str, settings: Sequence[str]) -> list[str]:
-        try:
-            return kubelet.not_serving(kubelet.pods(self._disk), name, settings)
-        except (OSError, ValueError, http.client.HTTPException) as error:
-            return [f"the kubelet does not say how {name} is: {error}"]
-
     def _restart_kubelet(self) -> None:
         run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)
 
-    def _kubelet_lacks(self) -> list[str]:
-        reason = kubelet.unhealthy(self._disk)
-        return [f"the kubelet is not healthy: {reason}"] if reason else []
+
+def rolled_back(error: QuorumError) -> QuorumError:
+    """The error of a change after its rollback."""
+    fix = error.fix or "correct the setting and run again"
+    return QuorumError(error.code, f"{error.seen}; the previous file was restored and works", fix)
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Json:
     """Change what differs and return the module's result. Workers have no `kubectl`, because they store nothing."""
+    # First, because the interrupted change may have stopped the only API server.
+    unverified = {part: "pending" if check_mode else host.resume(part) for part in host.unverified()}
+    changes = {} if params["part"] == UNVERIFIED else converge(params, check_mode, kubectl, host)
+    lines = [f"{part}: interrupted change: {outcome}\n" for part, outcome in unverified.items()]
+    lines += [f"{part}: {line}\n" for part, found in changes.items() for line in found]
+    return {"changed": bool(lines), "changes": changes, "unverified": unverified, "diff": {"prepared": "".join(lines)}}
+
+
+def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
+    """Change what differs, and return the changes by part."""
     wanted = drift.of_documents(params["documents"])
     wanted = replace(wanted, kubelet_args=params["kubelet_extra_args"])
     kept = config_facts.kept(kubectl) if kubectl else Configuration()
@@ -334,13 +426,19 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
     elif params["part"] == KUBECONFIGS:
         changes = kubeconfigs.differences(host.running().servers, wanted.cluster)
     else:
+        running = host.running()
         # Kubelets read their configuration from the cluster. The rest is stored after all control planes were changed.
         changes = {name: lines for name, lines in maps.items() if name == drift.KUBELET_MAP}
-        changes.update(drift.host_changes(host.running(), kept, wanted))
+        changes.update(manual_changes.host_changes(running, kept, wanted, params["overwrite"]))
+        if drift.ETCD in changes:
+            manual_changes.refuse_moved_data(manual_changes.moved_data(running, kept))
+        dropped = {name: one for name, one in manual_changes.find(running, kept, wanted).items() if name in changes}
+        if dropped and not params["overwrite"]:
+            seen = f"manual changes of static pod manifests would be dropped: {manual_changes.describe(dropped)}"
+            raise QuorumError("E2577", seen, f"add them to the inventory, or set {manual_changes.OVERWRITE}")
     if not check_mode:
         make(changes, kept, drift.to_store(kept, wanted), host)
-    lines = "".join(f"{part}: {line}\n" for part, found in changes.items() for line in found)
-    return {"changed": bool(changes), "changes": changes, "diff": {"prepared": lines}}
+    return changes
 
 
 def make(changes: Mapping[str, Sequence[str]], kept: Configuration, to_keep: Configuration, host: Host) -> None:
@@ -363,7 +461,8 @@ def main() -> None:
         argument_spec={
             "documents": {"type": "list", "elements": "dict", "required": True},
             "kubelet_extra_args": {"type": "list", "elements": "dict", "default": []},
-            "part": {"type": "str", "choices": [HOST, CLUSTER, KUBECONFIGS], "default": HOST},
+            "part": {"type": "str", "choices": [HOST, CLUSTER, KUBECONFIGS, UNVERIFIED], "default": HOST},
+            "overwrite": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

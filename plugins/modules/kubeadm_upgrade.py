@@ -18,6 +18,8 @@ description:
     C(kubeadm) of the new version must be installed. The kubelet is upgraded afterwards.
   - Before the upgrade kubeadm copies etcd's data directory, which needs enough disk space. This module removes these
     copies, also those of earlier upgrades, but only while the etcd member is healthy.
+  - On a control plane kubeadm applies the patches in C(/etc/kubernetes/patches). The module fails if the new manifest
+    would start etcd on another data directory.
 options:
   version:
     description: The new version of Kubernetes.
@@ -82,8 +84,18 @@ from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import kubeadm_copies, lost_data
 from ..module_utils.host import writeback
-from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, host_state, upgrade_plan
+from ..module_utils.kubeadm import (
+    cluster_facts,
+    config_facts,
+    disk_facts,
+    documents,
+    drift,
+    host_state,
+    manual_changes,
+    upgrade_plan,
+)
 from ..module_utils.kubeadm import upgrade as kubeadm_upgrade
+from ..module_utils.kubeadm.journal import Journal
 from ..module_utils.kubeadm.static_pods import Containers
 from ..module_utils.kubeadm.upgrade_help import UpgradeHelp
 
@@ -120,6 +132,13 @@ def check_kubeadm(runner: Runner, version: str) -> None:
         raise QuorumError("E2560", f"kubeadm here is {found or 'not installed'}, not {version}", "install it first")
 
 
+def refuse_moved_data(runner: Runner, disk: Disk) -> None:
+    """Raise QuorumError if kubeadm's manifest would start this host's etcd member on another directory."""
+    kubectl = Kubectl(runner)
+    moved = manual_changes.moved_data(config_facts.running(kubectl, disk), config_facts.kept(kubectl))
+    manual_changes.refuse_moved_data(moved)
+
+
 def remove_copies(disk: Disk, connect: Connect) -> None:
     """Remove kubeadm's copies of etcd's data if this host's member is healthy."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
@@ -151,6 +170,7 @@ def upgrade(
     if reasons:
         result["diff"] = {"before": "".join(f"{one}\n" for one in reasons), "after": f"{version}\n"}
         if upgrade_plan.ETCD in seen.manifests:
+            refuse_moved_data(runner, disk)
             kubeadm_copies.refuse_full_disk(disk)
         if not check_mode:
             check_kubeadm(runner, version)
@@ -169,10 +189,12 @@ def run(
     wanted = [document]
     if upgrade_plan.ETCD in seen.manifests:
         lost_data.protect(disk)
-        wanted = lost_data.with_patches(wanted)
         if params["drained"] and len(seen.control_planes) > 1:  # kubeadm needs an API server
             Containers(runner).close_connections()
-    text = documents.to_text(wanted)
+    text = documents.to_text(lost_data.with_existing_patches(disk, wanted) if seen.control_plane else wanted)
+    journal = Journal(disk)
+    for part in set(journal.unverified()) - {drift.PROXY_MAP}:
+        journal.end(part)  # a later rollback must not bring back a file of the old version
     for attempt in range(1, TRIES + 1):
         remove_copies(disk, connect)
         argv = kubeadm_upgrade.command(seen, params["version"], command.config_path)

@@ -7,19 +7,22 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from ..core import versions
-from ..core.paths import API_SERVER
+from ..core import last_words, versions
+from ..core.paths import API_SERVER, ETCD_DATA
+from ..etcd import lost_data
 from ..inventory.model import Inventory
-from ..kubeadm import by_hand, drift
+from ..kubeadm import by_hand, drift, manual_changes
+from ..kubeadm.documents import seconds
 from ..kubeadm.host_state import COMPLETE
 from ..plan import changes, cluster, flannel, load_balancer
 from ..plan.facts import Facts, strings, text
 from .common import Rule, about
-from .context import BUILD, Context
+from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 
 # Names of pod networks in the names of their files in /etc/cni/net.d.
 _NETWORKS = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
+_MANIFESTS = "static pod manifests"
 _KEEP = "set kube_network_plugin: none to keep it as it is"
 
 
@@ -57,6 +60,97 @@ def settings(context: Context) -> Iterator[Finding]:
                 wrong = f"lacks what somebody set in the cluster, and what would be lost: {', '.join(lacking)}"
                 fix = "add it there; after this run you can take it out again"
                 yield about(context.inventory, "1050", name, wrong, fix, host, seen="")
+
+
+def manifests(context: Context) -> Iterator[Finding]:
+    """No run drops a manual change of a static pod's manifest, or starts etcd on another directory."""
+    first = context.first_control_plane()
+    if first is None or context.purpose not in (BUILD, UPGRADE):
+        return
+    stored, wanted = changes.stored(first), drift.of_documents(context.plan["configuration"])
+    for host in context.existing():
+        own = context.facts[host]
+        running, rewritten = changes.running(own), _rewritten(context, host)
+        # kubeadm upgrade reads the stored configuration, not the inventory.
+        manual = manual_changes.find(running, stored, wanted if context.purpose == BUILD else None)
+        moved = manual_changes.moved_data(running, stored)
+        if moved:
+            yield _moved_data(host, moved, drift.ETCD in rewritten)
+            manual.pop(drift.ETCD, None)
+        if context.purpose == BUILD and not own.managed:  # `settings` reports these
+            manual = {name: [one for one in found if not by_hand.is_added_flag(one)] for name, found in manual.items()}
+        yield from _manual(context, host, {name: found for name, found in manual.items() if found}, rewritten)
+
+
+def _rewritten(context: Context, host: str) -> list[str]:
+    """The components whose manifest this run writes."""
+    if context.purpose == BUILD:
+        return list(context.plan["changes"].get(host, ()))
+    return list(drift.COMPONENTS) if cluster.older_kubelet(context.inventory, context.facts[host]) else []
+
+
+def _manual(context: Context, host: str, manual: dict[str, list[str]], rewritten: list[str]) -> Iterator[Finding]:
+    if not manual:
+        return
+    dropped = [name for name in manual if name in rewritten]
+    named = f"have manual changes ({last_words.visible(manual_changes.describe(manual))})"
+    fix = _how_to_keep(context, host, manual)
+    if dropped:
+        yield Finding("1070", _MANIFESTS, "", f"{named}; this run would drop those of {', '.join(dropped)}", fix, host)
+    if dropped and context.inventory.flag(manual_changes.OVERWRITE):
+        yield Finding("1071", _MANIFESTS, "", f"{named}, which this run removes", fix, host)
+    elif not dropped:
+        wrong = f"{named}, which stop the next upgrade and the next change of the component"
+        yield Finding("1071", _MANIFESTS, "", wrong, f"{fix}; -e {manual_changes.OVERWRITE}=true removes them", host)
+
+
+def _how_to_keep(context: Context, host: str, manual: dict[str, list[str]]) -> str:
+    inventory = context.inventory
+    names = (manual_changes.CLUSTER_VARIABLE, *manual_changes.FLAG_VARIABLES.values())
+    encrypted = [name for name in names if name in inventory.secrets]
+    variables = {name: inventory.value(name) for name in names if name not in encrypted}
+    lines = manual_changes.inventory_lines(manual, changes.running(context.facts[host]), variables)
+    steps = [f"put {' and '.join(f'`{line}`' for line in lines)} into the inventory"] if lines else []
+    steps += [f"merge that with the encrypted value of {name}" for name in encrypted if name in "".join(lines)]
+    patches = [one for name, found in manual.items() for one in found if manual_changes.needs_patch(name, one)]
+    steps += [f"add a kubeadm patch to {lost_data.PATCHES} for {', '.join(patches)}"] if patches else []
+    steps += ["run cluster.yml with the current kube_version first"] if lines and context.purpose == UPGRADE else []
+    return last_words.visible(f"to keep them, {', and '.join(steps)}")
+
+
+def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> Finding:
+    when = "this run" if rewritten else "the next upgrade or change of etcd"
+    wrong = f"is in {moved.actual} by a manual change of etcd.yaml, and {when} would start etcd on {moved.generated}"
+    fix = (
+        f"repeat the change in a kubeadm patch, {lost_data.PATCHES}/etcd+strategic.yaml; or stop this member, move its"
+        f" data to {moved.generated} and undo the change"
+    )
+    return Finding("1072" if rewritten else "1073", "etcd's data", "", last_words.visible(wrong), fix, host)
+
+
+def data_directory(context: Context) -> Iterator[Finding]:
+    """kubeadm keeps etcd's data where this collection protects and removes it."""
+    first = context.first_control_plane()
+    directory = manual_changes.data_directory(first.cluster_configuration) if first else ETCD_DATA
+    if context.purpose == BUILD and directory != ETCD_DATA:
+        wrong = (
+            f"is in {last_words.plain(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
+            " remove_node.yml leave it there, and a member that joins can start without its data"
+        )
+        fix = f"delete it yourself after a reset; or move it to {ETCD_DATA} on each control plane and change dataDir"
+        yield Finding("1074", "etcd's data", "", wrong, fix)
+
+
+def graceful_shutdown(context: Context) -> Iterator[Finding]:
+    """systemd-logind lets the kubelet delay a shutdown for its grace period. unattended-upgrades sets a limit."""
+    settings = context.inventory.mapping("kube_kubelet_config")
+    period = seconds(settings.get("shutdownGracePeriod")) or 0
+    for host, own in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
+        for path, limit in changes.running(own).shutdown_limit.items():
+            if period > limit:
+                wrong = f"has a shutdownGracePeriod of {period:g} s, but {path} sets InhibitDelayMaxSec to {limit} s"
+                fix = f"raise InhibitDelayMaxSec in /etc/systemd/logind.conf.d/{path.rpartition('/')[2]}"
+                yield Finding("1075", "kube_kubelet_config", "", wrong, fix, host)
 
 
 def _of_containerd(inventory: Inventory, host: str, own: Facts) -> list[str]:
@@ -130,6 +224,9 @@ def kubelets(context: Context) -> Iterator[Finding]:
 RULES = (
     Rule("1055", distribution),
     Rule("1050", settings),
+    Rule("1070", manifests),
+    Rule("1074", data_directory),
+    Rule("1075", graceful_shutdown),
     Rule("1051", restarts),
     Rule("1052", balancers),
     Rule("1053", network),

@@ -9,13 +9,15 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ..core import last_words, versions
 from ..inventory.model import Inventory
-from ..kubeadm import drift, kubeconfigs
+from ..kubeadm import drift, kubeconfigs, manual_changes
 from ..kubeadm.drift import Configuration, Running
+from ..plan import changes as plan_changes
 from ..plan import documents
 from .model import WARNING, Cluster, Condition, Fault
 from .nodes import api_view
 
 NAMED = 3
+LONGEST = 1000
 
 
 def wanted(inventory: Inventory, kept: Configuration) -> Configuration:
@@ -43,6 +45,9 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(seen, state=WARNING, fix="write it again (kubeadm init phase upload-config)")
     if not (cluster.kept.cluster and cluster.kept.kubelet):
         return
+    running = {host: plan_changes.running_of(found) for host, found in cluster.asked(cluster.nodes, "configuration")}
+    for host, own_settings in running.items():
+        yield from _manifests(cluster, host, own_settings)
     changes = drift.kept_changes(cluster.kept, cluster.wanted)
     if changes:
         yield Fault("the inventory has settings that the cluster does not have", (), WARNING, _some(changes))
@@ -50,11 +55,26 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
     names = drift.certificate_names(cluster.kept.cluster)
     for host, found in cluster.asked(cluster.control_planes, "cluster"):
         components = {name: one["settings"] for name, one in (found.get("static") or {}).items()}
-        own = drift.host_changes(Running(components, names), cluster.kept, cluster.wanted)
+        applied = running.get(host, Running()).applied
+        own = drift.host_changes(Running(components, names, applied=applied), cluster.kept, cluster.wanted)
         if own:
             yield Fault(
                 f"{', '.join(own)} does not run with the settings of the inventory", (host,), WARNING, _some(own)
             )
+
+
+def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]:
+    """Interrupted and manual changes of a control plane."""
+    if running.unverified:
+        seen = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
+        yield Fault(seen, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
+    moved = manual_changes.moved_data(running, cluster.kept)
+    if moved:
+        seen = f"etcd's manifest was edited to use {moved.actual}, and kubeadm's configuration says {moved.generated}"
+        yield Fault(last_words.plain(seen), (host,), WARNING, fix=_MANUAL, harmless=True)
+    for name, settings in manual_changes.find(running, cluster.kept, cluster.wanted).items():
+        seen = f"the manifest of {name} has manual changes: {last_words.plain(', '.join(settings), LONGEST)}"
+        yield Fault(seen, (host,), WARNING, fix=_MANUAL, harmless=True)
 
 
 def _some(changes: Mapping[str, Sequence[str]]) -> str:
@@ -64,6 +84,7 @@ def _some(changes: Mapping[str, Sequence[str]]) -> str:
     return last_words.plain(", ".join(lines[:NAMED])) + more
 
 
+_MANUAL = "run cluster.yml --check, which prints how to keep them"
 _UNKNOWN = "add it to the inventory, or take it out of the cluster (kubectl drain, then kubectl delete node)"
 
 CONDITIONS = (

@@ -19,8 +19,9 @@ from __future__ import annotations
 
 import json
 import os
+import posixpath
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
@@ -56,14 +57,39 @@ POD_LOGS = "/var/log/pods"
 _FORGOTTEN = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
 _SOON = 60.0  # seconds
 
-_DATA_DIRECTORY = re.compile(r"--data-dir=([^\s\"']+)")
-_WAL_DIRECTORY = re.compile(r"--wal-dir=([^\s\"']+)")
+_DATA_DIRECTORY = re.compile(r"--data-dir=([^\s\"',\]]+)")
+_WAL_DIRECTORY = re.compile(r"--wal-dir=([^\s\"',\]]+)")
+_COMMENT = re.compile(r"(?:^|\s)#.*")
+# An item of a list begins with a dash in YAML's block style, and with a brace in its flow style and in JSON.
+_ITEM = re.compile(r"^\s*- |[\[,]\s*{", re.MULTILINE)
+_FIELD = re.compile(r"\b(name|mountPath|path)[\"']?:[ \t]+[\"']?([^\s\"',}]+)")
 
 
 def log_folder(manifest: str) -> str:
-    """Directory of the write-ahead log of the member with this manifest ("" for a new one)."""
-    wal, directory = _WAL_DIRECTORY.search(manifest), _DATA_DIRECTORY.search(manifest)
-    return wal.group(1) if wal else f"{directory.group(1) if directory else ETCD_DATA}/{WAL}"
+    """The host's directory with the write-ahead log of the member with this manifest ("" for a new one)."""
+    manifest = _COMMENT.sub("", manifest)
+    wal, data = _WAL_DIRECTORY.findall(manifest), _DATA_DIRECTORY.findall(manifest)
+    return on_host(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", _mounts(manifest))
+
+
+def on_host(path: str, mounts: Mapping[str, str]) -> str:
+    """Where a path in a container is on the host. `mounts` has the host path of each mount path."""
+    path = posixpath.normpath(path)
+    above = [one for one in mounts if f"{path}/".startswith(f"{one.rstrip('/')}/")]
+    if not above:
+        return path
+    nearest = max(above, key=len)
+    return posixpath.normpath(posixpath.join(mounts[nearest], posixpath.relpath(path, nearest)))
+
+
+def _mounts(manifest: str) -> dict[str, str]:
+    """The host path of each mount path. Read without kubectl, which a host in an unknown state may lack."""
+    # Reversed, so that the first field of a name counts: the last item of a list is followed by other keys.
+    items = [dict(reversed(_FIELD.findall(item))) for item in _ITEM.split(manifest)]
+    volumes = {one.get("name"): one["path"] for one in items if "path" in one and "mountPath" not in one}
+    return {
+        one["mountPath"]: volumes[one["name"]] for one in items if "mountPath" in one and one.get("name") in volumes
+    }
 
 
 def has_log(disk: Disk, folder: str) -> bool:
@@ -164,6 +190,11 @@ def with_patches(documents: Sequence[Json]) -> list[Json]:
             one = {**one, **{command: {**one.get(command, {}), **patches} for command in ("apply", "node")}}
         found.append(one)
     return found
+
+
+def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
+    """`with_patches` if this host has the directory, which kubeadm requires."""
+    return with_patches(documents) if disk.exists(PATCHES) else list(documents)
 
 
 def of_living_cluster(documents: Sequence[Json]) -> list[Json]:

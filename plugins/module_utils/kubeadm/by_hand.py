@@ -13,18 +13,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..core.module import Json
-from ..core.paths import API_SERVER
-from . import drift
+from . import drift, manual_changes
 from .defaults import value_of
 from .documents import find
 from .drift import Configuration, Running
 
-CLUSTER = "kube_cluster_configuration"
+CLUSTER = manual_changes.CLUSTER_VARIABLE
 VARIABLES = {
     drift.ETCD: CLUSTER,
-    API_SERVER: "kube_apiserver_extra_args",
-    "kube-controller-manager": "kube_controller_manager_extra_args",
-    "kube-scheduler": "kube_scheduler_extra_args",
+    **manual_changes.FLAG_VARIABLES,
     drift.CERTIFICATE: "kube_cert_extra_sans",
     drift.KUBELET: "kube_kubelet_config",
     drift.KUBELET_FLAGS: "kube_kubelet_extra_args",
@@ -32,19 +29,6 @@ VARIABLES = {
 }
 """The variable for the settings of each part."""
 
-# Arguments that kubeadm writes by itself: cmd/kubeadm/app/phases/{controlplane/manifests,etcd/local}.go. Certificates,
-# keys and kubeconfigs are left out: see _FILES.
-_KUBEADMS = """
-advertise-address allow-privileged allocate-node-cidrs authorization-mode bind-address cluster-cidr cluster-name
-controllers enable-admission-plugins enable-bootstrap-token-auth etcd-servers kubelet-preferred-address-types
-leader-elect requestheader-allowed-names requestheader-extra-headers-prefix requestheader-group-headers
-requestheader-username-headers secure-port service-account-issuer service-cluster-ip-range
-use-service-account-credentials
-advertise-client-urls client-cert-auth data-dir experimental-initial-corrupt-check
-experimental-watch-progress-notify-interval feature-gates initial-advertise-peer-urls initial-cluster
-initial-cluster-state listen-client-urls listen-metrics-urls listen-peer-urls name peer-client-cert-auth snapshot-count
-watch-progress-notify-interval
-"""
 # Fields that this collection always writes, whatever the inventory says.
 _ALWAYS = ("mode", "cgroupDriver")
 _FILES = ("/etc/kubernetes/", "/var/lib/etcd")
@@ -66,7 +50,8 @@ def settings(
     }
     for name in drift.COMPONENTS:
         said = {drift.meaning(one) for one in drift.component_settings(wanted.cluster, name)}
-        set_before = [*drift.component_settings(kept.cluster, name), *_edited(running.components.get(name, ()))]
+        edited = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
+        set_before = [*drift.component_settings(kept.cluster, name), *filter(is_added_flag, edited)]
         found[name] = [one for one in dict.fromkeys(set_before) if drift.meaning(one) not in said]
     names = drift.certificate_names(wanted.cluster)
     found[drift.CERTIFICATE] = [name for name in drift.certificate_names(kept.cluster) if name not in names]
@@ -83,12 +68,10 @@ def settings(
     return {name: list(lines) for name, lines in texts.items()}
 
 
-def _edited(arguments: Sequence[str]) -> Iterator[str]:
-    """Arguments that somebody wrote into a manifest. The next change of the component would drop them."""
-    for one in arguments:
-        name, _equals, value = one.partition("=")
-        if name.startswith("--") and name[2:] not in _KUBEADMS.split() and not value.startswith(_FILES):
-            yield one
+def is_added_flag(setting: str) -> bool:
+    """Whether a setting of a manifest is a flag that kubeadm never writes, and that names none of its directories."""
+    is_flag = setting.startswith("--") and not manual_changes.is_default_flag(setting)
+    return is_flag and not setting.partition("=")[2].startswith(_FILES)
 
 
 def _unsaid(seen: Mapping[str, Any], said: Json, whole: Json) -> Iterator[str]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import socket
 import ssl
 from collections.abc import Sequence
@@ -16,6 +17,7 @@ from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
+from ..etcd import lost_data
 from ..host import x509
 from . import disk_facts, host_state, kubeconfigs
 from .drift import (
@@ -27,12 +29,19 @@ from .drift import (
     Running,
     certificate_names,
     kubelet_flags,
+    parse_mount,
     pod_settings,
 )
+from .journal import Journal
 
 CONNECT_SECONDS = 5.0
 PROXY_KUBECONFIG = "kubeconfig.conf"
 API_SERVER_CERTIFICATE = f"{paths.PKI}/apiserver.crt"
+KUBELET_LOGIND_FILE = "99-kubelet.conf"
+_LOGIND_DIRECTORIES = [f"{root}/systemd/logind.conf.d" for root in ("/usr/lib", "/usr/local/lib", "/run", "/etc")]
+_INHIBIT_DELAY = re.compile(r"^\s*InhibitDelayMaxSec\s*=\s*(.*?)s?\s*$", re.MULTILINE)
+_PATCH_TYPES = (".yaml", ".json")
+_COMMENT = re.compile(r"(?:^|\s)#.*")
 
 
 def kept(kubectl: Kubectl) -> Configuration:
@@ -68,13 +77,42 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
     texts = [disk.read(paths.manifest(name)) for name in pods]
     found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
+    components = {name: pod_settings(pod) for name, pod in zip(pods, found)}
+    journal = Journal(disk)
     return Running(
-        {name: pod_settings(pod) for name, pod in zip(pods, found)},
+        components,
         x509.alternative_names(certificate) if certificate else [],
         found[-1],
         kubelet_flags(disk.read(paths.KUBELET_FLAGS)),
         _servers(disk),
+        journal.applied(),
+        {name: _patched(disk, name, settings) for name, settings in components.items()},
+        journal.unverified(),
+        shutdown_limit(disk),
     )
+
+
+def shutdown_limit(disk: Disk) -> dict[str, int]:
+    """The drop-in of systemd-logind that wins over the kubelet's, with the seconds for which it delays a shutdown."""
+    # The last name wins. Of files with the same name only the one in the last of these directories is read.
+    files = {name: f"{folder}/{name}" for folder in _LOGIND_DIRECTORIES for name in disk.names(folder)}
+    later = [files[name] for name in sorted(files) if name > KUBELET_LOGIND_FILE and name.endswith(".conf")]
+    delays = [(path, delay) for path in later for delay in _INHIBIT_DELAY.findall(disk.read(path))]
+    return {path: int(delay) for path, delay in delays[-1:] if delay.isdigit()}
+
+
+def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
+    """The settings that a patch of this component names. kubeadm applies its patches to every new manifest."""
+    names = [one for one in disk.names(lost_data.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
+    text = _COMMENT.sub("", "\n".join(disk.read(f"{lost_data.PATCHES}/{name}") for name in names))
+
+    def is_named(setting: str) -> bool:
+        mount = parse_mount(setting)
+        word = (mount.host_path or mount.path) if mount else setting
+        key = r"\bpath[\"']?:\s*[\"']?|\bvalue[\"']?:\s*[\"']?" if mount and mount.host_path else r"[\s\"'\[,]"
+        return bool(re.search(rf"(?:{key}){re.escape(word)}/?(?:[\s\"'\]}}]|,\s|$)", text))
+
+    return list(filter(is_named, settings)) if text else []
 
 
 def _servers(disk: Disk) -> dict[str, str]:

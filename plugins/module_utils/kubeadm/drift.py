@@ -10,17 +10,20 @@ Three configurations are compared:
 - the running one of each host: manifests of static pods, a certificate, the kubelet's files
 
 A host changes if its running configuration differs, so an interrupted change can be continued. The stored configuration
-is updated last. Until then it shows which arguments and names were set earlier and have to be removed. For kubelet and
-kube-proxy this is not needed: every setting that is neither wanted nor a default of kubeadm was set earlier.
+is updated last. Until then it shows, with each host's journal, which arguments and names were set earlier and have to
+be removed. For kubelet and kube-proxy this is not needed: every setting that is neither wanted nor a default of kubeadm
+was set earlier.
 """
 
 from __future__ import annotations
 
 import copy
 import json
+import posixpath
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..core.addresses import canonical
 from ..core.module import Json
@@ -71,6 +74,16 @@ _KUBELET_FORCED = {"rotateCertificates": True}
 # Settings that kubeadm chooses on each host.
 HOSTS_OWN = ("resolvConf", "containerRuntimeEndpoint", "bindAddress")
 
+_MOUNT = re.compile(r"mount (.+) at (.+?)( read-only)?")
+
+
+class Mount(NamedTuple):
+    """A volume mount of a static pod. `host_path` is "" for other kinds of volumes."""
+
+    host_path: str
+    path: str
+    read_only: bool
+
 
 @dataclass(frozen=True)
 class Configuration:
@@ -94,7 +107,9 @@ class Running:
     """What a host runs with.
 
     `components`: the settings of each static pod (see `pod_settings`). `sans`: names in the API server's certificate.
-    `servers`: the API servers that its kubeconfigs name.
+    `servers`: the API servers that its kubeconfigs name. `applied`: the settings that this collection wrote into each
+    manifest. `patched`: those that come from kubeadm's patches. `unverified`: parts whose change was interrupted.
+    `shutdown_limit`: the file of systemd-logind that overrides the kubelet's InhibitDelayMaxSec, with its seconds.
     """
 
     components: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -102,6 +117,10 @@ class Running:
     kubelet: Mapping[str, Any] = field(default_factory=dict)
     kubelet_flags: Sequence[str] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
+    applied: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    patched: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    unverified: Sequence[str] = ()
+    shutdown_limit: Mapping[str, int] = field(default_factory=dict)
 
 
 def of_documents(documents: Sequence[Json]) -> Configuration:
@@ -121,6 +140,7 @@ def host_changes(running: Running, kept: Configuration, wanted: Configuration) -
     for name in COMPONENTS:
         if name in running.components:
             before, after = (component_settings(one.cluster, name) for one in (kept, wanted))
+            before = list(dict.fromkeys([*before, *running.applied.get(name, ())]))
             if name == ETCD:
                 before, after = _of_member(before, after, running.components[name])
             found[name] = _differences(running.components[name], before, after)
@@ -164,14 +184,14 @@ def to_store(kept: Configuration, wanted: Configuration) -> Configuration:
     """The configuration to store: the stored one, with the wanted values of settings that can change."""
     cluster = copy.deepcopy(kept.cluster)
     for path, setting in _changeable():
-        value = _at(wanted.cluster, (*path, setting))
+        value = at(wanted.cluster, (*path, setting))
         if value:
             holder = cluster
             for key in path:
                 holder = holder.setdefault(key, {})
             holder[setting] = copy.deepcopy(value)
         else:
-            (_at(cluster, path) or {}).pop(setting, None)
+            (at(cluster, path) or {}).pop(setting, None)
     if kubeconfigs.url(wanted.cluster):
         cluster[kubeconfigs.ENDPOINT] = wanted.cluster[kubeconfigs.ENDPOINT]
     return replace(wanted, cluster=cluster, proxy=wanted.proxy if kept.proxy else {})
@@ -181,12 +201,13 @@ def component_settings(cluster: Json, name: str) -> list[str]:
     """The settings of one component in ClusterConfiguration, in the form of `pod_settings`."""
     path = COMPONENTS[name]
     volumes = (
-        _mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly"))
+        mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly"))
         for one in _records(cluster, (*path, VOLUMES))
     )
     servers = [str(url) for url in _list(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
-    found = [f"--etcd-servers={','.join(servers)}"] if servers else []
-    return [*flag_lines(_records(cluster, (*path, ARGUMENTS))), *volumes, *found]
+    flags = list(flag_lines(_records(cluster, (*path, ARGUMENTS))))
+    found = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
+    return [*flags, *volumes, *found]
 
 
 def certificate_names(cluster: Json) -> list[str]:
@@ -200,10 +221,39 @@ def pod_settings(pod: Json) -> list[str]:
     container = (spec.get("containers") or [{}])[0]
     paths = {one.get("name"): (one.get("hostPath") or {}).get("path") for one in spec.get("volumes") or []}
     mounts = (
-        _mount(paths.get(one.get("name")), one.get("mountPath"), one.get("readOnly"))
+        mount(paths.get(one.get("name")), one.get("mountPath"), one.get("readOnly"))
         for one in container.get("volumeMounts") or []
     )
-    return [*(str(one) for one in (container.get("command") or [])[1:]), *mounts]
+    flags: list[str] = []
+    for word in map(str, [*(container.get("command") or [])[1:], *(container.get("args") or [])]):
+        if flags and "=" not in flags[-1] and not word.startswith("-"):  # --name value
+            flags[-1] += f"={word}"
+        else:
+            flags.append(word)
+    return [*flags, *mounts]
+
+
+def flag_name(setting: str) -> str:
+    """The name of a flag without its dashes, "" for other settings."""
+    return setting.partition("=")[0].lstrip("-") if setting.startswith("-") else ""
+
+
+def flag_value(settings: Iterable[str], name: str) -> str:
+    """The value of the last flag of this name, "" if there is none. A flag without a value is true."""
+    values = [one.partition("=")[2] if "=" in one else "true" for one in settings if flag_name(one) == name]
+    return values[-1] if values else ""
+
+
+def mount(host_path: object, mount_path: object, read_only: object) -> str:
+    """A mount as a setting."""
+    source, target = (posixpath.normpath(str(one)) if one else "a volume" for one in (host_path, mount_path))
+    return f"mount {source} at {target}{' read-only' if read_only else ''}"
+
+
+def parse_mount(setting: str) -> Mount | None:
+    """The reverse of `mount`; None for other settings."""
+    found = _MOUNT.fullmatch(setting)
+    return Mount(found[1] if found[1].startswith("/") else "", found[2], bool(found[3])) if found else None
 
 
 def kubelet_flags(text: str) -> list[str]:
@@ -237,10 +287,6 @@ def _changeable() -> Iterator[tuple[tuple[str, ...], str]]:
     yield EXTERNAL_ETCD, ENDPOINTS
 
 
-def _mount(host_path: object, mount_path: object, read_only: object) -> str:
-    return f"mount {host_path} at {mount_path}{' read-only' if read_only else ''}"
-
-
 def _kept_lines(cluster: Json) -> list[str]:
     lines = [f"{name} {one}" for name in COMPONENTS for one in component_settings(cluster, name)]
     return [*lines, *(f"{CERTIFICATE} {name}" for name in certificate_names(cluster))]
@@ -258,6 +304,8 @@ def _differences(seen: Iterable[str], before: Sequence[str], after: Sequence[str
 def meaning(setting: str) -> str:
     """The same text for settings that mean the same: `2h` and `2h0m0s`, or a list in another order."""
     name, equals, value = setting.partition("=")
+    if flag_name(setting):
+        name, equals, value = f"--{flag_name(setting)}", "=", value if equals else "true"
     time = seconds(value)
     if time is not None:
         value = f"{time} s"
@@ -307,11 +355,12 @@ def _records(data: Json, path: Sequence[str]) -> list[Mapping[str, Any]]:
 
 
 def _list(data: Json, path: Sequence[str]) -> list[Any]:
-    value = _at(data, path)
+    value = at(data, path)
     return value if isinstance(value, list) else []
 
 
-def _at(data: Any, path: Sequence[str]) -> Any:
+def at(data: Any, path: Sequence[str]) -> Any:
+    """The value at a path of keys, None if there is none."""
     for key in path:
         data = data.get(key) if isinstance(data, Mapping) else None
     return data

@@ -24,16 +24,12 @@ from collections.abc import Sequence
 
 from ..core import paths
 from ..core.disk import Disk
-from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
 from . import cluster_facts, disk_facts, drift
 
 CLIENT = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
-# A component may exit once or twice while it cannot reach another one yet.
-HOPELESS_RESTARTS = 3
-PUT_BACK = "its old file was restored; correct the setting and run again"
 
 _HEALTHZ = re.compile(r"^healthz(BindAddress|Port):\s*[\"']?([^\s\"']+)", re.MULTILINE)
 _SETTING = re.compile(r"^(address|port):\s*[\"']?([^\s\"']+)", re.MULTILINE)
@@ -118,8 +114,7 @@ class FirstStart:
 def not_serving(wanted: Sequence[Json], name: str, settings: Sequence[str]) -> list[str]:
     """Why the static pod of a component does not run with these settings (see `pod_settings`) yet.
 
-    `wanted`: the kubelet's pods with their status. Raises QuorumError if the pod has restarted so often that it will
-    not come up.
+    `wanted`: the kubelet's pods with their status. Its restart count says nothing: a restored manifest has its old one.
     """
     pod = next((one for one in wanted if from_file(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
@@ -127,8 +122,6 @@ def not_serving(wanted: Sequence[Json], name: str, settings: Sequence[str]) -> l
     status = _status(pod, name)
     if status.get("ready") or ("running" in (status.get("state") or {}) and answers(pod, name)):
         return []
-    if status.get("restartCount", 0) >= HOPELESS_RESTARTS:
-        raise QuorumError("E2574", f"{name} ended {HOPELESS_RESTARTS} times with its new settings", PUT_BACK)
     return [f"{name} is not ready with its new settings"]
 
 

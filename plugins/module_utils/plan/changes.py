@@ -9,11 +9,14 @@ from dataclasses import replace
 
 from ..core.module import Json
 from ..inventory.model import Inventory
-from ..kubeadm import drift
+from ..kubeadm import drift, manual_changes
 from ..kubeadm.documents import ETCD_CLIENT_PKI
 from ..kubeadm.drift import Configuration, Running
 from ..kubeadm.host_state import COMPLETE
 from .facts import Facts, mapping, strings, text
+
+#: In place of a part: an interrupted change has to be verified or rolled back.
+UNVERIFIED = "unverified"
 
 
 def has_others_etcd(inventory: Inventory, kept: Mapping[str, object]) -> bool:
@@ -50,20 +53,32 @@ def stored(first: Facts) -> Configuration:
 def hosts(
     inventory: Inventory, facts: Mapping[str, Facts], first: str, documents: Sequence[Json]
 ) -> dict[str, list[str]]:
-    """Hosts whose settings have to change, with the parts that do; none if the stored configuration is not known."""
+    """Hosts whose settings have to change, with the parts that do.
+
+    If the stored configuration is not known, only interrupted changes are.
+    """
     kept = stored(facts[first]) if first in facts else Configuration()
+    nodes = {host: running(facts[host]) for host in inventory.nodes if host in facts and facts[host].state == COMPLETE}
+    changing = {host: [UNVERIFIED] for host, own in nodes.items() if own.unverified and first}
     if not (kept.cluster and kept.kubelet):
-        return {}
-    asked = drift.of_documents(documents)
-    nodes = [host for host in inventory.nodes if host in facts and facts[host].state == COMPLETE]
-    found = {
-        host: list(drift.host_changes(running(facts[host]), kept, _for_host(inventory, host, asked))) for host in nodes
-    }
-    changing = {host: parts for host, parts in found.items() if parts}
+        return changing
+    asked, overwrite = drift.of_documents(documents), inventory.flag(manual_changes.OVERWRITE)
+    for host, own in nodes.items():
+        for part in manual_changes.host_changes(own, kept, _for_host(inventory, host, asked), overwrite):
+            changing.setdefault(host, []).append(part)
     # The first control plane updates the stored configuration, even if nothing else changes there.
     if drift.kept_changes(kept, asked):
         changing.setdefault(first, [])
     return changing
+
+
+def control_plane_order(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+    """The order in which control planes are changed: interrupted changes, then API servers that are not ready."""
+
+    def urgency(host: str) -> tuple[bool, bool]:
+        return not running(facts[host]).unverified, facts[host].api_ready
+
+    return sorted((host for host in inventory.control_planes if host in facts), key=urgency)
 
 
 def _for_host(inventory: Inventory, host: str, asked: Configuration) -> Configuration:
@@ -79,14 +94,25 @@ def snapshot_hosts(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str
 
 def running(facts: Facts) -> Running:
     """What a host runs with."""
-    found = facts.configuration
-    components = mapping(found, "components")
+    return running_of(facts.configuration)
+
+
+def running_of(found: Mapping[str, object]) -> Running:
+    """The same from the fact `configuration`."""
+
+    def by_component(key: str) -> dict[str, tuple[str, ...]]:
+        return {name: strings(settings) for name, settings in mapping(found, key).items()}
+
     return Running(
-        {name: strings(settings) for name, settings in components.items()},
+        by_component("components"),
         strings(found.get("sans")),
         mapping(found, "kubelet"),
         strings(found.get("kubelet_flags")),
         _servers(found),
+        by_component("applied"),
+        by_component("patched"),
+        strings(found.get("unverified")),
+        {path: int(str(limit)) for path, limit in mapping(found, "shutdown_limit").items()},
     )
 
 

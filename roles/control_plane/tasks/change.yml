@@ -1,7 +1,17 @@
 # If static pods restart, the other control planes must be healthy, and load balancers send no requests here meanwhile.
 ---
+# Before the gates of leave.yml, which a component that crashes since then would never pass.
+- name: Change | Verify an interrupted change, or roll it back
+  quorum.kubernetes.kubeadm_config:
+    documents: "{{ control_plane_documents }}"
+    part: unverified
+    timeout: "{{ control_plane_gate_timeout }}"
+  when: "'unverified' in __control_plane_changes"
+
 - name: Change | Take it out of service
   ansible.builtin.include_tasks: leave.yml
+  vars:
+    __control_plane_may_repair: true
   when: control_plane_restarts | bool
 
 - name: Change | Change it
@@ -10,6 +20,7 @@
       quorum.kubernetes.kubeadm_config:
         documents: "{{ control_plane_documents }}"
         kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+        overwrite: "{{ control_plane_overwrite_manual_changes }}"
         timeout: "{{ control_plane_gate_timeout }}"
 
     - name: Change | Wait until this control plane is healthy

@@ -3,3 +3,4 @@
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
     part: cluster
+    timeout: "{{ control_plane_gate_timeout }}"

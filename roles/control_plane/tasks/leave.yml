@@ -1,8 +1,16 @@
 # Runs before the work on a living control plane. If it fails, everything is put back. After the work, run come_back.yml.
 ---
+- name: Leave | Wait until this is not the last ready API server
+  quorum.kubernetes.api_server_info:
+    others: "{{ __control_plane_other_addresses }}"
+    timeout: "{{ control_plane_gate_timeout }}"
+  register: __control_plane_api_server
+  when: __control_plane_other_addresses | length > 0
+
 - name: Leave | Wait until etcd can do without its member
   quorum.kubernetes.etcd_info:
-    healthy: true
+    healthy: "{{ not __control_plane_repairs }}"  # the quorum rule applies in any case
+    endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_repairs else omit }}"
     step:
       action: restart
       member: "{{ control_plane_node_name }}"
@@ -24,6 +32,7 @@
       quorum.kubernetes.etcd_member:
         name: "{{ control_plane_node_name }}"
         state: follower
+        endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_repairs else omit }}"
       when: control_plane_local_etcd | bool
       changed_when: false  # the leader is not part of the configuration
   rescue:

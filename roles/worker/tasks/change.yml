@@ -1,3 +1,4 @@
+# The module waits until the restarted kubelet has renewed the node's lease, and otherwise restores its files.
 ---
 - name: Change | Change the settings of the kubelet
   quorum.kubernetes.kubeadm_config:

@@ -11,6 +11,7 @@ import stat
 from pathlib import Path
 
 import pytest
+import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
@@ -40,6 +41,45 @@ def test_data_are_looked_for_where_the_member_has_them(tmp_path: Path, flags: st
     assert not lost_data.is_there(host.disk)
     lost_data.protect(host.disk)
     assert os.readlink(host.disk.path(lost_data.LINK)) == folder
+
+
+MOVED = {
+    "spec": {
+        "containers": [
+            {
+                "name": "etcd",
+                "command": ["etcd", "--data-dir=/var/lib/etcd"],
+                "volumeMounts": [
+                    {"name": "above", "mountPath": "/var/lib"},
+                    {"name": "etcd-data", "mountPath": "/var/lib/etcd/"},
+                ],
+                "livenessProbe": {"httpGet": {"path": "/livez"}},
+            }
+        ],
+        "volumes": [
+            {"name": "etcd-data", "hostPath": {"path": "/srv/restored", "type": "DirectoryOrCreate"}},
+            {"name": "above", "hostPath": {"path": "/srv/other"}},
+        ],
+    }
+}
+
+
+@pytest.mark.parametrize(
+    "manifest",
+    [
+        yaml.safe_dump(MOVED),
+        yaml.safe_dump(MOVED, sort_keys=False, indent=4),
+        yaml.safe_dump(MOVED, default_flow_style=None),
+        yaml.safe_dump(MOVED).replace(
+            "      path: /srv/restored", "      # path: /var/lib/etcd\n      path: /srv/restored"
+        ),
+        json.dumps(MOVED, indent=2),
+    ],
+    ids=["kubeadm", "unsorted", "flow", "comment", "json"],
+)
+def test_the_data_directory_is_found_through_its_volume(tmp_path: Path, manifest: str) -> None:
+    assert lost_data.log_folder(manifest) == "/srv/restored/member/wal"
+    assert lost_data.loss(Host(tmp_path).write("/srv/restored/member/wal/0.wal").disk, manifest) == ""
 
 
 def test_only_its_owner_reads_the_folder_of_a_new_member(tmp_path: Path) -> None:

@@ -44,3 +44,12 @@ def test_a_kubelet_may_ask_the_api_server_beside_it_and_an_administrator_the_end
 def test_the_texts_of_what_the_cluster_keeps() -> None:
     maps = [{"metadata": {"name": "kubeadm-config"}, "data": {"ClusterConfiguration": "a: 1\n"}}]
     assert config_facts.texts(maps) == {"kubeadm-config": "a: 1\n", "kubelet-config": "", "kube-proxy": ""}
+
+
+def test_the_drop_in_of_logind_that_wins_over_the_kubelets(tmp_path: Path) -> None:
+    host, name = Host(tmp_path), "systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf"
+    host.write("/etc/systemd/logind.conf.d/10-early.conf", "InhibitDelayMaxSec=5\n")
+    assert config_facts.shutdown_limit(host.disk) == {}
+    host.write(f"/usr/lib/{name}", "[Login]\n# InhibitDelayMaxSec=1\nInhibitDelayMaxSec=30\n")
+    assert config_facts.shutdown_limit(host.disk) == {f"/usr/lib/{name}": 30}
+    assert config_facts.shutdown_limit(host.write(f"/etc/{name}", "").disk) == {}

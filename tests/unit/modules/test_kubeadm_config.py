@@ -7,11 +7,14 @@ from __future__ import annotations
 
 import json
 import subprocess
+import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import rollout
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
@@ -22,10 +25,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     cluster_facts,
     config_facts,
+    journal,
     kubeconfigs,
     kubelet,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import KEPT, of_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kube_proxy import RESTARTED_AT
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, read_yaml
@@ -47,6 +52,17 @@ WRITTEN = of_documents(
 )
 KUBELET, PROXY = WRITTEN.kubelet, WRITTEN.proxy
 FLAGS = 'KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.11"\n'
+
+
+SCHEDULER_MANIFEST = paths.manifest("kube-scheduler")
+# What kubeadm prints for kube-proxy. The last separator is not followed by a line break.
+PRINTED = (
+    "[patches] Reading\n---\nkind: Role\n\n---\nkind: ConfigMap\ndata: {}\n\n---apiVersion: apps/v1\nkind: DaemonSet\n"
+)
+
+
+class KilledError(BaseException):
+    """The module's process ends."""
 
 
 def pod(name: str, *arguments: str) -> Json:
@@ -72,16 +88,58 @@ class Fake:
         self.clock = FakeClock()
         self.runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", self._maps)
         self.runner.on("systemctl restart kubelet.service")
-        for name in ("kube-apiserver", "kube-scheduler"):
-            self.write_pod(pod(name, f"--bind={name}", "--advertise-address=10.0.0.11"))
+        self.runner.on("crictl ps --all", self._containers).on("crictl inspect", self._inspect)
+        self.runner.on("systemctl show kubelet.service", self._unit).on("get lease", self._lease)
+        self.runner.on(
+            "journalctl", Result(0, 'E1226 10:00:00.0 1 run.go:72] "command failed" err="invalid maxPods"\n')
+        )
+        self.overwrite, self.always_broken, self.killed_at = False, False, ""
+        self.write_pod(pod("kube-apiserver", "--advertise-address=10.0.0.11"))
+        self.write_pod(pod("kube-scheduler", "--leader-elect=true"))
         self.host.write(paths.KUBELET_CONFIG, json.dumps(KUBELET)).write(f"{paths.PKI}/apiserver.crt", WITH_NAMES)
         self.host.write(paths.KUBELET_FLAGS, FLAGS)
+        self.initial = self.files()
         command = LongCommand(self.runner, str(root / "run"))
         monkeypatch.setattr(command, "run", self._run)
         monkeypatch.setattr(kubelet, "pods", lambda _disk: [self._seen(name) for name in self.manifests()])
-        monkeypatch.setattr(kubelet, "unhealthy", lambda _disk: "status 500" if self.broken == "kubelet" else "")
+        monkeypatch.setattr(kubelet, "unhealthy", lambda _disk: "status 500" if self.fails("kubelet") else "")
         monkeypatch.setattr(config_facts, "names_not_shown", lambda *_unused: [])
         self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
+
+    def files(self) -> list[str]:
+        """The files that a change may break."""
+        return [self.host.disk.read(path) for path in (SCHEDULER_MANIFEST, paths.KUBELET_CONFIG, paths.KUBELET_FLAGS)]
+
+    def fails(self, what: str) -> bool:
+        """Whether this is what `broken` names. It fails, or the module is killed, only while a file is changed."""
+        changed = self.files() != self.initial
+        if changed and self.killed_at == what:
+            self.killed_at = ""
+            raise KilledError
+        return self.broken == what and (changed or self.always_broken)
+
+    def _containers(self, _argv: list[str], _stdin: str | None) -> Result:
+        crashed = {
+            "id": "c1",
+            "metadata": {"name": "kube-scheduler", "attempt": max(self.restarts, 1)},
+            "labels": {"io.kubernetes.pod.namespace": "kube-system"},
+            "state": "CONTAINER_EXITED",
+            "createdAt": str(time.time_ns()),
+        }
+        return Result(0, json.dumps({"containers": [crashed] if self.fails("container") else []}))
+
+    def _inspect(self, _argv: list[str], _stdin: str | None) -> Result:
+        self.host.write("/var/log/1.log", "2026-12-26T10:00:00Z stderr F Error: unknown flag: --v\n")
+        return Result(0, json.dumps({"status": {"exitCode": 1, "logPath": "/var/log/1.log"}}))
+
+    def _unit(self, _argv: list[str], _stdin: str | None) -> Result:
+        started = int((time.clock_gettime(time.CLOCK_MONOTONIC) - 5) * 1e6)
+        state = "auto-restart" if self.fails("unit") else "running"
+        return Result(0, f"SubState={state}\nExecMainStartTimestampMonotonic={started}\n")
+
+    def _lease(self, _argv: list[str], _stdin: str | None) -> Result:
+        renewed = time.gmtime(time.time() - (8 if self.fails("lease") else 0))
+        return Result(0, json.dumps({"spec": {"renewTime": time.strftime("%Y-%m-%dT%H:%M:%S.000000Z", renewed)}}))
 
     def manifests(self) -> list[str]:
         """Components with a manifest."""
@@ -114,12 +172,12 @@ class Fake:
         flags: list[Json] | None = None,
     ) -> Json:
         """Run the module with these documents."""
-        params = {"documents": documents, "kubelet_extra_args": flags or [], "part": part}
+        params = {"documents": documents, "kubelet_extra_args": flags or [], "part": part, "overwrite": self.overwrite}
         return module.run(params, check, kubectl, self.changer)
 
     def _seen(self, name: str) -> Json:
         found: Json = yaml.safe_load(self.host.disk.read(f"{paths.MANIFESTS}/{name}.yaml"))
-        status = {"name": name, "ready": name != self.broken, "restartCount": self.restarts}
+        status = {"name": name, "ready": not self.fails(name), "restartCount": self.restarts}
         found["status"] = {"containerStatuses": [status]}
         return found
 
@@ -151,8 +209,11 @@ class Fake:
         elif phase == ["upload-config", "kubeadm"]:
             self.kept["kubeadm-config"] = given["ClusterConfiguration"]
         elif phase == ["control-plane", "scheduler"]:
-            extra = given["ClusterConfiguration"]["scheduler"]["extraArgs"]
+            extra = given["ClusterConfiguration"].get("scheduler", {}).get("extraArgs", [])
             self.write_pod(pod("kube-scheduler", *(f"--{one['name']}={one['value']}" for one in extra)))
+        elif "--print-manifest" in argv[-1]:
+            data = {"config.conf": json.dumps(given["KubeProxyConfiguration"])}
+            self.host.write(module.GENERATED, PRINTED.replace("{}", json.dumps(data)))
         elif "upgrade node phase kubelet-config" in argv[-1]:
             self.host.write(paths.KUBELET_CONFIG, json.dumps(self.kept["kubelet-config"]))
         return Outcome("success")
@@ -213,18 +274,18 @@ def test_the_kubelet_tells_of_a_component_whose_end_keeps_it_from_asking_who_may
         return answer(disk)
 
     monkeypatch.setattr(kubelet, "pods", pods)
-    fake.broken, fake.restarts = "kube-scheduler", 3
-    with pytest.raises(QuorumError, match="E2574 kube-scheduler ended 3 times"):
+    fake.broken = "kube-scheduler"
+    with pytest.raises(QuorumError, match="E2572 .*kube-scheduler is not ready with its new settings"):
         fake.change(SCHEDULER)
 
 
 def test_a_component_that_ends_again_and_again_is_not_waited_for(fake: Fake) -> None:
     before, fake.broken, fake.restarts = (
         fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml"),
-        "kube-scheduler",
+        "container",
         3,
     )
-    with pytest.raises(QuorumError, match=r"E2574 kube-scheduler ended 3 times with its new settings.*restored"):
+    with pytest.raises(QuorumError, match=r"E2574 kube-scheduler is in CrashLoopBackOff.*restored"):
         fake.change(SCHEDULER)
     assert fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml") == before
 
@@ -274,14 +335,66 @@ def test_a_certificate_is_made_beside_the_one_that_is_used(fake: Fake) -> None:
     assert f" rm {paths.PKI}" not in script
 
 
-def test_kube_proxy_is_written_and_started_again_by_one_command(fake: Fake) -> None:
-    fake.kept["kube-proxy"] = PROXY
-    wanted = [CLUSTER, KUBELET, {"kind": "KubeProxyConfiguration", "mode": "nftables"}]
-    result = fake.run(wanted, "cluster", kubectl=Kubectl(fake.runner))
+NFTABLES = [CLUSTER, KUBELET, {"kind": "KubeProxyConfiguration", "mode": "nftables"}]
+
+
+class Proxy:
+    """kube-proxy's ConfigMap and DaemonSet. A rollout of the mode nftables ends with `failure`."""
+
+    def __init__(self, fake: Fake, monkeypatch: pytest.MonkeyPatch, failure: BaseException | None = None) -> None:
+        self.data: Json = {"config.conf": json.dumps(PROXY)}
+        self.spec: Json = {"minReadySeconds": None, "template": {"metadata": {"annotations": {RESTARTED_AT: "then"}}}}
+        self.failure = failure
+        self.rollouts: list[tuple[str, int, bool]] = []
+        fake.kept["kube-proxy"] = PROXY
+        fake.runner.on("get configmap kube-proxy -o json -n kube-system", self._config_map(fake))
+        fake.runner.on("get daemonset", lambda *_unused: Result(0, json.dumps({"spec": self.spec})))
+        fake.runner.on("patch configmap kube-proxy", partial(self._patch, self.data, "data"))
+        fake.runner.on("patch daemonset", partial(self._patch, self.spec, "spec"))
+        monkeypatch.setattr(rollout, "await_rollout", self._await)
+
+    def _config_map(self, fake: Fake) -> Any:
+        def answer(argv: list[str], stdin: str | None) -> Result:
+            return fake._maps(argv, stdin) if "kubeadm-config" in argv else Result(0, json.dumps({"data": self.data}))
+
+        return answer
+
+    def _patch(self, target: Json, key: str, _argv: list[str], stdin: str | None) -> Result:
+        target.update(json.loads(stdin or "")[key])
+        return Result(0)
+
+    def _await(self, *_unused: object, **_more: object) -> None:
+        mode = json.loads(self.data["config.conf"])["mode"]
+        restarted = self.spec["template"]["metadata"]["annotations"][RESTARTED_AT] != "then"
+        self.rollouts.append((mode, self.spec["minReadySeconds"], restarted))
+        if mode == "nftables" and self.failure:
+            raise self.failure
+
+
+def test_kube_proxy_gets_its_configuration_and_is_restarted_node_by_node(fake, monkeypatch) -> None:
+    proxy = Proxy(fake, monkeypatch)
+    result = fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
     assert result["changes"] == {"kube-proxy": ['+ mode: "nftables"']}
-    (script,) = (argv[2] for argv in fake.ran)
-    assert [step.split()[-2:] for step in script.split(" && ")][1] == ["restart", "daemonset/kube-proxy"]
-    assert fake.given["KubeProxyConfiguration"] == {**PROXY, "mode": "nftables"}
+    assert json.loads(proxy.data["config.conf"]) == {**PROXY, "mode": "nftables"}
+    assert proxy.rollouts == [("nftables", 5, True)]
+    assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
+
+
+def test_a_failed_rollout_of_kube_proxy_is_rolled_back_without_restarting_other_pods(fake, monkeypatch) -> None:
+    proxy = Proxy(fake, monkeypatch, QuorumError("E2761", "no nft"))
+    with pytest.raises(QuorumError, match="E2761 no nft"):
+        fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
+    assert proxy.rollouts == [("nftables", 5, True), ("iptables", 5, False)]
+    assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
+
+
+def test_an_interrupted_rollout_of_kube_proxy_is_rolled_back_by_the_next_run(fake, monkeypatch) -> None:
+    proxy = Proxy(fake, monkeypatch, KilledError())
+    with pytest.raises(KilledError):
+        fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
+    assert list(fake.change(part="unverified")["unverified"]) == ["kube-proxy"]
+    assert proxy.rollouts[1:] == [("iptables", 5, False)]
+    assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
 
 
 def test_a_cluster_without_kube_proxy_gets_none(fake: Fake) -> None:
@@ -382,3 +495,83 @@ def test_an_endpoint_that_is_not_this_clusters_is_refused_before_anything_names_
         fake.change({"controlPlaneEndpoint": NEW}, part=part)
     assert fake.ran == []
     assert fake.host.disk.read(paths.ADMIN_CONF) != KUBELET_CONF
+
+
+@pytest.mark.parametrize(
+    ("broken", "change", "error"),
+    [
+        ("container", (SCHEDULER, {}), r"E2574 kube-scheduler is in CrashLoopBackOff .*unknown flag: --v"),
+        ("unit", ({}, {"maxPods": -1}), r"E2574 the kubelet exited: .*invalid maxPods"),
+        ("lease", ({}, {"maxPods": 50}), r"E2572 .*has not renewed the node's lease"),
+    ],
+)
+def test_a_failure_is_rolled_back_and_has_the_components_reason(fake, broken, change, error) -> None:
+    fake.broken = broken
+    with pytest.raises(QuorumError, match=error):
+        fake.change(*change)
+    assert (fake.files(), fake.changer.unverified()) == (fake.initial, [])
+    assert fake.change()["changed"] is False
+
+
+def test_a_rollback_that_does_not_help_is_reported(fake: Fake) -> None:
+    fake.broken, fake.always_broken = "container", True
+    with pytest.raises(QuorumError, match="E2579"):
+        fake.change(SCHEDULER)
+    assert fake.files() == fake.initial
+
+
+@pytest.mark.parametrize(
+    ("broken", "part", "change"),
+    [("container", "kube-scheduler", (SCHEDULER,)), ("unit", "kubelet", ({}, {"maxPods": 5}))],
+)
+def test_the_run_after_a_kill_rolls_a_bad_change_back(fake, broken, part, change) -> None:
+    fake.broken = fake.killed_at = broken
+    with pytest.raises(KilledError):
+        fake.change(*change)
+    assert fake.changer.running().unverified == [part]
+    assert Path(fake.host.disk.path(f"{journal.PREVIOUS}/{part}")).stat().st_mode & 0o777 == 0o600
+    assert fake.change(part="unverified", check=True)["unverified"] == {part: "pending"}
+    assert fake.files() != fake.initial
+    assert fake.change(part="unverified")["unverified"][part].startswith("rolled back")
+    assert (fake.files(), fake.changer.unverified()) == (fake.initial, [])
+
+
+def test_the_run_after_a_kill_keeps_a_good_change(fake: Fake) -> None:
+    fake.killed_at = "container"
+    with pytest.raises(KilledError):
+        fake.change(SCHEDULER)
+    result = fake.change(SCHEDULER)
+    assert (result["changed"], result["unverified"], result["changes"]) == (True, {"kube-scheduler": "verified"}, {})
+    assert fake.change(SCHEDULER)["changed"] is False
+
+
+def test_a_flag_that_was_never_stored_is_removed_when_the_inventory_drops_it(fake: Fake) -> None:
+    fake.change(SCHEDULER)
+    assert fake.change()["changes"] == {"kube-scheduler": ["- --v=3"]}
+    assert fake.change()["changed"] is False
+
+
+def test_a_manual_change_is_only_dropped_on_request(fake: Fake) -> None:
+    fake.write_pod(pod("kube-scheduler", "--leader-elect=true", "--bind-address=::"))
+    assert fake.change()["changed"] is False
+    with pytest.raises(QuorumError, match=r"E2577 .*--bind-address=::"):
+        fake.change(SCHEDULER, {"maxPods": 50})
+    assert fake.ran == []
+    fake.overwrite = True
+    assert fake.change()["changes"] == {"kube-scheduler": ["- --bind-address=::"]}
+    assert fake.change()["changed"] is False
+
+
+@pytest.mark.parametrize("patched", [False, True], ids=["by the stored configuration", "by kubeadm's dry run"])
+def test_etcd_is_never_started_on_another_directory(fake: Fake, patched: bool) -> None:
+    moved = pod("etcd", "--data-dir=/var/lib/etcd")
+    moved["spec"]["containers"][0]["volumeMounts"] = [{"name": "etcd-data", "mountPath": "/var/lib/etcd"}]
+    moved["spec"]["volumes"] = [{"name": "etcd-data", "hostPath": {"path": "/var/lib/etcd-new"}}]
+    fake.write_pod(moved)
+    if patched:  # a patch that names the directory, and has no effect
+        fake.host.write(f"{lost_data.PATCHES}/etcd.yaml", "path: /var/lib/etcd-new\n")
+    fake.runner.on("systemctl daemon-reload")
+    fake.overwrite = True
+    with pytest.raises(QuorumError, match="E2576"):
+        fake.change()
+    assert (fake.ran, bool(fake.tried)) == ([], patched)

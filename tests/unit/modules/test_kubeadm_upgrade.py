@@ -15,11 +15,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import upgrade as kubeadm_upgrade
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade import upgrade
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
 
 Json = dict[str, Any]
 
@@ -79,6 +80,9 @@ class FakeHost:
             .on("kubeadm version", Result(0, "v1.37.1\n"))
             .on("kubectl get configmap kubeadm-config", self._configmap)
             .on("kubectl get nodes", self._nodes)
+            .on("kubectl get configmap kubeadm-config kubelet-config", self._configmaps)
+            .on("kubectl get configmap cluster-info", Result(0, "{}"))
+            .on("patch --local", self._read_yaml)
         )
         if control_plane:
             self.write_manifests("1.36.3")
@@ -102,6 +106,13 @@ class FakeHost:
     def _configmap(self, _argv: list[str], _stdin: str | None) -> Result:
         text = f"clusterName: kubernetes\nkubernetesVersion: v{self.configured}\n"
         return Result(0, json.dumps({"data": {"ClusterConfiguration": text}}))
+
+    def _configmaps(self, argv: list[str], stdin: str | None) -> Result:
+        stored = {"metadata": {"name": "kubeadm-config"}, **json.loads(self._configmap(argv, stdin).stdout)}
+        return Result(0, json.dumps({"items": [stored]}))
+
+    def _read_yaml(self, argv: list[str], stdin: str | None) -> Result:
+        return Result(0, read_yaml(argv, stdin).stdout.replace("null", "{}"))
 
     def _nodes(self, _argv: list[str], _stdin: str | None) -> Result:
         kubelets = (self.kubelet, self.other_kubelet)
@@ -256,3 +267,31 @@ def test_an_older_kubeadm_is_not_used(tmp_path: Path) -> None:
     host.runner.on("kubeadm version --output=short", Result(0, "v1.36.3\n"))
     with pytest.raises(QuorumError, match=r"E2560 kubeadm here is 1\.36\.3, not 1\.37\.1"):
         host.run(FakeCommand(host))
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+def test_etcd_whose_data_was_moved_by_hand_is_not_upgraded(tmp_path: Path, check_mode: bool) -> None:
+    host = FakeHost(tmp_path)
+    host.stacked()
+    manifest = {"spec": {"containers": [{"command": ["etcd", "--data-dir=/var/lib/etcd/restored"]}]}}
+    (tmp_path / "etc/kubernetes/manifests/etcd.yaml").write_text(json.dumps(manifest))
+    command = FakeCommand(host)
+    with pytest.raises(QuorumError, match="E2576"):
+        host.run(command, check_mode)
+    assert command.ran == []
+
+
+def test_patches_apply_with_external_etcd_too(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    host = FakeHost(tmp_path)
+    (tmp_path / "etc/kubernetes/patches").mkdir()
+    command, given = FakeCommand(host), []
+    monkeypatch.setattr(command, "run", lambda *_unused, config, **_more: given.append(config) or Outcome("success"))
+    host.run(command)
+    assert json.loads(given[0])["apply"]["patches"] == {"directory": "/etc/kubernetes/patches"}
+
+
+def test_no_file_of_the_old_version_is_left_for_a_rollback(tmp_path: Path) -> None:
+    host, journal = FakeHost(tmp_path), Journal(Disk(str(tmp_path)))
+    journal.begin("kube-apiserver", "old")
+    host.run(FakeCommand(host))
+    assert journal.unverified() == []

@@ -32,9 +32,14 @@ with open(sys.argv[1]) as stream:
 call = NAME + (" " + given["state"] if "state" in given else "")
 with open(os.environ["STUB_LOG"], "a") as log:
     log.write(call + (" in " + str(given["timeout"]) if given.get("state") == "ready" else "") + chr(10))
-print(json.dumps({"changed": True, "failed": call == os.environ["STUB_FAILS"], "msg": "E9999 " + call}))
+if given.get("others") or given.get("endpoints"):
+    with open(os.environ["STUB_LOG"], "a") as log:
+        log.write(" ".join([str(given.get("healthy", "to")), *given.get("others", given.get("endpoints"))]) + chr(10))
+print(json.dumps({"ready": "down" not in given.get("others", []), "etcd_endpoints": ["all"],
+                  "changed": True, "failed": call == os.environ["STUB_FAILS"], "msg": "E9999 " + call}))
 """
 MODULES = (
+    "api_server_info",
     "etcd_info",
     "etcd_member",
     "kube_drain",
@@ -183,6 +188,40 @@ def test_nothing_is_waited_for_either_where_it_cannot_leave(run: Run) -> None:
 def test_external_etcd_does_not_notice(run: Run, name: str, other: dict[str, Any]) -> None:
     calls, _ = run(name, **other)
     assert calls == [call for call in expected(name, WORK[name][3]) if not call.startswith("etcd_")]
+
+
+def plan(**addresses: str) -> dict[str, Any]:
+    """A plan with these other control planes, a new one and a worker."""
+    hosts = {
+        name: {"roles": ["control_plane"], "state": "complete" if address else "unknown", "node_ip": address}
+        for name, address in {"cp1": "10.0.0.11", **addresses}.items()
+    }
+    hosts["cp9"] = {"roles": ["control_plane"], "state": "none", "node_ip": "10.0.0.19"}
+    hosts["w1"] = {"roles": ["worker"], "state": "complete", "node_ip": "10.0.0.21"}
+    return {"hosts": hosts}
+
+
+@work
+def test_the_last_ready_api_server_is_not_touched(run: Run, name: str) -> None:
+    calls, _ = run(name, fails="api_server_info", quorum_plan=plan(cp2="10.0.0.12", cp3=""))
+    assert calls == ["api_server_info", "to 10.0.0.12 cp3"]
+
+
+def test_the_only_control_plane_waits_for_no_other(run: Run) -> None:
+    assert run("change", quorum_plan=plan())[0] == expected("change", WORK["change"][3])
+
+
+@pytest.mark.parametrize(("name", "repairs"), [("change", True), ("upgrade", False)])
+def test_only_a_change_asks_the_other_etcd_members_for_a_broken_control_plane(
+    run: Run, name: str, repairs: bool
+) -> None:
+    calls, _ = run(name, quorum_plan=plan(cp2="down"))
+    assert ("False all" in calls) is repairs
+
+
+def test_an_interrupted_change_is_settled_before_the_gates(run: Run) -> None:
+    calls, _ = run("change", quorum_plan={"changes": {"cp1": ["unverified"]}})
+    assert calls == ["kubeadm_config", *expected("change", WORK["change"][3])]
 
 
 def test_the_way_out_and_back_is_written_once() -> None:

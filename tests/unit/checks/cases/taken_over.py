@@ -16,6 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     changed,
     configured,
     fact,
+    repaired,
     reset,
     value,
 )
@@ -68,7 +69,63 @@ def flannel(**found: str) -> Change:
     return lambda made: [one.update(flannel=found) for one in clusters(made)]
 
 
+def move_data(made: World) -> None:
+    """etcd was restored into a new directory, as its documentation describes."""
+    edited("cp2", "etcd", "--data-dir=/var/lib/etcd", "mount /var/lib/etcd-new at /var/lib/etcd")(made)
+
+
+ALWAYS_PULL = edited("cp2", "kube-apiserver", "--enable-admission-plugins=NodeRestriction,AlwaysPullImages")
+KEEP_PULL = args("enable-admission-plugins", value="NodeRestriction,AlwaysPullImages")
+EVENT_TTL = args("event-ttl", value="2h")
+
 WRONG = [
+    Case(
+        "1075",
+        both(
+            value("kube_kubelet_config", {"shutdownGracePeriod": "2m"}),
+            fact("w1", "configuration", "shutdown_limit", {"/usr/lib/systemd/logind.conf.d/unattended.conf": 30}),
+        ),
+        "w1 kube_kubelet_config",
+        "sets InhibitDelayMaxSec to 30 s",
+        living,
+        fix=repaired,
+    ),
+    Case(
+        "1070",
+        both(ALWAYS_PULL, value("kube_apiserver_extra_args", EVENT_TTL)),
+        "cp2 static pod manifests",
+        "AlwaysPullImages); this run would drop those of kube-apiserver",
+        living,
+        fix=value("kube_apiserver_extra_args", [*EVENT_TTL, *KEEP_PULL]),
+    ),
+    Case(
+        "1071",
+        ALWAYS_PULL,
+        "cp2 static pod manifests",
+        "kube-apiserver: --enable-admission-plugins=NodeRestriction,AlwaysPullImages",
+        living,
+        fix=value("kube_apiserver_extra_args", KEEP_PULL),
+    ),
+    Case(
+        "1072",
+        both(
+            move_data,
+            value("kube_cluster_configuration", {"etcd": {"local": {"extraArgs": args("log-level", value="warn")}}}),
+        ),
+        "cp2 etcd's data",
+        "is in /var/lib/etcd-new",
+        living,
+        fix=repaired,
+    ),
+    Case("1073", move_data, "cp2 etcd's data", "is in /var/lib/etcd-new", living, fix=repaired),
+    Case(
+        "1074",
+        configured("etcd", "local", {"dataDir": "/data/etcd"}),
+        "etcd's data",
+        "is in /data/etcd",
+        living,
+        fix=repaired,
+    ),
     Case(
         "1050",
         configured("apiServer", "extraArgs", args("oidc-issuer-url", value="https://login.example.com")),

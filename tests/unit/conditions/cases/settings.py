@@ -36,9 +36,27 @@ def lose(world: World) -> None:
     world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "kept": kept})
 
 
+def runs_with(**found: Any) -> Callable[[World], object]:
+    """Let cp2 report this configuration."""
+
+    def happens(world: World) -> None:
+        world.wanted = world.kept = configuration()
+        world.facts["cp2"]["configuration"] = found
+
+    return happens
+
+
 WORDY = configuration(extraArgs=[{"name": "v", "value": "3"}])
 
 CASES = (
+    Case(
+        "InventoryAgrees",
+        "cp2",
+        "manual changes: --encryption-provider-config=/etc/kubernetes/enc.yaml",
+        runs_with(components={"kube-apiserver": ["--encryption-provider-config=/etc/kubernetes/enc.yaml"]}),
+        WARNING,
+    ),
+    Case("InventoryAgrees", "cp2", "kube-apiserver was interrupted", runs_with(unverified=["kube-apiserver"]), WARNING),
     Case("InventoryAgrees", "", "the cluster does not have: + maxPods: 60", want(configuration(60)), WARNING),
     Case("InventoryAgrees", "cp2", "kube-scheduler does not run with the settings", want(WORDY, WORDY), WARNING),
     Case("InventoryAgrees", "", "does not have the node w9", join, WARNING),

@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""What a host records about changes of its configuration, so that a later run can finish, undo or recognise them."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Sequence
+
+from ..core import paths
+from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..host import files
+
+# Outside the directory of manifests, where the kubelet would run a copy. reset.yml empties kubeadm's directory.
+PREVIOUS = f"{paths.KUBEADM_SCRATCH}/quorum-previous"
+APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
+
+
+class Journal:
+    """The previous content of each part whose change is not verified yet, and the settings that were applied."""
+
+    def __init__(self, disk: Disk) -> None:
+        self._disk = disk
+
+    def unverified(self) -> list[str]:
+        """The parts whose change has begun, and was neither verified nor rolled back."""
+        return [name for name in self._disk.names(PREVIOUS) if not name.startswith(".")]
+
+    def begin(self, part: str, previous: str) -> None:
+        """Save the content of a part before its change. Content that an interrupted run saved stays."""
+        if part not in self.unverified():
+            self._write(f"{PREVIOUS}/{part}", previous)
+
+    def previous(self, part: str) -> str:
+        """The content that `begin` saved."""
+        return self._disk.read(f"{PREVIOUS}/{part}")
+
+    def restore(self, part: str, path: str) -> None:
+        """Write the saved content to `path` in one step. Its mode stays, and so does a symbolic link."""
+        self._write(path, self.previous(part))
+
+    def end(self, part: str) -> None:
+        """Discard the saved content."""
+        self._disk.remove(f"{PREVIOUS}/{part}")
+        self._disk.remove_if_empty(PREVIOUS)
+
+    def applied(self) -> dict[str, list[str]]:
+        """The settings from the inventory that this collection wrote into each manifest."""
+        try:
+            found = json.loads(self._disk.read(APPLIED))
+        except ValueError:
+            return {}
+        return found if isinstance(found, dict) else {}
+
+    def record(self, component: str, settings: Sequence[str]) -> None:
+        """Set what `applied` returns for a component."""
+        self._write(APPLIED, json.dumps({**self.applied(), component: list(dict.fromkeys(settings))}))
+
+    def _write(self, path: str, text: str) -> None:
+        """A new file is private, because a kubeconfig may contain a key."""
+        real = os.path.realpath(self._disk.path(path))
+        try:
+            os.makedirs(os.path.dirname(real), mode=0o700, exist_ok=True)
+            mode = files.read(real).mode or 0o600
+            files.replace(real, text.encode(), lambda new: os.chmod(new, mode))
+        except OSError as error:
+            fix = "make the file system writable or free some space, and run again"
+            raise QuorumError("E2578", f"{path} cannot be written: {error.strerror}", fix) from error

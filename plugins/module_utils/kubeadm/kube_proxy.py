@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Rolls a new configuration out to kube-proxy, node by node, and back if a pod does not work with it."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable
+
+from ..api import rollout
+from ..api.kubectl import Kubectl
+from ..core.errors import QuorumError
+from ..core.module import Json
+from .drift import PROXY_MAP
+from .journal import Journal
+
+NAMESPACE, NAME = "kube-system", "kube-proxy"
+RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+# kube-proxy has no readiness probe. Without this, a pod that crashes at once counts as available and the next one goes.
+MIN_READY_SECONDS = 5
+
+
+class KubeProxy:
+    """The ConfigMap and the DaemonSet. The journal has their previous state until a rollout is verified."""
+
+    def __init__(
+        self,
+        kubectl: Kubectl,
+        journal: Journal,
+        timeout: float,
+        sleep: Callable[[float], None],
+        clock: Callable[[], float],
+    ) -> None:
+        self._kubectl = kubectl
+        self._journal = journal
+        self._timeout = timeout
+        self._sleep = sleep
+        self._clock = clock
+
+    def change(self, data: Json) -> None:
+        """Give the ConfigMap this data and restart the pods. After a failure both are as before."""
+        config_map, daemon_set = (self._kubectl.get(kind, NAME, NAMESPACE) for kind in ("configmap", "daemonset"))
+        if daemon_set is None:  # no pod reads it
+            self._set_data(data)
+            return
+        spec = daemon_set["spec"]
+        previous = {
+            "data": (config_map or {}).get("data") or {},
+            "restarted_at": (spec["template"]["metadata"].get("annotations") or {}).get(RESTARTED_AT),
+            "min_ready": spec.get("minReadySeconds"),
+        }
+        self._journal.begin(PROXY_MAP, json.dumps(previous))
+        try:
+            self._roll_out(data, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
+        except QuorumError as error:
+            try:
+                self.roll_back()
+            except QuorumError as second:
+                seen = f"{error.seen}; the rollback failed too: {second.seen}"
+                raise QuorumError("E2579", seen, "run cluster.yml again, which repeats the rollback") from error
+            fix = "the previous configuration was restored and kube-proxy runs again; correct the setting and run again"
+            raise QuorumError(error.code, error.seen, fix) from error
+        self._finish()
+
+    def roll_back(self) -> None:
+        """Restore the ConfigMap and the pod template, so that only the pods that were restarted are replaced."""
+        previous = self._previous()
+        if self._kubectl.get("daemonset", NAME, NAMESPACE) is None:
+            self._journal.end(PROXY_MAP)
+            return
+        self._roll_out(previous["data"], previous["restarted_at"])
+        self._finish()
+
+    def _roll_out(self, data: Json, restarted_at: str | None) -> None:
+        self._set_data(data)
+        template = {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}
+        self._patch(
+            {"minReadySeconds": max(self._previous()["min_ready"] or 0, MIN_READY_SECONDS), "template": template}
+        )
+        rollout.await_rollout(
+            self._kubectl, rollout.DAEMON_SET, NAMESPACE, NAME, self._timeout, clock=self._clock, sleep=self._sleep
+        )
+
+    def _finish(self) -> None:
+        self._patch({"minReadySeconds": self._previous()["min_ready"]})
+        self._journal.end(PROXY_MAP)
+
+    def _previous(self) -> Json:
+        previous: Json = json.loads(self._journal.previous(PROXY_MAP))
+        return previous
+
+    def _set_data(self, data: Json) -> None:
+        self._kubectl.patch("configmap", NAME, {"data": data}, NAMESPACE, "merge")
+
+    def _patch(self, spec: Json) -> None:
+        self._kubectl.patch("daemonset", NAME, {"spec": spec}, NAMESPACE, "merge")

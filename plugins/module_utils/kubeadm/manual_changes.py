@@ -1,0 +1,284 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Flags and mounts of static pods that somebody changed in the manifest, and the inventory that keeps them; pure.
+
+kubeadm generates a manifest from its configuration and its patches alone, so every rewrite drops a manual change. A
+setting is manual if none of these explains it: kubeadm's defaults, the stored ClusterConfiguration, a patch, or what
+this collection last wrote on the host.
+
+The defaults are a table and not a dry run of kubeadm: during an upgrade the installed kubeadm is not the one that wrote
+the manifests, and a broken control plane cannot read the stored configuration. Tests compare it with kubeadm's output.
+"""
+
+from __future__ import annotations
+
+import json
+import posixpath
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from ..core import paths
+from ..core.addresses import etcd_client_url, etcd_peer_url
+from ..core.errors import QuorumError
+from ..core.module import Json
+from ..etcd import lost_data
+from . import drift
+from .documents import ETCD_CLIENT_PKI, merge
+from .drift import ETCD, Configuration, Running
+
+API_SERVER, CONTROLLER_MANAGER, SCHEDULER = paths.COMPONENTS
+OVERWRITE = "kube_overwrite_manual_changes"
+CLUSTER_VARIABLE = "kube_cluster_configuration"
+FLAG_VARIABLES = {
+    API_SERVER: "kube_apiserver_extra_args",
+    CONTROLLER_MANAGER: "kube_controller_manager_extra_args",
+    SCHEDULER: "kube_scheduler_extra_args",
+}
+
+# cmd/kubeadm/app/phases/{controlplane/manifests,etcd/local}.go. A flag without a value may have any: it is the host's.
+_KUBECONFIGS = "kubeconfig={kubeconfig} authentication-kubeconfig={kubeconfig} authorization-kubeconfig={kubeconfig}"
+_FLAGS = {
+    API_SERVER: """
+        advertise-address secure-port allow-privileged=true authorization-mode=Node,RBAC client-ca-file={pki}/ca.crt
+        enable-admission-plugins=NodeRestriction enable-bootstrap-token-auth=true
+        etcd-servers={etcd_servers} etcd-cafile={etcd_ca} etcd-certfile={etcd_cert} etcd-keyfile={etcd_key}
+        kubelet-client-certificate={pki}/apiserver-kubelet-client.crt
+        kubelet-client-key={pki}/apiserver-kubelet-client.key
+        kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname
+        proxy-client-cert-file={pki}/front-proxy-client.crt proxy-client-key-file={pki}/front-proxy-client.key
+        requestheader-allowed-names=front-proxy-client requestheader-client-ca-file={pki}/front-proxy-ca.crt
+        requestheader-extra-headers-prefix=X-Remote-Extra- requestheader-group-headers=X-Remote-Group
+        requestheader-username-headers=X-Remote-User service-account-issuer=https://kubernetes.default.svc.{domain}
+        service-account-key-file={pki}/sa.pub service-account-signing-key-file={pki}/sa.key
+        service-cluster-ip-range={services} tls-cert-file={pki}/apiserver.crt tls-private-key-file={pki}/apiserver.key
+    """,
+    # With an external CA the signing files are empty.
+    CONTROLLER_MANAGER: _KUBECONFIGS
+    + """
+        allocate-node-cidrs=true bind-address=127.0.0.1 client-ca-file={pki}/ca.crt cluster-cidr={pods}
+        cluster-name={name} cluster-signing-cert-file={pki}/ca.crt cluster-signing-key-file={pki}/ca.key
+        cluster-signing-cert-file= cluster-signing-key-file= controllers=*,bootstrapsigner,tokencleaner
+        leader-elect=true requestheader-client-ca-file={pki}/front-proxy-ca.crt root-ca-file={pki}/ca.crt
+        service-account-private-key-file={pki}/sa.key service-cluster-ip-range={services}
+        use-service-account-credentials=true
+    """,
+    SCHEDULER: _KUBECONFIGS + " bind-address=127.0.0.1 leader-elect=true",
+    # The experimental flags are those for etcd 3.5.
+    ETCD: """
+        name initial-cluster initial-cluster-state data-dir={data} client-cert-auth=true peer-client-cert-auth=true
+        advertise-client-urls={client_url} listen-client-urls=https://{loopback}:2379,{client_url}
+        initial-advertise-peer-urls={peer_url} listen-peer-urls={peer_url} listen-metrics-urls=http://{loopback}:2381
+        cert-file={pki}/etcd/server.crt key-file={pki}/etcd/server.key trusted-ca-file={pki}/etcd/ca.crt
+        peer-cert-file={pki}/etcd/peer.crt peer-key-file={pki}/etcd/peer.key peer-trusted-ca-file={pki}/etcd/ca.crt
+        snapshot-count=10000 feature-gates=InitialCorruptCheck=true watch-progress-notify-interval=5s
+        experimental-initial-corrupt-check=true experimental-watch-progress-notify-interval=5s
+    """,
+}
+# controlplane/volumes.go. Each path is mounted at the same path, some only if the host has them.
+_CA_DIRECTORIES = """
+    {pki} /etc/ssl/certs /etc/pki /etc/pki/ca-trust /etc/pki/tls/certs /etc/ca-certificates /usr/share/ca-certificates
+    /usr/local/share/ca-certificates
+"""
+_MOUNTS = {
+    API_SERVER: _CA_DIRECTORIES + " {etcd_directories}",
+    CONTROLLER_MANAGER: _CA_DIRECTORIES + " {kubeconfig} {flex_volumes}",
+    SCHEDULER: "{kubeconfig}",
+    ETCD: "{data} {pki}/etcd",
+}
+_DATA_DIRECTORY = ("etcd", "local", "dataDir")
+_FLEX_VOLUMES = "/usr/libexec/kubernetes/kubelet-plugins/volume/exec"
+
+
+@dataclass(frozen=True)
+class MovedData:
+    """etcd's data is in the host directory `actual`, and a manifest from kubeadm would use `generated`."""
+
+    actual: str
+    generated: str
+
+
+def find(running: Running, stored: Configuration, wanted: Configuration | None = None) -> dict[str, list[str]]:
+    """The manual settings of each static pod, without those that `wanted` has too. None if nothing is stored."""
+    found = {}
+    for name, settings in running.components.items() if stored.cluster else ():
+        defaults = _defaults(name, running, stored.cluster)
+        known = [
+            *drift.component_settings(stored.cluster, name),
+            *(drift.component_settings(wanted.cluster, name) if wanted else ()),
+            *running.applied.get(name, ()),
+            *running.patched.get(name, ()),
+        ]
+        explained = {drift.meaning(one) for one in (*known, *defaults.settings)}
+        found[name] = [
+            one
+            for one in dict.fromkeys(settings)
+            if drift.meaning(one) not in explained and drift.flag_name(one) not in defaults.any_value
+        ]
+    return {name: settings for name, settings in found.items() if settings}
+
+
+def host_changes(
+    running: Running, stored: Configuration, wanted: Configuration, overwrite: bool
+) -> dict[str, list[str]]:
+    """`drift.host_changes`; with `overwrite` the manual settings are removed too, but etcd's data never moves."""
+    changes = drift.host_changes(running, stored, wanted)
+    manual = find(running, stored, wanted) if overwrite else {}
+    if moved_data(running, stored):
+        manual.pop(ETCD, None)
+    for name, settings in manual.items():
+        changes[name] = [*(f"- {one}" for one in settings), *changes.get(name, ())]
+    return {**{name: changes[name] for name in drift.COMPONENTS if name in changes}, **changes}
+
+
+def moved_data(running: Running, stored: Configuration) -> MovedData | None:
+    """Whether a manifest from the stored configuration would start the etcd member on another directory."""
+    settings, manual = running.components.get(ETCD, ()), find(running, stored).get(ETCD, ())
+    if not manual:
+        return None
+    # What is left after a rewrite. The last flag counts, and the last mount at a path.
+    directory = data_directory(stored.cluster)
+    rewritten = [f"--data-dir={directory}", drift.mount(directory, directory, False)]
+    rewritten += [*drift.component_settings(stored.cluster, ETCD), *(one for one in settings if one not in manual)]
+    places = zip(etcd_directories(settings), etcd_directories(rewritten))
+    return next((MovedData(actual, generated) for actual, generated in places if actual != generated), None)
+
+
+def refuse_moved_data(moved: MovedData | None) -> None:
+    """Raise QuorumError if the data was moved. etcd would start on old data, or on none."""
+    if moved:
+        seen = f"etcd's data is in {moved.actual}, and kubeadm's new manifest would use {moved.generated}"
+        raise QuorumError(
+            "E2576", seen, f"keep the volume with a kubeadm patch in {lost_data.PATCHES}, or move the data"
+        )
+
+
+def data_directory(cluster: Json) -> str:
+    """etcd's `dataDir` in a ClusterConfiguration."""
+    return posixpath.normpath(drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA)
+
+
+def etcd_directories(settings: Sequence[str]) -> tuple[str, str]:
+    """The host directories of the data and of the write-ahead log of an etcd member with these settings."""
+    mounts = {one.path: one.host_path for one in map(drift.parse_mount, settings) if one and one.host_path}
+    data = drift.flag_value(settings, "data-dir") or paths.ETCD_DATA
+    wal = drift.flag_value(settings, "wal-dir") or f"{data}/{lost_data.WAL}"
+    return lost_data.on_host(data, mounts), lost_data.on_host(wal, mounts)
+
+
+def is_default_flag(setting: str) -> bool:
+    """Whether kubeadm writes a flag of this name for any component."""
+    return drift.flag_name(setting) in {one.partition("=")[0] for flags in _FLAGS.values() for one in flags.split()}
+
+
+def describe(manual: Mapping[str, Sequence[str]]) -> str:
+    """The settings in one line, by component."""
+    return "; ".join(f"{name}: {', '.join(settings)}" for name, settings in manual.items())
+
+
+@dataclass(frozen=True)
+class _Defaults:
+    settings: Sequence[str]
+    any_value: Sequence[str]
+
+
+def _defaults(name: str, running: Running, cluster: Json) -> _Defaults:
+    values = _values(name, running, cluster)
+    flags = [one.format(**values) for one in _FLAGS[name].split()]
+    any_value = [one for one in flags if "=" not in one]
+    arguments = drift.at(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS)) or []
+    any_value += [one.get("name") for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
+    if values["etcd_ca"].startswith(ETCD_CLIENT_PKI):
+        any_value.append("etcd-servers")  # the inventory's group etcd decides
+    directories = _MOUNTS[name].format(**values).split()
+    writable = [one for one in directories if name == ETCD or one == values["flex_volumes"]]
+    mounts = [drift.mount(one, one, one not in writable) for one in directories]
+    return _Defaults([*(f"--{one}" for one in flags if "=" in one), *mounts, lost_data.MOUNT], any_value)
+
+
+def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
+    """What the tables refer to."""
+    pki = cluster.get("certificatesDir") or paths.PKI
+    network, external = cluster.get("networking") or {}, drift.at(cluster, drift.EXTERNAL_ETCD) or {}
+    address = drift.flag_value(running.components.get(API_SERVER, ()), "advertise-address")
+    loopback = "[::1]" if ":" in address else "127.0.0.1"
+    local_url = drift.flag_value(drift.component_settings(cluster, ETCD), "advertise-client-urls")
+    flex_volumes = drift.flag_value(drift.component_settings(cluster, name), "flex-volume-plugin-dir")
+    files = [external.get(key) or "" for key in ("caFile", "certFile", "keyFile")]
+    return {
+        "pki": pki,
+        "kubeconfig": f"{paths.KUBERNETES}/{name.partition('-')[2]}.conf",
+        "name": cluster.get("clusterName") or "kubernetes",
+        "pods": network.get("podSubnet") or "",
+        "services": network.get("serviceSubnet") or "10.96.0.0/12",
+        "domain": network.get("dnsDomain") or "cluster.local",
+        "flex_volumes": flex_volumes or _FLEX_VOLUMES,
+        "data": drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA,
+        "loopback": loopback,
+        "client_url": etcd_client_url(address),
+        "peer_url": etcd_peer_url(address),
+        "etcd_servers": ",".join(external.get(drift.ENDPOINTS) or []) or local_url or f"https://{loopback}:2379",
+        "etcd_ca": files[0] or f"{pki}/etcd/ca.crt",
+        "etcd_cert": files[1] or f"{pki}/apiserver-etcd-client.crt",
+        "etcd_key": files[2] or f"{pki}/apiserver-etcd-client.key",
+        "etcd_directories": " ".join(posixpath.dirname(one) for one in files),
+    }
+
+
+def needs_patch(name: str, setting: str) -> bool:
+    """Whether ClusterConfiguration cannot express a setting: it only has hostPath volumes, and none for etcd."""
+    mount = drift.parse_mount(setting)
+    return mount is not None and (name == ETCD or not mount.host_path)
+
+
+def inventory_lines(manual: Mapping[str, Sequence[str]], running: Running, variables: Mapping[str, Any]) -> list[str]:
+    """A line of YAML for each variable that keeps these settings. It includes what the variable has in `variables`."""
+    values: Json = {}
+    for name, settings in manual.items():
+        for key, identity, entries in _entries(name, settings, running.components[name]):
+            path = (*drift.COMPONENTS[name], key)
+            cluster = values.get(CLUSTER_VARIABLE, variables.get(CLUSTER_VARIABLE)) or {}
+            present = drift.at(cluster, path)
+            # A list in kube_cluster_configuration replaces the one from the component's own variable.
+            if key == drift.ARGUMENTS and name in FLAG_VARIABLES and present is None:
+                values[FLAG_VARIABLES[name]] = _replaced(variables.get(FLAG_VARIABLES[name]), entries, identity)
+            else:
+                nested: Any = _replaced(present, entries, identity)
+                for part in reversed(path):
+                    nested = {part: nested}
+                values[CLUSTER_VARIABLE] = merge(cluster, nested)
+    return [f"{name}: {json.dumps(value)}" for name, value in values.items()]
+
+
+def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Iterator[tuple[str, str, list[Json]]]:
+    """The list in ClusterConfiguration, the key that identifies its entries, and the entries for these settings."""
+    # An entry replaces kubeadm's default, so a flag that is repeated needs all of its values.
+    names = {drift.flag_name(one) for one in manual} - {""}
+    flags = [one for one in settings if drift.flag_name(one) in names]
+    if flags:
+        arguments = [
+            {"name": drift.flag_name(one), "value": drift.flag_value([one], drift.flag_name(one))} for one in flags
+        ]
+        yield drift.ARGUMENTS, "name", arguments
+    mounts = [drift.parse_mount(one) for one in manual if not needs_patch(name, one)]
+    volumes = [
+        {"name": _volume_name(one.path), "hostPath": one.host_path, "mountPath": one.path, "readOnly": one.read_only}
+        for one in mounts
+        if one
+    ]
+    if volumes:
+        yield drift.VOLUMES, "mountPath", volumes
+
+
+def _volume_name(path: str) -> str:
+    """A name from the path. A volume only replaces one of kubeadm's if it has the same name."""
+    own = {paths.PKI: "k8s-certs", "/etc/ssl/certs": "ca-certs", _FLEX_VOLUMES: "flexvolume-dir"}
+    own.update(dict.fromkeys(paths.CONTROL_PLANE_CONFS, "kubeconfig"))
+    return own.get(path) or re.sub(r"[^a-z0-9]+", "-", path.lower())[-63:].strip("-") or "root"
+
+
+def _replaced(present: Any, entries: Sequence[Json], identity: str) -> list[Json]:
+    replaced = {one[identity] for one in entries}
+    return [*(one for one in present or [] if one.get(identity) not in replaced), *entries]

@@ -1,0 +1,139 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Waits until a static pod or the kubelet works after a change, and fails early, with its own reason, if it crashes."""
+
+from __future__ import annotations
+
+import contextlib
+import http.client
+import json
+import re
+from collections.abc import Callable, Sequence
+from datetime import datetime, timezone
+
+from ..api import heartbeats, nodes
+from ..api.kubectl import Kubectl
+from ..core import last_words, paths
+from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..core.module import Json
+from ..core.runner import Runner
+from ..core.waiter import wait_until
+from ..host import services
+from . import crashes, disk_facts, drift, kubelet, static_pods
+
+KUBELET_UNIT = "kubelet.service"
+# A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
+KUBELET_SETTLE_SECONDS = 5.0
+REQUEST_SECONDS = 5
+
+# A component also exits if its predecessor still has the port, or if etcd or the API server is not back yet.
+_TRANSIENT = re.compile(
+    r"address already in use|connection refused|deadline exceeded|timed out|leader ?election lost", re.IGNORECASE
+)
+_KILLED = (137, 143)
+TRANSIENT_RESTARTS = 3
+
+
+def is_crash_loop(restarts: int, exit_code: int, reason: str) -> bool:
+    """Whether a container that has just exited will not come up. The kubelet's first restart has no back-off."""
+    transient = exit_code in (0, *_KILLED) or bool(_TRANSIENT.search(reason))
+    return restarts >= (TRANSIENT_RESTARTS if transient else 1)
+
+
+def renewed_at(lease: Json | None) -> float:
+    """When a node's lease was renewed, in epoch seconds of that node's clock; 0 if it never was."""
+    text = ((lease or {}).get("spec") or {}).get("renewTime")
+    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%fZ").replace(tzinfo=timezone.utc).timestamp() if text else 0.0
+
+
+class Verifier:
+    """Observes this host. Its methods raise E2574 after a crash and E2572 after `timeout` seconds, without a fix."""
+
+    def __init__(
+        self, runner: Runner, disk: Disk, timeout: float, sleep: Callable[[float], None], clock: Callable[[], float]
+    ) -> None:
+        self._runner = runner
+        self._disk = disk
+        self._timeout = timeout
+        self._sleep = sleep
+        self._clock = clock
+        self._kubectl = Kubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=0)
+
+    def static_pod(self, name: str) -> None:
+        """Wait until a component serves with its manifest. Containers that are older than the file do not count."""
+        text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
+        if not text:
+            raise QuorumError("E2572", f"{paths.manifest(name)} is empty")
+        (manifest,) = self._kubectl.yaml_to_json([text])
+        try:
+            self._wait(lambda: self._pod_lacks(name, manifest, since), 0.5)
+        except QuorumError as error:
+            container = self._container(name, since) if error.code == "E2572" else None
+            logged = self._exit(container)[1] if container else ""
+            if not logged:
+                raise
+            raise QuorumError("E2572", f"{error.seen}; its log says: {logged}") from error
+
+    def node_is_ready(self) -> bool:
+        """Whether the API reports this node as Ready."""
+        with contextlib.suppress(QuorumError):
+            node = self._kubectl.get("node", disk_facts.read(self._disk).node_name)
+            return bool(node and nodes.summary(node)["ready"])
+        return False
+
+    def kubelet(self, ready: bool) -> None:
+        """Wait until the running kubelet is healthy and has renewed the node's lease; with `ready`, also for that."""
+        self._sleep(KUBELET_SETTLE_SECONDS)
+        self._wait(lambda: self._kubelet_lacks(ready), 1.0)
+
+    def _wait(self, lacks: Callable[[], list[str]], interval: float) -> None:
+        wait_until(lacks, list, self._timeout, "E2572", "", interval, self._clock, self._sleep)
+
+    def _pod_lacks(self, name: str, manifest: Json, since: float) -> list[str]:
+        container = self._container(name, since)
+        state = container.get("state") if container else ""
+        if container and state == "CONTAINER_EXITED":
+            restarts, (exit_code, reason) = int(container["metadata"].get("attempt") or 0), self._exit(container)
+            if is_crash_loop(restarts, exit_code, reason):
+                raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}")
+        try:
+            return kubelet.not_serving(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
+        except (OSError, ValueError, http.client.HTTPException) as error:
+            # The kubelet needs the API server to authorize the request.
+            serves = state == "CONTAINER_RUNNING" and kubelet.answers(manifest, name)
+            return [] if serves else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
+
+    def _container(self, name: str, since: float) -> Json | None:
+        """The newest container of a component, if it was created after `since`."""
+        listed = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
+        found: Sequence[Json] = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
+        newest = max(found, key=lambda one: int(one.get("createdAt") or 0), default=None)
+        return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
+
+    def _exit(self, container: Json) -> tuple[int, str]:
+        """A container's exit code, and the most telling line of its log, else the runtime's message."""
+        shown = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
+        try:
+            status = json.loads(shown.stdout)["status"]
+        except (ValueError, KeyError):
+            return 0, ""  # the kubelet has removed it
+        logged = last_words.of(crashes.log_lines(self._disk.tail(str(status.get("logPath") or ""))))
+        return int(status.get("exitCode") or 0), logged or last_words.plain(str(status.get("message") or ""))
+
+    def _kubelet_lacks(self, ready: bool) -> list[str]:
+        shown = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
+        if {"SubState=auto-restart", "SubState=failed"}.intersection(shown.split()):
+            raise QuorumError("E2574", f"the kubelet exited: {services.last_said(self._runner, 'kubelet')}")
+        reason = kubelet.unhealthy(self._disk)
+        if reason:
+            return [f"the kubelet is not healthy: {reason}"]
+        started_at = services.parse_show(shown, services.boot_time()).started_at
+        try:
+            lease = self._kubectl.get("lease", disk_facts.read(self._disk).node_name, heartbeats.NAMESPACE)
+        except QuorumError as error:
+            return [f"the node's lease cannot be read: {error.seen}"]
+        if not started_at or renewed_at(lease) <= started_at:
+            return ["the kubelet has not renewed the node's lease since it started"]
+        return ["the node is NotReady"] if ready and not self.node_is_ready() else []

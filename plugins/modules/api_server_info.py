@@ -1,0 +1,115 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Module quorum.kubernetes.api_server_info."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: api_server_info
+short_description: Wait until this host's API server is not the last ready one
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs on a control plane before its API server is restarted. Changes nothing.
+  - Returns as soon as another API server is ready, and at once if this one is not, because no request is lost then.
+options:
+  others:
+    description: Addresses of the other control planes. Their API servers have the same port as this one.
+    type: list
+    elements: str
+    required: true
+  timeout:
+    description: Seconds to wait.
+    type: int
+    default: 300
+attributes:
+  check_mode:
+    support: full
+    description: Checks once, and fails as a real run would.
+  diff_mode:
+    support: none
+    description: There is nothing to show.
+"""
+
+EXAMPLES = r"""
+- name: Wait until another API server is ready
+  quorum.kubernetes.api_server_info:
+    others: [10.0.0.12, 10.0.0.13]
+"""
+
+RETURN = r"""
+ready:
+  description: Whether this host's API server is ready.
+  returned: success
+  type: bool
+etcd_endpoints:
+  description: The client URLs of stacked etcd on this host and on the others, for use while the local member is down.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import time
+from collections.abc import Callable
+from functools import partial
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.core import paths
+from ..module_utils.core.addresses import etcd_client_url
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Json, finish
+from ..module_utils.core.threads import parallel
+from ..module_utils.core.waiter import wait_until
+from ..module_utils.kubeadm import cluster_facts, disk_facts
+
+PROBE_SECONDS = 15.0
+FIX = "repair another control plane first; check.yml shows what is wrong with them"
+
+
+def run(
+    params: Json,
+    check_mode: bool,
+    disk: Disk,
+    sleep: Callable[[float], None] = time.sleep,
+    clock: Callable[[], float] = time.monotonic,
+) -> Json:
+    """The module's result. Raises QuorumError if this stays the last ready API server."""
+    api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST))
+    if api is None:
+        raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+    own, port = api
+    others = [one for one in params["others"] if one != own]
+    ca_path = disk.path(paths.CA_CERTIFICATE)
+    probes = {one: partial(cluster_facts.readyz, one, port, ca_path) for one in (own, *others)}
+
+    def lacks(reasons: Json) -> list[str]:
+        if reasons[own] or not others or not all(reasons[one] for one in others):
+            return []
+        return [
+            "this is the last ready API server, and is not restarted",
+            *(f"{one}: {reasons[one]}" for one in others),
+        ]
+
+    observe = partial(parallel, probes, PROBE_SECONDS, "timed out")
+    reasons = wait_until(observe, lacks, 0 if check_mode else params["timeout"], "E2580", FIX, 1.0, clock, sleep)
+    return {"changed": False, "ready": not reasons[own], "etcd_endpoints": list(map(etcd_client_url, probes))}
+
+
+def main() -> None:
+    """Entry point."""
+    module = AnsibleModule(
+        argument_spec={
+            "others": {"type": "list", "elements": "str", "required": True},
+            "timeout": {"type": "int", "default": 300},
+        },
+        supports_check_mode=True,
+    )
+    finish(module, lambda: run(module.params, module.check_mode, Disk()))
+
+
+if __name__ == "__main__":
+    main()
