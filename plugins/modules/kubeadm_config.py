@@ -285,7 +285,7 @@ class Host:
             else:
                 self._replace(part, restore)
         except QuorumError as error:
-            seen = f"{cause.seen}; the rollback of {path} failed too: {error.seen}"
+            seen = f"{cause.seen}; the rollback failed too: {error.seen}"
             fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
             raise QuorumError("E2579", seen, fix) from error
         finally:
@@ -401,8 +401,7 @@ class Host:
 
 def rolled_back(error: QuorumError) -> QuorumError:
     """The error of a change after its rollback."""
-    fix = error.fix or "correct the setting and run again"
-    return QuorumError(error.code, f"{error.seen}; the previous file was restored and works", fix)
+    return QuorumError(error.code, f"{error.seen}; the previous file was restored and works", error.fix)
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Json:

@@ -94,6 +94,8 @@ def _manual(context: Context, host: str, manual: dict[str, list[str]], rewritten
         return
     dropped = [name for name in manual if name in rewritten]
     named = f"have manual changes ({last_words.visible(manual_changes.describe(manual))})"
+    if API_SERVER in manual and not context.facts[host].api_ready:
+        named += " and the API server is not ready"
     fix = _how_to_keep(context, host, manual)
     if dropped:
         yield Finding("1070", _MANIFESTS, "", f"{named}; this run would drop those of {', '.join(dropped)}", fix, host)

@@ -27,6 +27,7 @@ KUBELET_UNIT = "kubelet.service"
 # A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
 KUBELET_SETTLE_SECONDS = 5.0
 REQUEST_SECONDS = 5
+FIX = "correct the setting and run again"
 
 # A component also exits if its predecessor still has the port, or if etcd or the API server is not back yet.
 _TRANSIENT = re.compile(
@@ -49,7 +50,7 @@ def renewed_at(lease: Json | None) -> float:
 
 
 class Verifier:
-    """Observes this host. Its methods raise E2574 after a crash and E2572 after `timeout` seconds, without a fix."""
+    """Observes this host. Its methods raise E2574 after a crash and E2572 after `timeout` seconds."""
 
     def __init__(
         self, runner: Runner, disk: Disk, timeout: float, sleep: Callable[[float], None], clock: Callable[[], float]
@@ -65,7 +66,7 @@ class Verifier:
         """Wait until a component serves with its manifest. Containers that are older than the file do not count."""
         text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
         if not text:
-            raise QuorumError("E2572", f"{paths.manifest(name)} is empty")
+            raise QuorumError("E2572", f"the manifest of the component {name} is empty", FIX)
         (manifest,) = self._kubectl.yaml_to_json([text])
         try:
             self._wait(lambda: self._pod_lacks(name, manifest, since), 0.5)
@@ -74,7 +75,7 @@ class Verifier:
             logged = self._exit(container)[1] if container else ""
             if not logged:
                 raise
-            raise QuorumError("E2572", f"{error.seen}; its log says: {logged}") from error
+            raise QuorumError("E2572", f"{error.seen}; the component logged: {logged}", FIX) from error
 
     def node_is_ready(self) -> bool:
         """Whether the API reports this node as Ready."""
@@ -89,7 +90,7 @@ class Verifier:
         self._wait(lambda: self._kubelet_lacks(ready), 1.0)
 
     def _wait(self, lacks: Callable[[], list[str]], interval: float) -> None:
-        wait_until(lacks, list, self._timeout, "E2572", "", interval, self._clock, self._sleep)
+        wait_until(lacks, list, self._timeout, "E2572", FIX, interval, self._clock, self._sleep)
 
     def _pod_lacks(self, name: str, manifest: Json, since: float) -> list[str]:
         container = self._container(name, since)
@@ -97,7 +98,7 @@ class Verifier:
         if container and state == "CONTAINER_EXITED":
             restarts, (exit_code, reason) = int(container["metadata"].get("attempt") or 0), self._exit(container)
             if is_crash_loop(restarts, exit_code, reason):
-                raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}")
+                raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}", FIX)
         try:
             return kubelet.not_serving(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
         except (OSError, ValueError, http.client.HTTPException) as error:
@@ -125,7 +126,7 @@ class Verifier:
     def _kubelet_lacks(self, ready: bool) -> list[str]:
         shown = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
         if {"SubState=auto-restart", "SubState=failed"}.intersection(shown.split()):
-            raise QuorumError("E2574", f"the kubelet exited: {services.last_said(self._runner, 'kubelet')}")
+            raise QuorumError("E2574", f"the kubelet crashed: {services.last_said(self._runner, 'kubelet')}", FIX)
         reason = kubelet.unhealthy(self._disk)
         if reason:
             return [f"the kubelet is not healthy: {reason}"]

@@ -275,7 +275,7 @@ def test_the_kubelet_tells_of_a_component_whose_end_keeps_it_from_asking_who_may
 
     monkeypatch.setattr(kubelet, "pods", pods)
     fake.broken = "kube-scheduler"
-    with pytest.raises(QuorumError, match="E2572 .*kube-scheduler is not ready with its new settings"):
+    with pytest.raises(QuorumError, match=r"E2572 .*kube-scheduler is not ready with its new settings"):
         fake.change(SCHEDULER)
 
 
@@ -501,7 +501,7 @@ def test_an_endpoint_that_is_not_this_clusters_is_refused_before_anything_names_
     ("broken", "change", "error"),
     [
         ("container", (SCHEDULER, {}), r"E2574 kube-scheduler is in CrashLoopBackOff .*unknown flag: --v"),
-        ("unit", ({}, {"maxPods": -1}), r"E2574 the kubelet exited: .*invalid maxPods"),
+        ("unit", ({}, {"maxPods": -1}), r"E2574 the kubelet crashed: .*invalid maxPods"),
         ("lease", ({}, {"maxPods": 50}), r"E2572 .*has not renewed the node's lease"),
     ],
 )
