@@ -78,6 +78,7 @@ MEANINGS = {
     "E2571": "kubeadm cannot write the changed settings.",
     "E2572": "A component did not work with its new settings in time.",
     "E2575": "The endpoint to which the cluster is to move does not answer, or is another cluster's.",
+    "E2574": "A component crashed with its new settings.",
     "E2573": "systemd does not restart the kubelet with its new settings.",
 }
 """The one thing that a code means, where its texts differ or name only the command that failed."""

@@ -3,7 +3,9 @@
 
 # One at a time: its static pods restart, also etcd, and the others must be healthy meanwhile.
 - name: Change living control planes
-  hosts: "{{ groups['quorum_change_control_plane'] | default([]) }}"
+  hosts: >-
+    {{ hostvars[groups['quorum_change_control_plane'][0]].quorum_plan.change_order
+       | select('in', groups['quorum_change_control_plane']) if groups['quorum_change_control_plane'] | default([]) else [] }}
   gather_facts: false
   become: true
   any_errors_fatal: true

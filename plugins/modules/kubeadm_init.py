@@ -121,7 +121,7 @@ def run(params: Json, plan: kubeadm_init.InitPlan, disk: Disk, long_command: Lon
     wanted = params["documents"]
     if local_etcd:
         lost_data.prepare(disk)
-        wanted = lost_data.with_patches(wanted)
+    wanted = lost_data.with_existing_patches(disk, wanted)
     ignore = lost_data.ignored(params["ignore_preflight_errors"], plan.ignore)
     for argv, content in (
         (kubeadm_init.command(long_command.config_path, ignore), wanted),

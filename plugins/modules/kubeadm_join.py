@@ -222,7 +222,8 @@ def run(
         params["endpoint"],
         params["certificate_key"],
     )
-    text = documents.to_text(lost_data.with_patches(wanted) if has_member else wanted)
+    patched = has_member or (bool(params["certificate_key"]) and disk.exists(lost_data.PATCHES))
+    text = documents.to_text(lost_data.with_patches(wanted) if patched else wanted)
     more = [lost_data.PREFLIGHT_CHECK] if has_member else []
     ignore = lost_data.ignored(params["ignore_preflight_errors"], more)
     argv = ["kubeadm", "join", f"--config={long_command.config_path}"]

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Mapping
 
 from ..core import versions
 from ..core.addresses import ETCD_CLIENT_PORT
-from ..core.paths import ETCD_DATA
+from ..core.paths import API_SERVER, ETCD_DATA
 from ..etcd import lost_data
 from ..inventory.model import parse_networks
 from ..inventory.values import show
 from ..kubeadm.documents import CRI_SOCKET, DUAL_STACK_MASKS, find
+from ..kubeadm.drift import flag_value
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, WORKER
 from ..plan import changes, cluster, documents
 from ..plan import images as plan_images
@@ -43,7 +44,8 @@ def api_answers(context: Context) -> Iterator[Finding]:
     """At least one API server of an existing cluster answers, so that hosts can join."""
     existing = context.existing()
     answers = any(context.facts[host].api_ready for host in existing)
-    if existing and not (answers or context.maintains or context.moved()):
+    rolls_back = context.purpose == BUILD and any(changes.running(context.facts[host]).unverified for host in existing)
+    if existing and not (answers or rolls_back or context.maintains or context.moved()):
         wrong = f"exists on {', '.join(existing)}, but no API server answers"
         fix = "look at kubelet and containers there (journalctl -u kubelet, crictl ps -a), or use restore.yml"
         yield Finding("1013", "cluster", "", wrong, fix)
@@ -234,9 +236,8 @@ def same_port(context: Context) -> Iterator[Finding]:
     """The port of the API servers stays. It is in the manifests and kubeconfigs of every control plane."""
     port = str(context.inventory.number("kube_api_port"))
     for host in context.existing():
-        own = context.facts[host]
-        owner = own.ports.get(port)
-        if own.api_ready and own.ports and (owner is None or text(owner, "process") != "kube-apiserver"):
+        settings = changes.running(context.facts[host]).components.get(API_SERVER, ())
+        if flag_value(settings, "secure-port") not in ("", port):
             wrong = f"is not the port of the API server that runs on {host}"
             fix = "write the port again that the cluster was made with"
             yield about(context.inventory, "1026", "kube_api_port", wrong, fix)

@@ -323,6 +323,12 @@ CATALOGUE: dict[str, Entry] = {
     "1056": _warning("The cluster uses external etcd that this collection did not set up."),
     "1057": _warning("The kubelet of a node is older than the cluster."),
     "1060": _warning("The cluster has NetworkPolicies, and nothing enforces them."),
+    "1070": _error("The run would drop manual changes of a static pod manifest.", "kube_overwrite_manual_changes"),
+    "1071": _warning("A static pod manifest has manual changes."),
+    "1072": _error("The run would start an etcd member on another directory than the one with its data."),
+    "1073": _warning("An etcd member's data was moved by a manual change of its manifest."),
+    "1074": _warning("kubeadm's configuration has another etcd data directory than /var/lib/etcd."),
+    "1075": _warning("systemd-logind does not delay a shutdown for as long as the kubelet's shutdownGracePeriod."),
 }
 """Entries by code."""
 

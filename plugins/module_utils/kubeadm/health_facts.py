@@ -38,6 +38,7 @@ from . import (
     kubelet,
     network_facts,
 )
+from .host_facts import configuration as host_configuration
 from .host_facts import kubeadm_facts
 
 UNITS = ("containerd", "kubelet", "haproxy", "keepalived", "etcd")
@@ -119,6 +120,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         jobs["endpoint"] = lambda: endpoint(on_disk.server, disk)
     if on_disk.api:
         jobs.update(cluster(runner, disk, on_disk.api, asked))
+        jobs["configuration"] = lambda: host_configuration(runner, disk)
         jobs["signer"] = lambda: hashlib.sha256(disk.read(f"{paths.PKI}/sa.pub").strip().encode()).hexdigest()
         jobs["backup"] = lambda: upkeep.newest_backup(disk, asked.backups)
     if disk.filled(f"{paths.ETCD_DATA}/member/snap/db"):

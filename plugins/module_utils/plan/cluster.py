@@ -407,5 +407,6 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
         "hosts": {host: cluster.host(host) for host in inventory.hosts},
         "changes": changing,
+        "change_order": plan_changes.control_plane_order(inventory, facts),
         "postponed": sorted(changing) if replaced else [],
     }

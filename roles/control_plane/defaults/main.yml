@@ -5,6 +5,7 @@ control_plane_node_ip: "{{ quorum_host.node_ip | default('') }}"
 control_plane_node_ips: "{{ quorum_host.node_ips | default([]) }}"
 control_plane_schedulable: "{{ quorum_host.schedulable | default(false) }}"
 control_plane_restarts: "{{ __control_plane_changes | reject('equalto', 'apiserver.crt') | list | length > 0 }}"
+control_plane_overwrite_manual_changes: "{{ kube_overwrite_manual_changes }}"
 control_plane_clean: "{{ quorum_host.clean | default(false) }}"
 control_plane_forget_member: "{{ quorum_host.forget_member | default(control_plane_clean) }}"
 control_plane_join_as: worker

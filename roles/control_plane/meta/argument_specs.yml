@@ -29,6 +29,9 @@ argument_specs:
         description: >-
           Whether C(tasks_from=change) may restart something. Then the others must be healthy, and load balancers send no
           requests here. By default it is what the plan says.
+      control_plane_overwrite_manual_changes:
+        type: bool
+        description: Whether C(tasks_from=change) removes flags and mounts that were added to a manifest by hand.
       control_plane_clean:
         type: bool
         default: false

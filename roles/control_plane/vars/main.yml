@@ -1,6 +1,15 @@
 ---
 # An API server notices a new certificate by itself. Without a plan anything may change.
 __control_plane_changes: "{{ (quorum_plan.changes | default({}))[inventory_hostname] | default(['all']) }}"
+# The other control planes of the cluster. One that was not reached may have no known node address.
+__control_plane_others: >-
+  {{ quorum_plan.hosts | default({}) | dict2items | rejectattr('key', 'equalto', inventory_hostname)
+     | selectattr('value.roles', 'contains', 'control_plane') | selectattr('value.state', 'in', ['complete', 'unknown']) }}
+__control_plane_other_addresses: >-
+  {{ __control_plane_others | map(attribute='value.node_ip') | select | list
+     + __control_plane_others | rejectattr('value.node_ip') | map(attribute='key') | list }}
+# A change may repair a control plane whose API server is down, and then its etcd member may be down too.
+__control_plane_repairs: "{{ __control_plane_may_repair | default(false) and not __control_plane_api_server.ready | default(true) }}"
 __control_plane_taints: "{{ [] if control_plane_schedulable | bool else none }}"
 __control_plane_url_host: "{{ '[' ~ control_plane_node_ip ~ ']' if ':' in control_plane_node_ip else control_plane_node_ip }}"
 # A member that never started has no name and is known by its URL.

@@ -267,7 +267,7 @@ def running(written: drift.Configuration, role: str, address: str) -> dict[str, 
     if "etcd" in components:
         components["etcd"].append(lost_data.MOUNT)
     if "kube-apiserver" in components:
-        components["kube-apiserver"].append(f"--advertise-address={address}")
+        components["kube-apiserver"].extend([f"--advertise-address={address}", "--secure-port=6443"])
     return {
         "components": components,
         "sans": ["kubernetes", *drift.certificate_names(written.cluster)],

@@ -93,6 +93,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/etcd/snapshots.py remove_earlier_leftovers: shutil.rmtree",
     ),
     "In a directory that this run made, or one that is this collection's by its name.": (
+        "module_utils/kubeadm/journal.py Journal.end: remove",
+        "modules/kubeadm_config.py Host._generate: remove",
         "module_utils/api/charts.py _unpacked: open, os.fchmod",
         "module_utils/api/charts.py obtain: os.replace",
         "module_utils/api/charts.py patched: open, shutil.copyfile",
@@ -126,7 +128,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The keys of a cluster that is lost, to where the backup found them.": (
         "module_utils/host/sealed.py _write: open, os.chmod, os.chown",
     ),
-    "kubeadm's own file, as it was before.": ("modules/kubeadm_config.py Host._put_back: open",),
+    "kubeadm's own file, as it was before.": ("module_utils/kubeadm/journal.py Journal._write: os.chmod",),
     "No file, but a setting of the kernel or an object of the cluster.": (
         "module_utils/host/configuration.py HostConfig.turn_swap_off: swapoff",
         "module_utils/host/kernel.py KernelView.set_sysctl: open",
