@@ -436,5 +436,6 @@ def make(
         "hosts": {host: cluster.host(host) for host in inventory.hosts},
         "rollout_order": rollout.order(),
         "changes": changing,
+        "change_order": plan_changes.control_plane_order(inventory, facts),
         "postponed": sorted(changing) if postpones else [],
     }
