@@ -7,6 +7,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
+    __operation: check
     __warnings: false
 
 - name: Check the cluster

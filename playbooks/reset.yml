@@ -6,6 +6,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
+    __operation: reset
     __confirmations: [kube_confirm_reset, reset_confirm]
 
 - name: Take the cluster apart

@@ -1,6 +1,6 @@
 ---
 # Runs before any host is asked. `__confirmations` are variables that must come from the command line. `__warnings` says
-# whether warnings are printed.
+# whether warnings are printed. `__operation` decides which errors stop the playbook (module_utils/checks/scope.py).
 
 # One host is enough, and localhost if there is none, since that is an error too. Ansible would collect the variables of
 # every host in the play. With --limit nobody knows which hosts are left.
@@ -16,6 +16,7 @@
       vars:
         __preflight_confirmations: "{{ __confirmations | default([]) }}"
         __preflight_warnings: "{{ __warnings | default(true) }}"
+        __preflight_operation: "{{ 'inventory' if 'inventory' in ansible_run_tags else __operation | default('build') }}"
 
     - name: Sum up a check of the inventory alone
       ansible.builtin.import_role:

@@ -9,10 +9,10 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.checks import report
+from ..module_utils.checks import report, scope
 from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.variables import CONFIRMATIONS
-from ..plugin_utils import inventory_reader, inventory_sources, orphans, say
+from ..plugin_utils import broken_variables, inventory_reader, inventory_sources, orphans, say
 
 
 class ActionModule(ActionBase):
@@ -26,12 +26,24 @@ class ActionModule(ActionBase):
         """Check the inventory; return the warnings if there is no error."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         variables = task_vars or {}
-        raw = RawInventory(unread=inventory_sources.unread(variables, self._loader))
-        if not raw.unread:
-            confirmations = self._task.args.get("confirmations", CONFIRMATIONS)
+        _validation, arguments = self.validate_argument_spec(
+            {
+                "confirmations": {"type": "list", "elements": "str"},
+                "warnings": {"type": "bool", "default": True},
+                "operation": {"type": "str", "choices": list(scope.SCOPES), "default": scope.INVENTORY},
+            }
+        )
+        unread = inventory_sources.unread(variables, self._loader)
+        raw = RawInventory()
+        if not any(part.is_fatal for part in unread):
+            confirmations = CONFIRMATIONS if arguments["confirmations"] is None else arguments["confirmations"]
             variables = {**variables, "groups": inventory_sources.groups(variables)}
             raw = inventory_reader.read(variables, self._templar, self._loader, confirmations)
+            unread += tuple(broken_variables.misread_names(variables, self._loader))
             raw.orphans = orphans.find(variables, raw.groups, raw.values)
-        found = report.check_inventory(raw, date.today())
-        result.update(say.outcome(found, "the inventory", warnings=self._task.args.get("warnings", True)))
+        raw.unread, raw.deferred = unread, {}  # an earlier playbook of this run may have deferred something
+        found = report.check_inventory(raw, date.today(), arguments["operation"])
+        result.update(say.outcome(found, "the inventory", warnings=arguments["warnings"]))
+        if not result["failed"]:
+            result["deferred"] = found.deferred
         return result

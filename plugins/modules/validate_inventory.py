@@ -26,12 +26,27 @@ options:
         and C(restore_confirm).
     type: list
     elements: str
+  operation:
+    description:
+      - What the playbook goes on to do. An error that does not concern the operation is printed as a warning. For
+        example, a wrong kubelet setting does not stop V(backup).
+      - Some findings are errors only before the first build. With V(build) they are warnings here, and
+        M(quorum.kubernetes.cluster_plan) fails if no cluster exists. With V(first_build) they are errors. With
+        V(inventory) those are errors that are very likely mistakes.
+      - V(after_restore) is the last part of C(restore.yml).
+    type: str
+    choices:
+      [inventory, first_build, build, upgrade, check, backup, restore, after_restore, reset, maintenance, remove_node,
+       renew_certs]
+    default: inventory
   warnings:
     description: Whether to print warnings too.
     type: bool
     default: true
 notes:
   - Run it once, in a play of all hosts that gathers no facts.
+  - With another O(operation) than the default, register the result as C(__preflight_inventory), where
+    M(quorum.kubernetes.cluster_plan) reads it.
 """
 
 EXAMPLES = r"""
@@ -57,4 +72,8 @@ allowed:
   type: list
   elements: str
   sample: ["0407 kube_api_endpoint (group_vars/all/cluster.yml) is allowed by kube_allow_single_endpoint"]
+deferred:
+  description: The errors that did not stop the operation, for M(quorum.kubernetes.cluster_plan). Its form is private.
+  returned: success
+  type: dict
 """

@@ -23,9 +23,15 @@ _FACTS = "ansible_user_"  # facts about the user who connects, which no other pr
 
 def misspelt(names: Iterable[str]) -> dict[str, str]:
     """Each name that Ansible does not read -> the one that was probably meant."""
-    odd = [name for name in names if name.startswith("a") and name not in _OFTEN_MEANT]
+    odd = [name for name in names if name[:1] in ("a", "A") and name not in _OFTEN_MEANT]
     found = {name: closest(name, _OFTEN_MEANT, _LIKENESS) for name in odd if not name.startswith(_FACTS)}
-    return {name: right for name, right in found.items() if right and name not in _known()}
+    try:
+        # Names are case-sensitive, and any variable that a plugin reads may be written with capitals.
+        capitals = [name for name in odd if name != name.lower() and name.lower().startswith("ansible_")]
+        found.update((name, name.lower()) for name in capitals if name.lower() in _known())
+        return {name: right for name, right in found.items() if right and name not in _known()}
+    except AttributeError:  # a private part of Ansible has changed, so valid names cannot be told from slips
+        return {}
 
 
 @cache

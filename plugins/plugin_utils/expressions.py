@@ -49,13 +49,15 @@ class Expressions:
                 left |= self.words(variables[word]) - found
         return found
 
-    def evaluate(self, value: Any, variables: Mapping[str, Any], work_out: Callable[[], object]) -> object:
+    def evaluate(
+        self, value: Any, variables: Mapping[str, Any], work_out: Callable[[], object], name: str = ""
+    ) -> object:
         """What the expression gives for a host with these variables. Raises what `work_out` raises."""
         words = self.words_in_all(value, variables)
         if words & _ANY_VARIABLE:
             return work_out()
         used = [(word, _identity(variables[word])) for word in sorted(words & variables.keys() - _SAME_FOR_ALL)]
-        key = (id(value), *used)
+        key = (name, id(value), *used)
         if key not in self._known:
             try:
                 self._known[key] = work_out(), None

@@ -48,7 +48,7 @@ def _note_line(plugin: Any, lines: list[int]) -> None:
         try:
             parse(text)
         except Exception:
-            lines.append(getattr(plugin._origin, "line_num", None) or 0)
+            lines.append(getattr(getattr(plugin, "_origin", None), "line_num", None) or 0)
             raise
 
     plugin._parse = watched

@@ -15,16 +15,22 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString
 from ansible.utils.vars import load_extra_vars
 
-from ..module_utils.inventory import other_tools, reading
+from ..module_utils.inventory import other_tools, own_variables, reading, role_variables
 from ..module_utils.inventory.model import RawInventory
-from ..module_utils.inventory.values import Misread, show
+from ..module_utils.inventory.values import Misread, as_numbers, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
 from . import addons, connection_variables
 from .expressions import Expressions, has_template
 from .origins import Origins
 
+CHECKED = "__preflight_inventory"
+"""The register with the result of `validate_inventory`."""
+
 PLAIN_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
 """Ansible's own variables that the rules look at."""
+
+_ALIASES = ("ansible_ssh_host", "ansible_ssh_port")
+_DEFAULTS = {name: variable.default for name, variable in VARIABLES.items() if not has_template(variable.default)}
 
 SECRET_VARIABLES = (
     "ansible_password",
@@ -63,16 +69,24 @@ def read(
             if name in secrets or expressions.words_in_all(variables.get(name), variables) & secrets
         )
         meant = {name: right for name, right in slips.items() if name in variables and right not in variables}
-        raw.misspelt[host] = {name: right for name, right in meant.items() if variables[name] != host}
+        raw.misspelt[host] = {name: right for name, right in meant.items() if _could_connect(variables[name], host)}
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
         raw.stored_confirmations[host] = _files_of(not_typed, variables, origins)
+    role_variables.apply(raw)
+    own_variables.leave_out(raw)
     # Variables of a play belong to no host. A playbook that imports one of ours may set some.
     raw.stored_confirmations[""] = _files_of(not_typed, task_vars, origins)
+    raw.deferred = next((own[CHECKED]["deferred"] for own in given.values() if "deferred" in own.get(CHECKED, ())), {})
     raw.missing_files = _missing_files(raw)
     raw.occupied = _occupied(raw)
     if any(values.get("kube_addons") for values in raw.values.values()):
         raw.addons = addons.known()
     return raw
+
+
+def _could_connect(value: Any, host: str) -> bool:
+    """Whether a value would change the connection under the right name. No connection variable is a list or a dict."""
+    return not isinstance(value, (list, Mapping)) and value != host
 
 
 def _files_of(names: Iterable[str], variables: Mapping[str, Any], origins: Origins) -> dict[str, str]:
@@ -129,8 +143,11 @@ def _read_host(
 ) -> None:
     def work_out(name: str, value: Any) -> object:
         if has_template(value):
-            value = templar.copy_with_new_env(available_variables=variables).template(value)
-        return _plain(value, name, origins)
+            # In a role, the defaults of the kube_* variables are defined.
+            known = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
+            value = templar.copy_with_new_env(available_variables=known).template(value)
+        found, variable = _plain(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
+        return as_numbers(variable, found) if variable else found
 
     values: dict[str, object] = {}
     plain: dict[str, object] = {}
@@ -138,15 +155,16 @@ def _read_host(
     where: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
-        is_other = not name.startswith("kube_") and other_tools.matters(name)
-        target = values if name.startswith("kube_") else plain if name in PLAIN_VARIABLES or is_other else None
+        is_other = name in _ALIASES or (not name.startswith("kube_") and other_tools.matters(name))
+        is_plain = is_other or name in PLAIN_VARIABLES or name in role_variables.NAMES
+        target = values if name.startswith("kube_") else plain if is_plain else None
         if target is None:
             continue
         where[name] = origins.file_of(key, value)
         try:
-            target[name] = expressions.evaluate(value, variables, partial(work_out, name, value))
+            target[name] = expressions.evaluate(value, variables, partial(work_out, name, value), name)
         except Exception as error:  # templates and vaults may raise anything
-            if is_other:  # another playbook may know what it uses
+            if is_other and name not in role_variables.NAMES:  # another playbook may know what it uses
                 continue
             broken[name] = _reason(error, value)
     raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, plain, broken, where

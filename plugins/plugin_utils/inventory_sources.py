@@ -16,12 +16,12 @@ from typing import Any
 
 from ansible import constants, context
 from ansible.errors import AnsibleError
-from ansible.inventory.manager import IGNORED
+from ansible.inventory import manager
 from ansible.utils.path import unfrackpath
 
 from ..module_utils.inventory.model import Unread
 from ..module_utils.inventory.variables import GROUPS
-from . import inventory_ini, inventory_parser, inventory_yaml, skipped_variables
+from . import inventory_encoding, inventory_ini, inventory_parser, inventory_yaml, skipped_variables
 
 # Kinds of files. The first three have the names of Ansible's parsers, the next two those of encodings.
 INI, TOML, YAML, MARKED, UTF_16, PROGRAM, BINARY = "ini", "toml", "yaml", "utf-8-sig", "utf-16", "program", "binary"
@@ -29,27 +29,45 @@ INI, TOML, YAML, MARKED, UTF_16, PROGRAM, BINARY = "ini", "toml", "yaml", "utf-8
 _HEAD = 1 << 16
 """So many bytes tell the kind. A backup beside the inventory may have gigabytes."""
 
-_MISSING, _MADE = "0119", "0120"
+_MISSING, _MADE, _EMPTY, _UNCHECKED = "0119", "0120", "0127", "0128"
+
+_NO_HOSTS = "has no hosts"
 
 _NOT_AN_INVENTORY = re.compile(r"(^|/)README[^/]*$|\.j2$")
 """Names of files that may speak of hosts without being an inventory."""
 
 
 def unread(task_vars: Mapping[str, Any], loader: Any) -> tuple[Unread, ...]:
-    """Each place where Ansible left something out."""
+    """Each place where Ansible left something out. This needs private parts of Ansible, which may change."""
+    try:
+        return _unread(task_vars, loader)
+    except AttributeError as error:
+        wrong = f"was not checked for parts that Ansible left out, as this version of ansible-core has no {error.name}"
+        return (
+            Unread("inventory", 0, wrong, "read Ansible's own warnings, or update this collection", code=_UNCHECKED),
+        )
+
+
+def _unread(task_vars: Mapping[str, Any], loader: Any) -> tuple[Unread, ...]:
     given = [str(source) for source in task_vars.get("ansible_inventory_sources") or ()]
     sources = [source if "," in source else unfrackpath(source, follow=False) for source in given]
     reader = _Reader(task_vars["hostvars"]._inventory, loader)
     found = [one for source in sources for one in reader.look_at(source, sources)]
-    found = found or list(reader.unseen()) or list(skipped_variables.find(task_vars, loader, sources))
+    if task_vars["groups"].get("all"):  # an empty source beside others is harmless
+        found = [one._replace(code=_EMPTY) if one.wrong == _NO_HOSTS else one for one in found]
+    for more in (reader.unseen(), skipped_variables.find(task_vars, loader, sources)):
+        found += [] if any(one.is_fatal for one in found) else more
     return tuple(one._replace(file=_shown(one.file)) for one in found)
 
 
 def groups(task_vars: Mapping[str, Any]) -> dict[str, list[str]]:
     """All groups, without the hosts that Ansible saw in files that are no inventories, such as a README."""
-    inventory = task_vars["hostvars"]._inventory
-    known = (None, *inventory._inventory.processed_sources)
-    lost = {host.name for host in inventory.groups["ungrouped"].hosts if host.vars.get("inventory_file") not in known}
+    try:
+        inventory = task_vars["hostvars"]._inventory
+        known = (None, *inventory._inventory.processed_sources)
+        lost = {one.name for one in inventory.groups["ungrouped"].hosts if one.vars.get("inventory_file") not in known}
+    except AttributeError:  # `unread` reports it
+        lost = set()
     return {name: [host for host in members if host not in lost] for name, members in task_vars["groups"].items()}
 
 
@@ -68,7 +86,7 @@ class _Reader:
             return
         files = [path for path in _files(source) if _first_entry(path)]
         if not files and not _brings_variables(source, sources):
-            yield Unread(source, 0, "has no hosts", "write hosts into it, or leave it out", code=_MISSING)
+            yield Unread(source, 0, _NO_HOSTS, "write hosts into it, or leave it out", code=_MISSING)
         for path in files:
             yield from self._look_into(path, source)
 
@@ -129,6 +147,8 @@ class _Reader:
         elif kind in (MARKED, UTF_16):
             wrong = "begins with a byte order mark, as editors of Windows write it"
             yield Unread(path, 1, wrong, "save it as UTF-8 without this mark")
+        elif kind != INI and not is_read and (encoding := inventory_encoding.mistake(path)):
+            yield encoding
         elif text.startswith("#!"):
             yield Unread(path, 0, "is a script that may not be executed", f"chmod +x {_shown(path)}", code=_MADE)
         else:
@@ -137,8 +157,9 @@ class _Reader:
                 found = inventory_yaml.mistakes(text, [name for name in self._groups if self._is_group(name, path)])
             elif kind == INI and is_read:
                 found = list(inventory_ini.mistakes(text))
-            yield from (Unread(path, *mistake) for mistake in found)
-            if found or is_read:
+            parts = [mistake.of(path) for mistake in found]
+            yield from parts
+            if is_read or any(part.is_fatal for part in parts):
                 return
             if kind == YAML and re.search("^plugin:", text, re.MULTILINE):
                 yield Unread(path, 0, "configures a plugin that failed", look, code=_MADE)
@@ -167,7 +188,7 @@ def _files(path: str) -> Iterator[str]:
         yield path
         return
     for name in sorted(os.listdir(path)):
-        if not IGNORED.search(os.fsencode(name)):
+        if not manager.IGNORED.search(os.fsencode(name)):
             yield from _files(os.path.join(path, name))
 
 

@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
 
 import yaml
 
+from ..module_utils.inventory.model import ALWAYS, UNLESS_CLUSTER_EXISTS, Unread
 from ..module_utils.inventory.variables import GROUPS, VARIABLES
 
 SECTIONS = ("hosts", "children", "vars")
@@ -17,6 +19,8 @@ SECTIONS = ("hosts", "children", "vars")
 _LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULL = "tag:yaml.org,2002:null"
 _TEXT = "tag:yaml.org,2002:str"
+_SPACE = r"[\s\u200b-\u200d\u2060\ufeff]"
+_BEFORE_VALUE = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
 
 
 class Mistake(NamedTuple):
@@ -25,6 +29,12 @@ class Mistake(NamedTuple):
     line: int
     wrong: str
     fix: str
+    code: str = "0118"
+    blocks: str = ALWAYS
+
+    def of(self, file: str) -> Unread:
+        """The mistake as a part of this file."""
+        return Unread(file, self.line, self.wrong, self.fix, code=self.code, blocks=self.blocks)
 
 
 class Given:
@@ -38,7 +48,8 @@ class Given:
         first, where = self._first.setdefault((host, name), (value, line))
         if first != value:
             wrong = f"gives {host} another {name} than line {where}, and only one of them counts"
-            yield Mistake(line, wrong, "give each machine a name of its own, or remove one of the two")
+            fix = "give each machine a name of its own, or remove one of the two"
+            yield Mistake(line, wrong, fix, blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def mistakes(text: str, known: Collection[str] = ()) -> list[Mistake]:
@@ -65,7 +76,11 @@ def broken(text: str, error: yaml.YAMLError) -> Mistake:
     """Where YAML ends, and why. Nothing of the text is shown, as it may be a secret."""
     mark = getattr(error, "problem_mark", None)
     line = mark.line + 1 if mark else 0
-    written = text.splitlines()[line - 1] if 0 < line <= len(text.splitlines()) else ""
+    lines = text.splitlines()
+    written = lines[line - 1] if 0 < line <= len(lines) else ""
+    # YAML notices an error in a name only in one of the next lines.
+    if lookalikes := [one for one in false_syntax(text) if one.line <= line]:
+        return lookalikes[-1]
     if "\t" in written:
         return Mistake(line, "has a tab, which YAML does not allow there", "indent with blanks")
     if re.search(r":\s+\{\{", written):
@@ -73,6 +88,16 @@ def broken(text: str, error: yaml.YAMLError) -> Mistake:
     problem = (getattr(error, "problem", None) or "it has characters that are not text").partition(" '")[0]
     wrong = f"is not YAML: {problem}"
     return Mistake(line, wrong, "correct this line or the one above; the blanks in front say what belongs together")
+
+
+def false_syntax(text: str) -> Iterator[Mistake]:
+    """Characters that look like a space or a colon where YAML needs one: in the indentation and around a key."""
+    for number, line in enumerate(text.removeprefix("\ufeff").splitlines(), 1):
+        start = _BEFORE_VALUE.match(line)
+        odd = [one for one in (start[0] if start else "") if not (one.isascii() or one.isalnum())]
+        if odd:
+            name = f"U+{ord(odd[0]):04X} {unicodedata.name(odd[0], '')}".strip()
+            yield Mistake(number, f"has the character {name} where YAML needs a plain one", "type this line again")
 
 
 class _Reader:
@@ -134,11 +159,12 @@ class _Reader:
                         self._say(key, f"has {key.value}: among variables", "indent it like vars:")
 
     def check_children(self) -> None:
-        """In ini files Ansible itself refuses children that are no groups."""
+        """A child without hosts is valid, but may be meant as a host."""
         for name, key in self._children.items():
             if name not in self._known:
                 fix = f"write a host under hosts:, and an empty group as {name}: {{hosts: {{}}}}"
-                self._say(key, f"has {name} under children:, and there is no such group", fix)
+                wrong = f"has {name} under children:, which is a group without hosts"
+                self.found.append(Mistake(key.start_mark.line + 1, wrong, fix, "0126"))
 
     def _read_hosts(self, node: Any) -> None:
         for name, key, value in self._entries(node):

@@ -15,6 +15,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString, is_encrypted
 
+_TAG_FIELDS = ("path", "line_num", "col_num")
 _NUMBER = r"([-+.]?[0-9][\w.:+-]*)"
 _IN_YAML = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # behind an anchor or a tag
 
@@ -34,7 +35,8 @@ class Origins:
         except ImportError:  # a private part of Ansible, which may move; then messages have no file
             self._origin: Any = None
         else:
-            self._origin = Origin
+            is_known = hasattr(Origin, "get_tag") and all(hasattr(Origin, name) for name in _TAG_FIELDS)
+            self._origin = Origin if is_known else None
 
     def _tag(self, value: Any) -> Any:
         return self._origin.get_tag(value) if self._origin else None

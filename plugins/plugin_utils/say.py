@@ -10,6 +10,7 @@ from ansible import constants
 from ansible.utils.display import Display
 
 from ..module_utils.checks.report import Report
+from ..module_utils.checks.scope import AFTER_RESTORE
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.inventory.codes import ERROR
 
@@ -25,7 +26,7 @@ def outcome(report: Report, subject: str, *, warnings: bool = True) -> dict[str,
     Ansible would print the message of a failed task twice, once as escaped JSON, and would wrap warnings. So the lines
     are printed here, and the message of the task only has their number.
     """
-    for finding in report.findings if warnings else report.errors:
+    for finding in report.findings if warnings else (*report.errors, *report.unrelated):
         colour = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
         _display.display(str(finding), color=colour, stderr=True)
     for line in report.allowed_lines if warnings else ():
@@ -33,9 +34,17 @@ def outcome(report: Report, subject: str, *, warnings: bool = True) -> dict[str,
     if report.errors:
         count = len(report.errors)
         errors = "1 error" if count == 1 else f"{count} errors"
-        return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; nothing was changed."}
+        state = "nothing was changed"
+        if report.operation == AFTER_RESTORE:
+            state = "etcd's data is restored, but the cluster is not complete. Fix them and run restore.yml again"
+        return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {state}."}
     result: dict[str, Any] = {"failed": False, "changed": False}
     result.update(findings=report.lines, allowed=report.allowed_lines)
+    if report.restore_only:
+        line = (
+            "The cluster is restored. The inventory's settings are not applied: fix the errors, then run cluster.yml."
+        )
+        _display.display(line, color=constants.COLOR_WARN, stderr=True)
     if report.allowed:
         data = {ALLOWED_STATISTIC: report.allowed_lines}
         result["ansible_stats"] = {"data": data, "per_host": False, "aggregate": True}

@@ -10,9 +10,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ..module_utils.inventory.model import Unread
+from ..module_utils.inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Unread
 
 _COPY = re.compile(r"~$|\.(bak|old|orig|save|swp|example|sample|dist|j2)$")
+_VARIANT = re.compile(r"\.(ya?ml|json)[._-](?!txt$)")  # editors on Windows append .txt
 _FOLDER = re.compile(r"(group|host)s?[-_]?vars?(\.ya?ml)?")  # and what it is taken for
 _OURS = re.compile(r"^(kube_\w+)\s*[:=]", re.MULTILINE)
 
@@ -48,7 +49,14 @@ def find(task_vars: Mapping[str, Any], loader: Any, sources: Sequence[str]) -> I
                 if name != kind and top.is_dir():
                     why, fix = "its folder's name", f"rename {name} to {kind}"
                 wrong = f"is not read by Ansible because of {why}, and sets {', '.join(sorted(lost))}"
-                yield Unread(str(file), 0, wrong, fix, code="0916")
+                yield Unread(str(file), 0, wrong, fix, code="0916", blocks=_blocks(file, lost))
+
+
+def _blocks(file: Path, lost: set[str]) -> str:
+    """No cluster was built without a version. A name such as all.yml.prod is often a variant that is off on purpose."""
+    if "kube_version" in lost:
+        return ALWAYS
+    return IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
 
 
 def _files(top: Path, owners: Mapping[str, list[str]]) -> Iterator[tuple[Path, str]]:

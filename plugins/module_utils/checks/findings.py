@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from ..inventory.codes import CATALOGUE, ERROR
+from ..inventory.codes import CATALOGUE, ERROR, WARNING
+from ..inventory.model import ALWAYS
 
 _HOSTS_NAMED = 3
 
@@ -18,7 +19,8 @@ class Finding:
 
     `code` is a key of the catalogue. `subject` is a variable, a group or something else, `seen` its value (never a
     secret). `wrong` says what is wrong with it, `fix` what to do. `host` is set if only one host has the problem,
-    `file` if Ansible knows the file of the value.
+    `file` if Ansible knows the file of the value. `blocks` says whether an error also stops a run on an existing
+    cluster. `waived` is the reason why an error is only a warning in this run.
     """
 
     code: str
@@ -28,11 +30,13 @@ class Finding:
     fix: str
     host: str = ""
     file: str = ""
+    blocks: str = ALWAYS
+    waived: str = ""
 
     @property
     def severity(self) -> str:
         """E stops the run, W warns."""
-        return CATALOGUE[self.code].severity
+        return WARNING if self.waived else CATALOGUE[self.code].severity
 
     @property
     def override(self) -> str:
@@ -48,7 +52,7 @@ class Finding:
     def __str__(self) -> str:
         what = " ".join(part for part in (self.seen, self.wrong) if part)
         way_out = f", or set {self.override}: true" if self.override else ""
-        line = f"{self.severity}{self.code} {self.place}: {what}. Fix: {self.fix}{way_out}."
+        line = f"{self.severity}{self.code} {self.place}: {what}. Fix: {self.fix}{way_out}. {self.waived}"
         return " ".join(line.split())
 
 

@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..inventory.model import Inventory, RawInventory
+from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory, parse_address
 from ..inventory.reading import own_groups
-from ..inventory.spelling import groups_as_hosts, misspelt_groups
+from ..inventory.spelling import groups_as_hosts, is_about_kubernetes, may_be_unrelated, misspelt_groups
 from ..inventory.variables import GROUPS
 from ..plan import endpoint
 from .common import Rule, about, duplicates
@@ -23,7 +23,10 @@ def misspelt(raw: RawInventory) -> Iterator[Finding]:
     for name, right in misspelt_groups(raw.groups, own_groups(raw)).items():
         wrong = f"has hosts that are not in '{right}'"
         fix = f"did you mean '{right}'? Rename it, or write it below [{right}:children]; or name it in kube_own_groups"
-        yield Finding("0116", "inventory", f"unknown group '{name}'", wrong, fix)
+        blocks = ALWAYS
+        if may_be_unrelated(name, right):
+            blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(name) else IF_CLUSTER_IS_NEW
+        yield Finding("0116", "inventory", f"unknown group '{name}'", wrong, fix, blocks=blocks)
 
 
 def children(raw: RawInventory) -> Iterator[Finding]:
@@ -128,8 +131,12 @@ def same_machine(inventory: Inventory) -> Iterator[Finding]:
 def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
     if inventory.plain_text(host, "ansible_connection") == "local":
         return "", ""
-    address = inventory.plain_text(host, "ansible_host")
-    return (address, inventory.plain_text(host, "ansible_port") or "22") if address else None
+    # The older names win in Ansible's ssh plugin.
+    address = inventory.plain_text(host, "ansible_ssh_host") or inventory.plain_text(host, "ansible_host")
+    port = inventory.plain_text(host, "ansible_ssh_port") or inventory.plain_text(host, "ansible_port") or "22"
+    if not address and parse_address(host):
+        address = host
+    return (str(parse_address(address) or address.lower()), port) if address else None
 
 
 RAW_RULES = (Rule("0116", misspelt), Rule("0124", children))

@@ -17,7 +17,8 @@ _CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _LABEL_NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _LOOKS_LIKE_ADDRESS = re.compile(r"[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")
 _SEVERAL = re.compile(r"[{},;]")
-_NOT_IN_NAMES = re.compile(r"[^\w.%@-]")  # with one of these, ssh finds no host
+# A name, an alias of ssh such as prod/w1 or gateway+w1, or an address with a zone. Not an address with a prefix length.
+_TARGET = re.compile(r"(?![0-9.]+/)[\w.%@+-]+(/[\w.%@+-]+)*|[0-9A-Fa-f:.]+%[\w.-]+|")
 
 
 def node_names(inventory: Inventory) -> Iterator[Finding]:
@@ -133,7 +134,7 @@ def connections(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.hosts:
         own = inventory.plain_text(host, "ansible_host")
         text = own or ("" if host in inventory.nodes else host)
-        if _NOT_IN_NAMES.search(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
+        if not _TARGET.fullmatch(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
             fix = write(text, is_host, "write its address or name alone")
             subject, file = ("ansible_host", inventory.origin("ansible_host", host)) if own else ("name", "")
             yield Finding("0920", subject, show(text), "is neither an address nor a name", fix, host, file)

@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from ..inventory.codes import ERROR
-from ..inventory.model import Inventory, RawInventory
+from ..inventory.model import ALWAYS, Inventory, RawInventory
 from ..inventory.reading import inventory_of
 from . import (
     addons,
@@ -32,6 +32,7 @@ from . import (
     pod_network,
     ranges,
     releases,
+    scope,
     secrecy,
     secrets,
     sources,
@@ -39,7 +40,7 @@ from . import (
 )
 from . import variables as checks_variables
 from .common import Rule
-from .context import Context
+from .context import BUILD, Context
 from .findings import Finding, in_order
 
 SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.RULES
@@ -84,10 +85,28 @@ _MISREAD = "0919"
 
 @dataclass(frozen=True)
 class Report:
-    """The findings in order, and those that a variable allows."""
+    """The findings in order, and those that a variable allows.
+
+    `waived` are the errors that do not stop `operation`, each with its host. `restore_only` says that restore.yml must
+    end without applying the settings, because one of them is wrong.
+    """
 
     findings: tuple[Finding, ...]
     allowed: tuple[Finding, ...]
+    operation: str = ""
+    waived: tuple[Finding, ...] = ()
+    restore_only: bool = False
+
+    @property
+    def deferred(self) -> dict[str, Any]:
+        """What later tasks of the run need. They judge the waived errors again when the state of the hosts is known."""
+        findings = [asdict(finding) for finding in self.waived]
+        return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.waived)}
+
+    @property
+    def unrelated(self) -> tuple[Finding, ...]:
+        """Errors that would stop cluster.yml, and are warnings here."""
+        return tuple(finding for finding in self.findings if finding.waived and finding.blocks == ALWAYS)
 
     @property
     def errors(self) -> tuple[Finding, ...]:
@@ -121,25 +140,39 @@ def _broken_off(code: str, error: Exception) -> Finding:
     return Finding("0999", f"check {code}", "", wrong, "report it with your inventory, without its secrets")
 
 
-def report(inventory: Inventory, findings: Iterable[Finding]) -> Report:
-    """The report of these findings."""
-    ordered = in_order(secrecy.hide(findings, inventory))
-    allowed = [finding for finding in ordered if finding.override and inventory.flag(finding.override)]
-    return Report(tuple(finding for finding in ordered if finding not in allowed), tuple(allowed))
+def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scope, operation: str) -> Report:
+    """The report of these findings. Only errors within the scope stay errors."""
+    hidden = secrecy.hide(findings, inventory)
+    allowed = {finding for finding in hidden if finding.override and inventory.flag(finding.override)}
+    judged = scope.judge((finding for finding in hidden if finding not in allowed), within, inventory)
+    waived = tuple(finding for finding in judged if finding.waived)
+    told = in_order(finding for finding in hidden if finding in allowed)
+    return Report(tuple(in_order(judged)), tuple(told), operation, waived)
 
 
-def check_inventory(raw: RawInventory, today: date) -> Report:
-    """Check the inventory alone. If a part of it is missing, only that is reported."""
+def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
+    """Check the inventory for an operation, by default the strictest. If a part is missing, only that is reported."""
     inventory = inventory_of(raw, today)
-    unread = ask(SOURCE_RULES, raw)
-    if unread:
-        return report(inventory, unread)
-    found = ask(RAW_RULES, raw) + ask(RULES, inventory)
+    found = ask(SOURCE_RULES, raw)
+    if not any(part.is_fatal for part in raw.unread):
+        found += ask(RAW_RULES, raw) + ask(RULES, inventory)
     # What is wrong also in quotes has to be changed anyway.
     wrong = {finding.subject for finding in found if finding.code != _MISREAD and finding.severity == ERROR}
-    return report(inventory, [one for one in found if one.code != _MISREAD or one.subject not in wrong])
+    found = [one for one in found if one.code != _MISREAD or one.subject not in wrong]
+    return report(inventory, found, scope.SCOPES[operation], operation)
 
 
 def check_hosts(context: Context) -> Report:
-    """Check the hosts, and what the inventory would change in a living cluster."""
-    return report(context.inventory, ask(HOST_RULES, context))
+    """Check the hosts, and what the inventory would change in a living cluster.
+
+    Errors that the inventory check waived are reported again if the state of the hosts makes them matter.
+    """
+    inventory = context.inventory
+    operation = str(inventory.deferred.get("operation", ""))
+    within = scope.on_hosts(operation, context)
+    earlier = scope.judge((Finding(**one) for one in inventory.deferred.get("findings", ())), within, inventory)
+    # An invalid variable reads as its default, which the user did not write.
+    found = [one for one in ask(HOST_RULES, context) if one.subject not in inventory.invalid]
+    made = report(inventory, [*(one for one in earlier if not one.waived), *found], within, operation)
+    is_end = operation == scope.AFTER_RESTORE and context.purpose == BUILD
+    return replace(made, restore_only=is_end and scope.prevents_changes([*earlier, *made.waived], inventory))

@@ -67,11 +67,11 @@ _ADVICE = (
 
 
 def unread(raw: RawInventory) -> Iterator[Finding]:
-    """What Ansible left out. Hosts may be missing, so nothing else can be judged."""
+    """What Ansible left out, or read differently than it was meant."""
     for part in raw.unread:
         wrong, fix = (part.wrong, part.fix) if part.fix else _explained(part)
         place = f"{part.file} line {part.line}" if part.line else part.file
-        yield Finding(part.code, place, "", wrong, fix)
+        yield Finding(part.code, place, "", wrong, fix, blocks=part.blocks)
 
 
 def _explained(part: Unread) -> tuple[str, str]:

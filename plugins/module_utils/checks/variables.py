@@ -9,12 +9,13 @@ import re
 from collections.abc import Iterator, Sequence
 
 from ..core.versions import DEFAULT
-from ..inventory.model import Inventory, RawInventory
+from ..inventory import own_variables, role_variables
+from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
 from ..inventory.other_tools import DECISIVE, LASTING, meanings
 from ..inventory.reading import own_groups, strings
-from ..inventory.spelling import closest
+from ..inventory.spelling import closest, is_about_kubernetes
 from ..inventory.values import WrongType, misread, not_a_choice, show, typed
-from ..inventory.variables import CLUSTER, GROUPS, VARIABLES, VERSIONS, default_of
+from ..inventory.variables import CLUSTER, GROUPS, RANGES, VARIABLES, VERSIONS, default_of
 from ..plan import endpoint
 from .common import Rule, about
 from .findings import Finding
@@ -53,6 +54,14 @@ _CONTROL_PLANE_ONLY = frozenset(
         "kube_backup_passphrase",
     )
 )
+# Advice that comes first if a variable of the whole cluster differs between hosts on purpose.
+_FOR_SOME_HOSTS = {
+    "kube_kubelet_config": "for single hosts or groups, use the kubelet's flags in kube_kubelet_extra_args; otherwise ",
+    **dict.fromkeys(
+        ("kube_cluster_name", "kube_api_endpoint", "kube_api_vip", "kube_dns_domain", *RANGES),
+        "if these are several clusters, use one inventory for each cluster; otherwise ",
+    ),
+}
 _BATCH = re.compile(r"[1-9]\d{0,3}|([1-9]\d?|100)%")
 _UNDEFINED = re.compile(r"'(\w+)' is undefined")
 _OF_PLAYS = re.compile(r"ansible_(play|role|dependent_role|collection)_\w+|play_hosts|role_(names?|path|uuid)")
@@ -70,7 +79,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
 
     Without a similar name it is one of another tool. Those of a file are named together.
     """
-    own = _own_variables(raw)
+    own = own_variables.listed(raw)
     for host, mine in raw.values.items():
         others: dict[str, list[str]] = {}
         for name in dict.fromkeys([*mine, *raw.broken.get(host, {})]):
@@ -80,7 +89,9 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
             # kube_network_plugin_multus beside kube_network_plugin is no slip.
             if suggestion and not (suggestion in mine and name.startswith(f"{suggestion}_")):
                 fix = f"did you mean {suggestion}? If it is your own, name it in kube_own_variables"
-                yield Finding("0901", name, "", "is not a variable of this collection", fix, host, file)
+                # The name may be older than the variable that it resembles.
+                blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
+                yield Finding("0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
             else:
                 others.setdefault(file, []).append(name)
         for file, names in others.items():
@@ -89,10 +100,6 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
                 wrong = "are not variables of this collection and have no effect"
             fix = "remove what you do not need, and name the rest in kube_own_variables"
             yield Finding("0908", ", ".join(names), "", wrong, fix, host, file)
-
-
-def _own_variables(raw: RawInventory) -> frozenset[str]:
-    return frozenset(name for mine in raw.values.values() for name in strings(mine, "kube_own_variables"))
 
 
 _suggestions: dict[str, str] = {}
@@ -107,13 +114,13 @@ def _suggestion(name: str) -> str:
 
 def misspelt_connections(raw: RawInventory) -> Iterator[Finding]:
     """Ansible passes over a misspelt ansible_host, and connects to the name."""
-    own = _own_variables(raw)
+    own = own_variables.listed(raw)
     for host, found in raw.misspelt.items():
         for name, right in found.items():
             if name not in own:
                 fix = f"did you mean {right}? If it is your own, name it in kube_own_variables"
                 file = raw.origins.get(host, {}).get(name, "")
-                yield Finding("0941", name, "", "is not a variable of Ansible", fix, host, file)
+                yield Finding("0941", name, "", "is not a variable of Ansible", fix, host, file, UNLESS_CLUSTER_EXISTS)
 
 
 def repeated(raw: RawInventory) -> Iterator[Finding]:
@@ -137,7 +144,8 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
             continue
         wrong = f"is read for no host, as no group is called {one.owner}, and has {', '.join(one.variables)}"
         fix = f"add [{one.owner}:children] with kube_control_plane and kube_node, or move it into group_vars/all"
-        yield Finding("0926", one.file, "", wrong, f"{fix}; or add {one.owner} to kube_own_groups")
+        blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(one.owner) else IF_CLUSTER_IS_NEW
+        yield Finding("0926", one.file, "", wrong, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
     if others:
         fix = "rename or remove them, or add the names to kube_own_groups"
         yield Finding("0927", ", ".join(others), "", "read for no host, as no group or host has such a name", fix)
@@ -147,7 +155,7 @@ def broken_values(raw: RawInventory) -> Iterator[Finding]:
     """Values of the collection's variables whose template fails, or whose vault cannot be opened."""
     for host, found in raw.broken.items():
         for name, reason in found.items():
-            if name.startswith("kube_") and name not in VARIABLES:
+            if _needs_facts(name, reason) or (name.startswith("kube_") and name not in VARIABLES):
                 continue
             missing = _UNDEFINED.search(reason)
             secret = missing[0] if missing else "(the reason may show a secret)"
@@ -162,6 +170,28 @@ def broken_values(raw: RawInventory) -> Iterator[Finding]:
             elif re.search("ansible_(?!play)", reason):
                 fix = "write the value itself: facts of hosts are not there, because no host is asked before this check"
             yield Finding("0904", name, "", wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
+
+
+def _needs_facts(name: str, reason: str) -> bool:
+    """Whether a role's variable fails here only because it uses what hosts or the plan provide later."""
+    return name in role_variables.NAMES and bool(re.search(r"\b(ansible_|quorum_|__preflight)", reason))
+
+
+def of_roles(raw: RawInventory) -> Iterator[Finding]:
+    """A variable of the role control_plane or worker has the effect of the kube_* variable that it replaces."""
+    for name, file in raw.partly_applied.items():
+        ours = role_variables.NAMES[name]
+        wrong = f"is used for kubeadm's configuration, but other roles use {ours}, which differs"
+        yield Finding("0947", name, "", wrong, f"rename it to {ours}", file=file)
+    for host, mine in raw.plain.items():
+        for name, ours in role_variables.NAMES.items():
+            file = raw.origins.get(host, {}).get(name, "")
+            if _needs_facts(name, raw.broken.get(host, {}).get(name, "")):
+                wrong = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
+                yield Finding("0947", name, "", wrong, "write a value that needs no facts", host, file)
+            elif ours in VERSIONS and name in mine and mine[name] != raw.values[host].get(ours):
+                wrong = f"is ignored by the playbooks, which install {ours}"
+                yield Finding("0947", name, "", wrong, "remove it", host, file)
 
 
 def types(raw: RawInventory) -> Iterator[Finding]:
@@ -247,7 +277,7 @@ def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
                 yield _differs(inventory, name, first, host)
                 break
             if not inventory.has(host, name) and host in _needed_by(inventory, name) and not _is_default(name, value):
-                fix = "set it in group_vars/all, where every host has it"
+                fix = _FOR_SOME_HOSTS.get(name, "") + "set it in group_vars/all, where every host has it"
                 yield about(inventory, "0909", name, f"is set on {first} but not on {host}", fix, seen="")
                 break
 
@@ -265,7 +295,8 @@ def _is_default(name: str, value: object) -> bool:
 def _differs(inventory: Inventory, name: str, first: str, host: str) -> Finding:
     one, other = show(inventory.host_value(first, name)), show(inventory.host_value(host, name))
     wrong = f"is {one} on {first} and {other} on {host}"
-    return Finding("0909", name, "", wrong, "set it once, in group_vars/all", "", inventory.origin(name, host))
+    fix = _FOR_SOME_HOSTS.get(name, "") + "set it once, in group_vars/all"
+    return Finding("0909", name, "", wrong, fix, "", inventory.origin(name, host))
 
 
 def numbers(inventory: Inventory) -> Iterator[Finding]:
@@ -337,6 +368,7 @@ RAW_RULES = (
     Rule("0943", repeated),
     Rule("0927", orphans),
     Rule("0904", broken_values),
+    Rule("0947", of_roles),
     Rule("0903", types),
     Rule("0911", files),
 )

@@ -9,12 +9,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
-from typing import NamedTuple, Union
+from typing import Any, NamedTuple, Union
 
+from .codes import CATALOGUE, ERROR
 from .variables import HOST, VARIABLES, default_of
 
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
+
+# When an error stops a run. What looks like a mistake before the first build is harmless in a cluster that runs with
+# it. The last two differ only where the inventory is checked alone, so that nobody knows whether a cluster exists.
+ALWAYS = "always"
+UNLESS_CLUSTER_EXISTS = "unless the cluster exists"
+IF_CLUSTER_IS_NEW = "if the cluster is new"
 
 
 @lru_cache(maxsize=8192)  # rules ask for the same few addresses over and over
@@ -66,6 +73,12 @@ class Unread(NamedTuple):
     fix: str = ""
     text: str = ""
     code: str = "0118"
+    blocks: str = ALWAYS
+
+    @property
+    def is_fatal(self) -> bool:
+        """Whether hosts or required variables may be missing, so that nothing else can be checked."""
+        return self.blocks == ALWAYS and CATALOGUE[self.code].severity == ERROR
 
 
 class Orphan(NamedTuple):
@@ -99,6 +112,8 @@ class RawInventory:
     """Variables that stand twice in a file, with this file."""
     exposed: dict[str, dict[str, str]] = field(default_factory=dict)
     """Secrets in plain text in a file that everybody may read, with the file's mode."""
+    partly_applied: dict[str, str] = field(default_factory=dict)
+    """Variables of roles that replace a kube_* variable which other roles still read, with their file."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that a variable names but that do not exist."""
     occupied: dict[str, str] = field(default_factory=dict)
@@ -110,9 +125,11 @@ class RawInventory:
     stored_confirmations: dict[str, dict[str, str]] = field(default_factory=dict)
     """Confirmations for this run that do not come from the command line, with their file."""
     unread: tuple[Unread, ...] = ()
-    """What Ansible could not read. The rest is then empty."""
+    """What Ansible could not read, or read differently than it was meant. If a part is fatal, the rest is empty."""
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     """The files of all add-ons by name, if the inventory chooses some."""
+    deferred: Mapping[str, Any] = field(default_factory=dict)
+    """What the inventory check of this run returned for later tasks: see `checks.report.Report.deferred`."""
 
 
 class Inventory:
@@ -131,6 +148,7 @@ class Inventory:
         today: date = date.min,
         secrets: Mapping[str, Sequence[object]] | None = None,
         addons: Mapping[str, Mapping[str, object]] | None = None,
+        deferred: Mapping[str, Any] | None = None,
     ) -> None:
         self.groups: dict[str, tuple[str, ...]] = {name: tuple(members) for name, members in groups.items()}
         self.values = values
@@ -151,7 +169,17 @@ class Inventory:
         """Variables whose values no message shows, with all that is set for them."""
         self.addons: Mapping[str, Mapping[str, object]] = addons or {}
         """The files of all add-ons by name, if the inventory chooses some."""
+        self.deferred: Mapping[str, Any] = deferred or {}
+        """What the inventory check of this run returned for later tasks."""
+        self.invalid = frozenset(self.deferred.get("invalid", ()))
+        """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._deciding_hosts = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
+
+    def with_value(self, name: str, value: object) -> Inventory:
+        """A copy in which all hosts have this value."""
+        values = {host: {**self.values.get(host, {}), name: value} for host in (*self.values, *self.hosts)}
+        rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred)
+        return Inventory(self.groups, values, *rest)
 
     def has(self, host: str, name: str) -> bool:
         """Whether the host has a usable value of its own for the variable."""

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from .model import Inventory, RawInventory
-from .spelling import groups_as_hosts, misspelt_groups
+from .spelling import groups_as_hosts, may_be_unrelated, misspelt_groups
 from .values import WrongType, not_a_choice, typed
 from .variables import VARIABLES
 
@@ -16,18 +16,24 @@ from .variables import VARIABLES
 def inventory_of(raw: RawInventory, today: date) -> Inventory:
     """The typed inventory.
 
-    Values of a wrong type are left out. Hosts of a misspelt group are put into the right one. A group whose name stands
-    among hosts is replaced by its own. These mistakes are reported by other checks.
+    Values of a wrong type are left out, and so are those that the inventory check of this run found invalid: no plan
+    is made from them. Hosts of a misspelt group are put into the right one. A group whose name stands among hosts is
+    replaced by its own. These mistakes are reported by other checks.
     """
-    values = {host: _usable(mine) for host, mine in raw.values.items()}
+    invalid = {(host, name) for name, hosts in raw.deferred.get("invalid", {}).items() for host in hosts}
+    values = {
+        host: _usable({name: mine[name] for name in mine if invalid.isdisjoint({(host, name), ("", name)})})
+        for host, mine in raw.values.items()
+    }
     groups = _with_children(raw.groups)
     for wrong, right in misspelt_groups(groups, own_groups(raw)).items():
-        groups[right] = list(dict.fromkeys([*groups.get(right, []), *groups[wrong]]))
+        if not may_be_unrelated(wrong, right):
+            groups[right] = list(dict.fromkeys([*groups.get(right, []), *groups[wrong]]))
     others = {host: {name: mine[name] for name in mine if name not in VARIABLES} for host, mine in raw.values.items()}
     plain = {host: {**others.get(host, {}), **mine} for host, mine in raw.plain.items()}
     given = (*raw.values.values(), *raw.plain.values())
     secrets = {name: [mine[name] for mine in given if name in mine] for name in raw.hidden}
-    return Inventory(groups, values, raw.origins, plain, today, secrets, raw.addons)
+    return Inventory(groups, values, raw.origins, plain, today, secrets, raw.addons, raw.deferred)
 
 
 def _with_children(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:

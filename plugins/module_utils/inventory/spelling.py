@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import difflib
+import re
+import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 
 from . import other_tools
@@ -12,12 +14,17 @@ from .variables import GROUPS
 
 _GROUP_LIKENESS = 0.86
 _VARIABLE_LIKENESS = 0.8
+_KUBERNETES = re.compile(
+    r"kube|k8s|k3s|rke2|apiserver|control.?plane|worker|pod|cluster.?(cidr|dns)|extra_server|server_config"
+)
 
 
 def closest(name: str, candidates: Iterable[str], likeness: float = _VARIABLE_LIKENESS) -> str:
-    """The most similar candidate, "" if none is similar enough."""
-    found = difflib.get_close_matches(name, list(candidates), n=1, cutoff=likeness)
-    return found[0] if found else ""
+    """The most similar candidate, "" if none is similar enough. Case and full-width letters make no difference."""
+    plain = unicodedata.normalize("NFKC", name).casefold()
+    by_plain = {candidate.casefold(): candidate for candidate in candidates}
+    found = difflib.get_close_matches(plain, list(by_plain), n=1, cutoff=likeness)
+    return by_plain[found[0]] if found else ""
 
 
 def did_you_mean(suggestion: str) -> str:
@@ -45,6 +52,17 @@ def misspelt_groups(groups: Mapping[str, Sequence[str]], own: frozenset[str]) ->
         elif not groups.get(habit) and set(members) - masters:
             found[name] = habit
     return found
+
+
+def may_be_unrelated(name: str, right: str) -> bool:
+    """Whether a group that `misspelt_groups` lists only has a common name, such as `agents`, which others use too."""
+    is_common = _plain(name) != _plain(right) and bool(other_tools.group_meant(name))
+    return is_common and right != "kube_control_plane"
+
+
+def is_about_kubernetes(name: str) -> bool:
+    """Whether a variable or group has a name that hardly anybody uses for something else than Kubernetes."""
+    return bool(_KUBERNETES.search(name.lower()))
 
 
 def _plain(name: str) -> str:

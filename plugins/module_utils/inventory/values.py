@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from decimal import Decimal, InvalidOperation
 from typing import Callable
 
 from .variables import RANGES, VERSIONS, Variable
@@ -16,6 +17,7 @@ _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _LOGIN = re.compile(r"://[^\s/]+@")
 _WITH_COMMAS = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
+_WANTS_TEXT = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
@@ -83,6 +85,34 @@ def misread(value: object, key: str = "") -> Iterator[tuple[str, Misread]]:
     elif isinstance(value, list):
         for item in value:
             yield from misread(item, key)
+
+
+def as_numbers(variable: Variable, value: object) -> object:
+    """The value with numbers in place of those that are only spelt differently, such as 0.90, 1_200 or 0x1F.
+
+    What is read as another value stays `Misread`, and so does what is wanted as text, such as the version 1.30.
+    """
+    return _as_numbers(value, variable.name) if variable.kind in ("int", "dict", "args") else value
+
+
+def _as_numbers(value: object, key: str) -> object:
+    if _WANTS_TEXT.search(key):
+        return value
+    if isinstance(value, dict):
+        flag = str(value.get("name", ""))
+        return {inner: _as_numbers(item, flag if inner == "value" else str(inner)) for inner, item in value.items()}
+    if isinstance(value, list):
+        return [_as_numbers(item, key) for item in value]
+    return value.read if isinstance(value, Misread) and _keeps_its_value(value) else value
+
+
+def _keeps_its_value(number: Misread) -> bool:
+    if re.fullmatch(r"[-+]?0[xob]\w+", number):  # the base is written out
+        return True
+    try:
+        return Decimal(number.replace("_", "")) == Decimal(str(number.read))
+    except InvalidOperation:
+        return False
 
 
 def _got(value: object) -> str:

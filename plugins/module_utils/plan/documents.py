@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from ..core.module import Json
 from ..etcd import lost_data
+from ..inventory import role_variables
 from ..inventory.model import Inventory
 from ..kubeadm.documents import cluster_documents, kubeadm_documents
 from . import addons
@@ -60,5 +61,9 @@ def of_host(inventory: Inventory, shared: Json, host: str, addresses: Sequence[s
         "control_plane": inventory.is_control_plane(host),
         "taints": [] if inventory.is_control_plane(host) and inventory.takes_pods(host) else None,
     }
-    own = {"node": node, "kubelet_extra_args": inventory.records("kube_kubelet_extra_args", host)}
+    own = {
+        "node": node,
+        "kubelet_extra_args": inventory.records("kube_kubelet_extra_args", host),
+        "timeouts": role_variables.timeouts(inventory, host),
+    }
     return kubeadm_documents({**shared, **own}, kind)

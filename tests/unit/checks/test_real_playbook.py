@@ -248,11 +248,60 @@ def test_the_inventory_can_be_checked_alone(site: Site, more: str) -> None:
 
 @pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
 def test_every_playbook_refuses_a_wrong_inventory_first(site: Site, playbook: Path) -> None:
+    """A misspelt group stops all of them, a wrong setting only those that apply or list settings."""
     site.playbook = playbook
+    site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))
     site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n')
     assert site.run() == 2
-    assert [line.split()[0] for line in site.lines] == ["E0303"]
+    letter = "E" if playbook.stem in ("cluster", "upgrade", "downloads") else "W"
+    assert [line.split()[0] for line in site.lines] == ["E0116", f"{letter}0303"]
     assert not site.trace.exists()
+
+
+@pytest.mark.parametrize("name", ["backup", "restore", "check", "reset"])
+def test_no_wrong_setting_keeps_these_playbooks_from_the_hosts(site: Site, name: str) -> None:
+    site.playbook = ROOT / "playbooks" / f"{name}.yml"
+    wrong = "kube_pod_subnet: ten\nkube_api_endpoint: https://api\nkube_kubelet_config: 5\nkube_swap_of: true\n"
+    site.write("group_vars/all/cluster.yml", f"kube_version: 1.37.1\n{wrong}")
+    site.run()
+    assert {"W0301", "W0401", "W0901", "W0903"} <= {line.split()[0] for line in site.lines}
+    assert site.trace.exists()
+
+
+def test_what_the_first_release_accepted_is_not_refused(site: Site) -> None:
+    site.write(
+        "inventory.yml",
+        "kube_control_plane: {hosts: {cp1: {ansible_host: prod/cp1, kube_node_ip: 192.0.2.11}}}\n"
+        "kube_node: {children: {gpu: }}\nagents: {hosts: {Other_1: }}\n",
+    )
+    site.inventory = site.folder / "inventory.yml"
+    site.write("group_vars/staging.yml", "kube_pod_subnet: 10.8.0.0/16\n")
+    site.write("group_vars/all.yml.prod", "kube_api_vip: 192.0.2.100\n")
+    site.write(
+        "group_vars/all/cluster.yml",
+        """\
+kube_version: 1.37.1
+dns_domain: example.com
+ansible_users: [deploy]
+kube_own_variables: [kube_addons]
+kube_addons: [dashboard]
+kube_drain_timeout: 1_200
+kube_kubelet_config: {memoryThrottlingFactor: 0.90}
+worker_kubelet_extra_args: "{{ kube_kubelet_extra_args + [{'name': 'max-pods', 'value': '50'}] }}"
+""",
+    )
+    site.run("-i", str(site.write("more.ini", "# later\n")))
+    warned = {"W0104", "W0116", "W0123", "W0126", "W0127", "W0907", "W0916", "W0926"}
+    assert {line.split()[0] for line in site.lines} == warned
+    assert site.trace.exists()
+
+
+def test_a_variable_of_a_role_is_checked(site: Site) -> None:
+    site.write("group_vars/kube_control_plane.yml", "control_plane_cluster_configuration: {apiserver: {}}\n")
+    site.write("group_vars/kube_node.yml", 'worker_timeouts: "{{ ansible_facts.own }}"\n')
+    assert site.run() == 2
+    assert [line.split()[0] for line in site.lines] == ["E0839", "W0947"]
+    assert "control_plane_cluster_configuration in group_vars/kube_control_plane.yml" in site.lines[0]
 
 
 def test_three_mistakes_are_three_lines_and_nothing_is_touched(site: Site) -> None:
@@ -416,10 +465,8 @@ def test_a_confirmation_counts_from_the_command_line_alone(site: Site) -> None:
 def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(site: Site, playbook: Path) -> None:
     site.playbook = playbook
     stored = [f"{name}: kubernetes\n" for name in CONFIRMATIONS]
-    # A wrong range besides, so that every playbook ends there.
-    site.write(
-        "group_vars/all/cluster.yml", f"kube_version: '1.37.1'\nkube_pod_subnet: 10.96.0.0/11\n{''.join(stored)}"
-    )
+    site.write("group_vars/all/cluster.yml", f"kube_version: '1.37.1'\n{''.join(stored)}")
+    site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))  # so that every playbook ends there
     assert site.run() == 2
     asks = {
         "cluster": ["kube_confirm_endpoint"],

@@ -78,15 +78,16 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
 def test_what_is_read_as_something_else_is_told_with_what_was_read(site: Site) -> None:
     written = {
         "kube_api_port: 06443": "06443 is read as the number 3363. Fix: write 6443.",
-        "kube_backup_keep: 1_000": "1_000 is read as the number 1000. Fix: write 1000.",
         "kube_cluster_name: 2026-11-29": "2026-11-29 is read as a date. Fix: write '2026-11-29' in quotes.",
         "kube_drain_timeout: 1:30": "1:30 is read as the number 90. Fix: write 90.",
         "kube_kubelet_config: {port: 1, maxPods: &pods 0110}": (
             "maxPods 0110 is read as the number 72. Fix: write 110, or '0110' in quotes for text."
         ),
-        "kube_renew_days: 0x1F": "0x1F is read as the number 31. Fix: write 31.",
     }
-    site.write("group_vars/all/cluster.yml", "\n".join(['kube_version: "1.37.1"', "kube_network_mtu: 1400", *written]))
+    site.write(
+        "group_vars/all/cluster.yml",
+        "\n".join(['kube_version: "1.37.1"', "kube_network_mtu: 1_400", "kube_renew_days: 0x1F", *written]),
+    )
     site.write("inventory.ini", INVENTORY.replace("192.0.2.21", "192.0.2.21 kube_node_name=1.30 kube_node_ip=10.30"))
     assert site.run() == 2
     assert site.lines == [

@@ -88,3 +88,26 @@ def test_a_value_with_a_clear_meaning_is_proposed_as_it_is_read(kind: str, writt
 def test_what_is_read_as_something_else_is_found_in_all_parts() -> None:
     written = values.Misread("06443", 3363)
     assert list(values.misread({"a": [1, "06443", {"b": written}]})) == [("b", written)]
+
+
+@pytest.mark.parametrize(
+    ("name", "given", "is_number"),
+    [
+        ("kube_drain_timeout", values.Misread("1_200", 1200), True),
+        ("kube_drain_timeout", values.Misread("+30", 30), True),
+        ("kube_drain_timeout", values.Misread("0x1F", 31), True),
+        ("kube_drain_timeout", values.Misread("0300", 192), False),
+        ("kube_drain_timeout", values.Misread("1:30", 90), False),
+        ("kube_kubelet_config", {"memoryThrottlingFactor": values.Misread("0.90", 0.9)}, True),
+        ("kube_apiserver_extra_args", [{"name": "goaway-chance", "value": values.Misread("0.010", 0.01)}], True),
+        ("kube_apiserver_extra_args", [{"name": "emulated-version", "value": values.Misread("1.40", 1.4)}], False),
+        ("kube_cilium_values", {"image": {"tag": values.Misread("1.20", 1.2)}}, False),
+        ("kube_cilium_values", {"since": values.Misread("2026-11-29")}, False),
+        ("kube_node_labels", {"rack": values.Misread("007", 7)}, False),
+        ("kube_cluster_name", values.Misread("1.30", 1.3), False),
+    ],
+)
+def test_another_spelling_of_a_number_is_that_number_unless_text_is_wanted(
+    name: str, given: object, is_number: bool
+) -> None:
+    assert (not list(values.misread(values.as_numbers(VARIABLES[name], given)))) == is_number

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -131,7 +132,8 @@ IN_YAML = {
     "a colon in a value": ("kube_node:\n  vars:\n    ansible_password: secret: 1\n", 3, "is not YAML: "),
     "two documents": (f"---\n{GROUP}---\n{GROUP}", 5, "is not YAML: "),
     "a playbook": (PLAYBOOK, 0, "is not an inventory but a list, as a playbook is"),
-    "hosts among groups": ("kube_node:\n  children:\n    w1:\n", 3, "write a host under hosts:"),
+    "a no-break space": ("kube_node:\n  vars:\n    a:\u00a0secret\n    b: 1\n", 3, "U+00A0 NO-BREAK SPACE"),
+    "a full-width colon": ("kube_node:\n  vars:\n    a\uff1a secret\n    b: 1\n", 3, "U+FF1A FULLWIDTH COLON"),
     "variables among hosts": ("kube_node:\n  hosts:\n    w1:\n    vars: {a: 1}\n", 4, "indent it like hosts:"),
     "a variable of a host among hosts": (
         "kube_node:\n  hosts:\n    w1:\n    ansible_host: 192.0.2.21\n",
@@ -160,7 +162,7 @@ OTHERS: dict[str, tuple[Files, tuple[str, ...], str]] = {
     "a file that is not there": ({"a.ini": GOOD}, ("a.ini", "b.ini"), "E0119 b.ini: does not exist."),
     "an empty file": ({"a.ini": "", "group_vars/all.yml": ""}, (), "E0119 a.ini: has no hosts."),
     "a file of comments": ({"a.yml": "---\n# kube_node:\n"}, (), "E0119 a.yml: has no hosts."),
-    "an empty second file": ({"a.ini": GOOD, "b.ini": "\n"}, ("a.ini", "b.ini"), "E0119 b.ini: has no hosts."),
+    "an empty second file": ({"a.ini": GOOD, "b.ini": "\n"}, ("a.ini", "b.ini"), "W0127 b.ini: has no hosts."),
     "a directory without inventories": ({"inv/a.cfg": GOOD}, (), "E0119 inv: has no hosts."),
     "files with a comma": ({"a.ini": GOOD, "b.ini": GOOD}, ("a.ini,b.ini",), "E0118 a.ini,b.ini: is a list of hosts"),
     "one of several files": ({"a.ini": GOOD, "b.ini": "w2 rack = 1\n"}, ("a.ini", "b.ini"), "E0118 b.ini line 1: "),
@@ -178,7 +180,30 @@ OTHERS: dict[str, tuple[Files, tuple[str, ...], str]] = {
     "hosts that are children of a group, beside another file": (
         {"inv/a.yml": "kube_node: {children: {w1: }}\n", "inv/b.ini": "[others]\nw10\n"},
         (),
-        "E0118 inv/a.yml line 1: has w1 under children:, and there is no such group.",
+        "W0126 inv/a.yml line 1: has w1 under children:",
+    ),
+    "hosts among groups": ({"a.yml": "kube_node:\n  children:\n    w1:\n"}, (), "W0126 a.yml line 3: "),
+    "YAML in Windows-1252": (
+        {"a.yml": f"{YAML}# Büro\n".encode("cp1252").replace(b"w1", b"w\xfc")},
+        (),
+        "E0118 a.yml line 8: has a character in another encoding than UTF-8",
+    ),
+    **{
+        f"a comment in {line}": (
+            {"a.ini": f"{GOOD}[all:vars]\n{line}\n"},
+            (),
+            "W0946 a.ini line 7: has a comment after ",
+        )
+        for line in (
+            "ansible_user=admin  # checked",
+            "kube_backup_directory=/srv ; big",
+            "  kube_backup_passphrase=a #b",
+        )
+    },
+    "a # that cuts a value off": (
+        {"a.ini": f"{GOOD}w2 ansible_password=se#cret\n"},
+        (),
+        "W0946 a.ini line 6: has a # ",
     ),
     "a host copied with its name": (
         {"a.ini": "[kube_node]\nw1 ansible_host=192.0.2.21\nw1 ansible_host=192.0.2.22 # the second\n"},
@@ -246,6 +271,13 @@ RIGHT: dict[str, tuple[Files, tuple[str, ...]]] = {
     "ini": ({"inventory.ini": GOOD}, ()),
     "YAML": ({"inventory.yml": YAML}, ()),
     "a host in two groups": ({"a.ini": f"{GOOD}[gpu]\nw1 ansible_host=192.0.2.21 gpu='a b'\n[gpu:vars]\ngpu=c\n"}, ()),
+    "comments that Ansible takes for comments": (
+        {
+            "a.ini": f"{GOOD}w2 ansible_user=a # b\n[all:vars]\nansible_port=22 # b\n"
+            "ansible_user='a # b' # c\nkube_a=b#c\nx=a # b\n"
+        },
+        (),
+    ),
     "YAML without an extension": ({"hosts": YAML}, ()),
     "YAML with a mark": ({"hosts.yml": f"\ufeff{YAML}"}, ()),
     "JSON with tabs": ({"hosts.json": '{\n\t"kube_node": {\n\t\t"hosts": {"w1": {}}\n\t}\n}\n'}, ()),
@@ -351,3 +383,11 @@ def test_an_invisible_character_in_a_name(tmp_path: Path, name: str, text: str, 
 
 def test_invisible_characters_elsewhere(tmp_path: Path) -> None:
     assert lines(tmp_path, {"inventory.ini": f"#\u00a0Ours\n{GOOD}[all:vars]\nmotd='Salut\u00a0!'\n"}) == []
+
+
+def test_an_ansible_without_the_private_attributes_gives_a_warning(tmp_path: Path) -> None:
+    variables = read(tmp_path, {"inventory.ini": GOOD})
+    variables["hostvars"] = SimpleNamespace(raw_get=variables["hostvars"].raw_get)
+    [part] = inventory_sources.unread(variables, DataLoader())
+    assert (part.code, part.is_fatal) == ("0128", False)
+    assert inventory_sources.groups(variables) == variables["groups"]

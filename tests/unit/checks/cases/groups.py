@@ -220,6 +220,7 @@ WRONG = [
         "both have ansible_connection local",
         fix=unset("ansible_connection", "w1"),
     ),
+    Case("0117", value("ansible_ssh_host", "10.0.0.21", "w2"), "w1 and w2", "10.0.0.21", fix=unset("ansible_ssh_host")),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -203,6 +203,10 @@ WRONG = [
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "an alias of ssh with a slash": lambda: world().set("ansible_host", "prod/w1", "w1"),
+    "a link-local address with its zone": lambda: (
+        world().set("ansible_host", "fe80::1%eth0", "w1").set("kube_node_ip", "10.0.0.21", "w1")
+    ),
     "dual stack with both addresses named": lambda: changed(
         dual_stack, value("kube_node_ip", "10.0.0.11,fd00::1", "cp1")
     ),

@@ -23,6 +23,12 @@ def left_out(file: str, line: int, wrong: str, fix: str = "", text: str = "", co
     return change
 
 
+def noted(code: str, line: int, wrong: str, fix: str) -> Case:
+    """Ansible has read the whole inventory, but perhaps not as it was meant."""
+    part = Unread("inventory.yml" if code == "0126" else "inventory.ini", line, wrong, fix, code=code)
+    return Case(code, lambda made: setattr(made.raw, "unread", (part,)), part.file, wrong, fix=READ_AGAIN)
+
+
 BLANKS = "Expected key=value host variable assignment, got: ansible_host"
 
 READ_AGAIN = "Ansible reads the files in the next run"
@@ -69,6 +75,10 @@ WRONG = [
         "sets kube_version",
         fix=READ_AGAIN,
     ),
+    noted("0126", 9, "has w1 under children:, which is a group without hosts", "write a host under hosts:"),
+    noted("0127", 0, "has no hosts", "write hosts into it, or leave it out"),
+    noted("0128", 0, "was not checked for parts that Ansible left out", "read Ansible's own warnings"),
+    noted("0946", 12, "has a comment after ansible_user", "move the comment to its own line"),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {}

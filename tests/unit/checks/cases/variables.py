@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Orphan
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.values import Misread
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import KUBELET, Case, both, changed, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import KUBELET, Case, both, changed, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, Change, World, behind_a_vip, world
 
 
@@ -260,6 +260,25 @@ WRONG = [
         lambda w: w.raw.misspelt.update(w1={"ansible_hosts": "ansible_host"}),
         "w1 ansible_hosts",
         "did you mean ansible_host?",
+    ),
+    Case("0947", value("worker_version", "1.36.4"), "worker_version", "ignored", fix=unset("worker_version")),
+    *(
+        Case("0902", value("kube_network_plugin", text), "kube_network_plugin", "write 'flannel'")
+        for text in ("FLANNEL", "\uff46\uff4c\uff41\uff4e\uff4e\uff45\uff4c")
+    ),
+    Case(
+        "0909",
+        both(value("kube_cluster_name", "prod"), value("kube_cluster_name", "test", "cp3", "w2")),
+        "kube_cluster_name",
+        "one inventory for each cluster",
+        fix=value("kube_cluster_name", "prod"),
+    ),
+    Case(
+        "0909",
+        value(KUBELET, {"maxPods": 50}, "w2"),
+        KUBELET,
+        "kube_kubelet_extra_args",
+        fix=both(unset(KUBELET), value("kube_kubelet_extra_args", [{"name": "max-pods", "value": "50"}], "w2")),
     ),
     Case("0912", value("kube_drain_timeout", 0), "kube_drain_timeout", "0 must be at least 1"),
     Case("0912", value("kube_renew_days", -1), "kube_renew_days", "-1 must be at least 0"),

@@ -1,0 +1,199 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which errors stop which playbook. An error that does not concern a playbook is printed as a warning.
+
+Playbooks that apply no settings list what stops them, so a new check does not stop them until it is added here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+
+from ..core.versions import DEFAULT
+from ..inventory.codes import ERROR
+from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory
+from ..inventory.spelling import is_about_kubernetes
+from ..inventory.variables import HOST, VARIABLES
+from ..kubeadm.host_state import COMPLETE, NONE
+from ..plan.facts import text
+from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from .findings import Finding
+
+INVENTORY = "inventory"
+"""The operation that checks the inventory alone."""
+FIRST_BUILD = "first_build"
+AFTER_RESTORE = "after_restore"
+"""cluster.yml as the last part of restore.yml."""
+
+_NO_VALUE = ("0904", "0905")
+_EXTERNAL_ETCD = frozenset(
+    f"kube_etcd_{name}" for name in ("version", "data_directory", "quota_mib", "compaction_retention", "config")
+)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What stops an operation, and the purpose of its host checks.
+
+    `codes`: these errors, or all if it is None. `uses`: any error in one of these variables. `evaluates`: variables
+    that need some value, because Ansible evaluates them for a task. `never`: prefixes of variables that the operation
+    does not read. `only_servers`: it works on control planes and etcd hosts alone. `stops_at`: see `Finding.blocks`.
+    """
+
+    purpose: str = BUILD
+    codes: frozenset[str] | None = None
+    uses: frozenset[str] = frozenset()
+    evaluates: frozenset[str] = frozenset()
+    never: tuple[str, ...] = ()
+    only_servers: bool = False
+    stops_at: tuple[str, ...] = (ALWAYS,)
+
+    def concerns(self, finding: Finding, inventory: Inventory) -> bool:
+        """Whether the error is about something that the operation depends on."""
+        host, name = finding.host, finding.subject
+        if self.codes is None:
+            return not name.startswith(self.never)
+        if self.only_servers and host and host not in (*inventory.control_planes, *inventory.etcd_hosts):
+            return False
+        is_used = name in self.uses and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD)
+        return finding.code in self.codes or is_used or (finding.code in _NO_VALUE and name in self.evaluates)
+
+
+def _codes(*groups: str) -> frozenset[str]:
+    return frozenset(" ".join(groups).split())
+
+
+def _variables(*groups: str) -> frozenset[str]:
+    return frozenset(f"kube_{name}" for name in " ".join(groups).split())
+
+
+# The inventory is unreadable, it is not clear which host is in which group, or a confirmation is stored in a file.
+_GROUPS = "0101 0116 0118 0119 0120 0124 0916 0915"
+# A host is another machine than its name says, or has two roles that exclude each other.
+_MACHINES = "0113 0117 0603"
+# A host belongs to another cluster, or has another role or node name there.
+_MEMBERS = "0204 1007 1008 1024 1031"
+_ADDRESSES = "0207 0208 0209 0210 0211 0215"
+_FOR_FACTS = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
+_ARCHIVE = "etcd_archive_url etcd_archive_checksum"
+_DRAIN = "drain_timeout drain_empty_dir drain_unmanaged node_name"
+_CHECK = "check_accept check_strict check_json check_page check_service"
+
+_RESTORE = Scope(
+    RESTORE,
+    _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES, "1032"),
+    _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
+    | _EXTERNAL_ETCD,
+    _variables(_FOR_FACTS, _ARCHIVE, "backup_passphrase"),
+    only_servers=True,
+)
+_OF_OTHER_PLAYBOOKS = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot"
+_REBUILD = Scope(never=tuple(_variables(_OF_OTHER_PLAYBOOKS, "backup_fetch_directory backup_keep backup_passphrase")))
+"""A restore that has to join nodes applies the settings as cluster.yml does."""
+
+SCOPES: dict[str, Scope] = {
+    INVENTORY: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS)),
+    FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
+    BUILD: Scope(),
+    UPGRADE: Scope(UPGRADE),
+    "check": Scope(MAINTAIN, _codes(_GROUPS), _variables(_CHECK), _variables("version backup_directory")),
+    "backup": Scope(
+        MAINTAIN,
+        _codes(_GROUPS, "0603 1007 1031"),
+        _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
+        _variables(_FOR_FACTS, _ARCHIVE),
+        only_servers=True,
+    ),
+    RESTORE: _RESTORE,
+    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "1012 1013 1014"), only_servers=True),
+    "reset": Scope(
+        MAINTAIN,
+        _codes(_GROUPS, _MACHINES, "0615"),  # 0615: it would delete the backups
+        _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages"),
+        _variables("api_endpoint api_vip"),
+    ),
+    "maintenance": Scope(
+        MAINTAIN,
+        _codes(_GROUPS, _MACHINES, _MEMBERS),
+        _variables(_DRAIN, "maintenance_hosts"),
+        _variables(_FOR_FACTS),
+    ),
+    "remove_node": Scope(
+        MAINTAIN,
+        _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES),
+        _variables(_DRAIN, "remove_hosts cluster_name api_endpoint"),
+        _variables(_FOR_FACTS),
+    ),
+    # It ends as cluster.yml does: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
+    "renew_certs": Scope(
+        MAINTAIN,
+        _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES),
+        _variables(
+            _FOR_FACTS,
+            "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",
+            "network_plugin",
+        ),
+    ),
+}
+"""The scope of each operation, as far as it is known before any host is queried."""
+
+
+def on_hosts(operation: str, context: Context) -> Scope:
+    """The scope once the state of the hosts is known. `operation` is the one that the inventory was checked for."""
+    inventory = context.inventory
+    if context.purpose == RESTORE:
+        return _RESTORE if context.existing() else _REBUILD
+    if context.purpose == MAINTAIN:
+        return SCOPES[operation] if operation in SCOPES and SCOPES[operation].purpose == MAINTAIN else Scope(MAINTAIN)
+    if context.purpose == BUILD and operation == AFTER_RESTORE:
+        is_whole = all(own.state == COMPLETE for _host, own in context.found(inventory.nodes))
+        return SCOPES[AFTER_RESTORE] if is_whole else _REBUILD
+    is_new = all(own.state == NONE for _host, own in context.found(inventory.control_planes))
+    return SCOPES[FIRST_BUILD if context.purpose == BUILD and is_new else context.purpose]
+
+
+def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> list[Finding]:
+    """The findings, with the errors waived that do not stop this operation."""
+    found = [replace(one, blocks=_blocks(one), waived="") for one in findings]
+    # The same value on many hosts is one line, and so gets one verdict.
+    concerning = {replace(one, host="") for one in found if scope.concerns(one, inventory)}
+
+    def reason(one: Finding) -> str:
+        if one.severity != ERROR:
+            return ""
+        if one.blocks not in scope.stops_at:
+            return "This is an error only before the first build."
+        return "" if replace(one, host="") in concerning else "This does not stop this playbook, but stops cluster.yml."
+
+    return [replace(one, waived=reason(one)) for one in found]
+
+
+def _blocks(finding: Finding) -> str:
+    """A variable with the name that another tool has for a setting may be the user's own, unless it is kube_*."""
+    if finding.code != "0907" or finding.subject.startswith("kube_"):
+        return finding.blocks
+    return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
+
+
+def invalid_variables(waived: Iterable[Finding]) -> dict[str, list[str]]:
+    """The variables whose values no plan may use, each with its hosts. "" stands for all hosts."""
+    found: dict[str, list[str]] = {}
+    for one in waived:
+        if one.blocks == ALWAYS and one.subject in VARIABLES:
+            found.setdefault(one.subject, []).append(one.host if VARIABLES[one.subject].scope == HOST else "")
+    return found
+
+
+def prevents_changes(findings: Iterable[Finding], inventory: Inventory) -> bool:
+    """Whether one of the waived errors is in a setting that cluster.yml would apply."""
+    return any(one.waived and one.blocks == ALWAYS and _REBUILD.concerns(one, inventory) for one in findings)
+
+
+def plannable(context: Context) -> Inventory:
+    """The inventory for the plan. In place of an invalid kube_version it has the cluster's, which selects etcdutl."""
+    if "kube_version" not in context.inventory.invalid:
+        return context.inventory
+    first = context.first_control_plane()
+    running = first and (text(first.cluster_configuration, "kubernetesVersion") or first.versions.get("kubelet"))
+    return context.inventory.with_value("kube_version", (running or str(DEFAULT)).lstrip("v"))

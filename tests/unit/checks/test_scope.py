@@ -1,0 +1,200 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""An error stops the playbooks that it concerns, and no others."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report, scope
+from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
+from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import settings as settings_condition
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Orphan
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import changes, cluster
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, moved_group, reset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.test_properties import VALUES
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, Change, World, living, world
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+EMERGENCY = ("backup", "restore", "check", "reset")
+OPERATIONS = (*EMERGENCY, "maintenance", "remove_node", "renew_certs")
+WRONG_FLAG = value("kube_kubelet_extra_args", [{"name": "no-such-flag", "value": "1"}])
+
+
+def run(made: World, operation: str) -> report.Report:
+    """The report that ends the checks of a playbook. check.yml and reset.yml do not check the hosts."""
+    made.raw.deferred = {}
+    found = report.check_inventory(made.raw, made.today, operation)
+    if found.errors:
+        return found
+    made.raw.deferred, made.purpose = found.deferred, scope.SCOPES[operation].purpose
+    return found if operation in ("check", "reset") else report.check_hosts(made.context)
+
+
+def errors(made: World, operation: str) -> list[str]:
+    return sorted({one.code for one in run(made, operation).errors})
+
+
+def plan(made: World) -> Any:
+    context = made.context
+    return cluster.make(scope.plannable(context), context.facts, False)
+
+
+def stopped(change: Change) -> set[str]:
+    made = living()
+    change(made)
+    return {operation for operation in ("build", *OPERATIONS) if errors(made, operation)}
+
+
+@pytest.mark.parametrize(
+    ("change", "others"),
+    [
+        (WRONG_FLAG, ""),
+        (value("kube_pod_subnet", "ten"), ""),
+        (value("kube_version", "1.99.0"), ""),
+        (value("kube_addons", ["dashboard"]), ""),
+        (value("kube_pod_subent", "10.1.0.0/16"), ""),
+        (value("kube_etcd_data_directory", "etcd"), ""),  # there is no external etcd
+        (value("kube_api_port", 7443), "renew_certs"),
+        (fact("cp2", "kubeadm", "cri_socket", "unix:///run/crio/crio.sock"), ""),
+        (value("kube_api_endpoint", "https://api"), "remove_node renew_certs"),
+        (value("kube_drain_timeout", "5m"), "maintenance remove_node"),
+        (value("kube_kubeconfig_path", "relative"), "reset renew_certs"),
+        (value("kube_backup_directory", "/var/lib/kubelet/backups"), "backup restore reset"),
+        (value("kube_cluster_name", "test", "cp3"), "backup restore reset remove_node renew_certs"),
+        (value("kube_node_ip", "10.0.0.256", "w1"), "remove_node renew_certs"),
+        (value("kube_node_ip", "10.0.0.256", "cp2"), "restore remove_node renew_certs"),
+        (fact("cp2", "kubeadm", "ca_sha256", OTHER_CA), "backup restore maintenance remove_node renew_certs"),
+        (moved_group("kube_control_plane", "masters"), " ".join(OPERATIONS)),
+    ],
+)
+def test_who_is_stopped_besides_cluster_yml(change: Change, others: str) -> None:
+    assert stopped(change) == {"build", *others.split()}
+
+
+def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(codes.CATALOGUE, "0000", codes.Entry(codes.ERROR, "New."))
+    rule: Rule[Any] = Rule("0000", lambda _subject: [Finding("0000", "kube_containerd_config", "", "is wrong", "fix")])
+    for kind in ("RULES", "HOST_RULES"):
+        with monkeypatch.context() as patch:
+            patch.setattr(report, kind, (rule,))
+            assert stopped(lambda _made: None) == {"build"}
+
+
+def test_the_scopes_name_what_exists() -> None:
+    for one in scope.SCOPES.values():
+        assert {codes.CATALOGUE[code].severity for code in one.codes or ()} <= {codes.ERROR}
+        assert one.uses | one.evaluates <= VARIABLES.keys()
+
+
+def can_go_on(made: World) -> None:
+    """A backup gets its plan, and check.yml its comparison."""
+    if not errors(made, "backup"):
+        plan(made)
+    if not errors(made, "check") and "cp1" in made.facts:
+        stored = changes.stored(made.context.facts["cp1"])
+        drift.kept_changes(stored, settings_condition.wanted(made.inventory, stored))
+
+
+def test_no_wrong_inventory_breaks_the_plan() -> None:
+    for case in CASES:
+        made = case.right()
+        case.wrong(made)
+        can_go_on(made)
+
+
+@settings(max_examples=200, deadline=None)
+@given(st.dictionaries(st.sampled_from(sorted(VARIABLES)), VALUES, min_size=1, max_size=4))
+def test_no_value_breaks_the_plan(values: dict[str, object]) -> None:
+    made = living()
+    for name, one in values.items():
+        made.set(name, one)
+    can_go_on(made)
+
+
+def test_an_invalid_value_of_one_host_leaves_the_others_theirs() -> None:
+    made = living().set("kube_node_ip", "10.0.0.256", "w1").set("kube_node_ip", "10.0.0.11", "cp1")
+    made.set("ansible_host", "192.0.2.11", "cp1")
+    assert errors(made, "restore") == []
+    assert plan(made)["hosts"]["cp1"]["node_ip"] == "10.0.0.11"
+
+
+def test_a_backup_takes_the_clusters_version_in_place_of_an_invalid_one() -> None:
+    made = living().set("kube_version", "1.99.0")
+    assert errors(made, "backup") == []
+    assert plan(made)["etcd"]["version"] == living().plan()["etcd"]["version"] != ""
+
+
+def test_a_restore_that_rebuilds_the_control_planes_needs_the_settings_that_it_applies() -> None:
+    made = living().set("kube_drain_timeout", "5m").set("dns_domain", "example.com")
+    reset("cp1", "cp2", "cp3")(made)
+    for host in ("cp1", "cp2", "cp3"):
+        made.facts[host]["addresses"] = made.facts[host]["addresses"][:1]
+    assert errors(made, "restore") == []
+    WRONG_FLAG(made)
+    assert errors(made, "restore") == ["0816"]
+
+
+@pytest.mark.parametrize(
+    ("change", "restore_only"),
+    [
+        (lambda _made: None, False),
+        (value("kube_drain_timeout", "5m"), False),
+        (value("dns_domain", "example.com"), False),
+        (WRONG_FLAG, True),
+        (configured("networking", "dnsDomain", "example.com"), True),
+    ],
+)
+def test_a_restore_applies_no_wrong_setting(change: Change, restore_only: bool) -> None:
+    made = living()
+    change(made)
+    found = run(made, scope.AFTER_RESTORE)
+    assert (found.errors, found.restore_only) == ((), restore_only)
+
+
+def test_a_restore_fails_if_a_wrong_setting_keeps_a_node_from_joining() -> None:
+    made = living()
+    WRONG_FLAG(made)
+    reset("w2")(made)
+    assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == ([], ["0816"])
+
+
+def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:
+    made = living()
+    WRONG_FLAG(made)
+    assert errors(made, "check") == []
+    assert [one.code for one in report.check_hosts(replace(made.context, purpose="upgrade")).errors] == ["0816"]
+
+
+@pytest.mark.parametrize(
+    ("change", "code", "alone"),
+    [
+        (value("dns_domain", "example.com"), "0907", False),
+        (value("ip", "10.9.0.11", "cp1"), "0907", False),
+        (value("service_subnet", "10.9.0.0/16"), "0907", False),
+        (value("pod_network_cidr", "10.9.0.0/16"), "0907", True),
+        (value("kube_cilium_value", {}), "0901", False),
+        (lambda made: made.raw.misspelt.update(w1={"ansible_users": "ansible_user"}), "0941", True),
+        (lambda made: made.group("kube_node").group("agents", "Other_1"), "0116", False),
+        (lambda made: setattr(made.raw, "orphans", [Orphan("group_vars/b", "b", ("kube_pod_subnet",))]), "0926", False),
+    ],
+)
+def test_what_a_cluster_already_runs_with_is_an_error_only_before_the_first_build(
+    change: Change, code: str, alone: bool
+) -> None:
+    new, running = world(), living()
+    change(new)
+    change(running)
+    assert errors(new, "build") == [code]
+    assert errors(running, "build") == errors(running, "upgrade") == []
+    assert set(running.inventory.hosts) <= set(living().inventory.hosts)
+    assert bool(report.check_inventory(running.raw, running.today, scope.INVENTORY).errors) == alone

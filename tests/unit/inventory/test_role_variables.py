@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Variables of the roles reach kubeadm's configuration and drift detection, and own variables reach nothing."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import own_variables, role_variables
+from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import documents
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+
+from tools.collection_link import ROOT
+
+ECDSA = {"encryptionAlgorithm": "ECDSA-P256"}
+MAX_PODS = {"name": "max-pods", "value": "50"}
+
+
+def read(made: World) -> World:
+    role_variables.apply(made.raw)
+    own_variables.leave_out(made.raw)
+    return made
+
+
+def first_document(made: World, host: str) -> Any:
+    return made.plan()["hosts"][host]["documents"][0]
+
+
+def test_a_variable_of_the_control_planes_is_for_the_whole_cluster() -> None:
+    made = read(world().set("control_plane_cluster_configuration", ECDSA, "cp1", "cp2", "cp3"))
+    assert made.plan()["hosts"]["cp1"]["documents"][1]["encryptionAlgorithm"] == "ECDSA-P256"
+    assert made.check().lines == []
+
+
+def test_a_variable_of_a_role_is_for_its_hosts_alone() -> None:
+    made = world().set("worker_kubelet_extra_args", [MAX_PODS]).set("worker_timeouts", {"discovery": "9m"})
+    read(made.set("kube_timeouts", {"discovery": "1m"}))
+    worker, control_plane = first_document(made, "w1"), first_document(made, "cp2")
+    assert MAX_PODS in worker["nodeRegistration"]["kubeletExtraArgs"]
+    assert MAX_PODS not in control_plane["nodeRegistration"]["kubeletExtraArgs"]
+    assert (worker["timeouts"], control_plane["timeouts"]) == ({"discovery": "9m"}, {"discovery": "1m"})
+
+
+def test_a_running_cluster_is_changed_by_them() -> None:
+    made = living().set("control_plane_scheduler_extra_args", [{"name": "v", "value": "3"}])
+    changes = read(made.set("worker_kubelet_extra_args", [MAX_PODS], "w2")).plan()["changes"]
+    assert sorted(changes) == ["cp1", "cp2", "cp3", "w2"]
+
+
+def test_they_are_checked_like_the_variable_that_they_replace() -> None:
+    report = read(living().set("control_plane_pod_subnet", "10.8.0.0/16")).check()
+    assert [one.code for one in report.findings] == ["0947", "1020"]
+    assert "control_plane_pod_subnet" in report.errors[0].file
+
+
+def test_every_variable_of_the_roles_for_kubeadms_configuration_is_read() -> None:
+    settings = {f"kube_{name}" for name in (*documents.SETTINGS, "kubelet_extra_args")}
+    found = {}
+    for role in ("control_plane", "worker"):
+        defaults = yaml.safe_load((ROOT / "roles" / role / "defaults" / "main.yml").read_text(encoding="utf-8"))
+        found.update({name: ours for name in defaults if (ours := name.replace(role, "kube", 1)) in settings})
+    assert found == role_variables.NAMES
+
+
+def test_own_variables_with_a_name_that_came_later_are_left_alone() -> None:
+    made = world().set("kube_addons", ["dashboard", "metrics-server"]).set("kube_tools", ["k9s"])
+    made.set("kube_pod_subnet", "10.8.0.0/16").set("control_plane_api_port", "https")
+    read(made.set("kube_own_variables", ["kube_addons", "kube_tools", "kube_pod_subnet", "control_plane_api_port"]))
+    assert made.check().lines == []
+    assert "quorum_addons" not in made.plan()["hosts"]["cp1"]["groups"]
+    assert made.inventory.text("kube_pod_subnet") == "10.8.0.0/16", "the first release read it all the same"
+
+
+def test_the_variables_that_are_always_read_are_those_of_the_first_release() -> None:
+    promised = yaml.safe_load((ROOT / "tests/unit/project/70bc996.yml").read_text(encoding="utf-8"))
+    assert set(promised["variables"]) == own_variables.ALWAYS_READ
