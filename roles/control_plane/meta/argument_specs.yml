@@ -61,7 +61,9 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: kubeadm's configuration of the whole cluster. A living control plane gets what is different.
+        description: >-
+          kubeadm's configuration of the whole cluster. A running control plane gets what is different. An init or join uses
+          it only if it has an InitConfiguration or JoinConfiguration.
       control_plane_load_balancers: &load_balancers
         type: list
         elements: str

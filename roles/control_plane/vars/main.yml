@@ -29,6 +29,14 @@ __control_plane_ignored:
 __control_plane_certificates: >-
   {{ {'controlPlane': {'certificateKey': control_plane_join_key.certificate_key | default('')}}
      if control_plane_join_as == 'control_plane' else {} }}
+# control_plane_documents may be those of the whole cluster, which are for tasks_from=change.
+__control_plane_kinds: "{{ control_plane_documents | map(attribute='kind', default='') }}"
+__control_plane_init_documents: >-
+  {{ control_plane_documents if 'InitConfiguration' in __control_plane_kinds
+     else __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='init') }}
+__control_plane_join_documents: >-
+  {{ control_plane_documents if 'JoinConfiguration' in __control_plane_kinds
+     else __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
 # For a join by hand, and for use of the role without the plan of preflight.
 __control_plane_settings:
   version: "{{ control_plane_version }}"

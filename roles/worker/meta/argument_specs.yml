@@ -31,7 +31,9 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: kubeadm's configuration of the whole cluster. A living worker gets the kubelet's settings from it.
+        description: >-
+          kubeadm's configuration of the whole cluster. A running worker gets the kubelet's settings from it. A join uses it
+          only if it has a JoinConfiguration.
       worker_version:
         type: str
         description: Version of Kubernetes, three numbers.

@@ -13,7 +13,7 @@
 
     - name: Join the cluster
       quorum.kubernetes.kubeadm_join:
-        documents: "{{ worker_documents or __worker_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}"
+        documents: "{{ __worker_join_documents }}"
         token: "{{ control_plane_join_token.token | default('') }}"
         ca_cert_hashes: "{{ [control_plane_join_token.ca_cert_hash] if control_plane_join_token.ca_cert_hash is defined else [] }}"
         endpoint: "{{ worker_endpoint }}"

@@ -1,4 +1,8 @@
 ---
+# worker_documents may be those of the whole cluster, which are for tasks_from=change.
+__worker_join_documents: >-
+  {{ worker_documents if 'JoinConfiguration' in worker_documents | map(attribute='kind', default='')
+     else __worker_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
 __worker_settings:
   version: "{{ worker_version }}"
   endpoint: "{{ worker_endpoint }}"

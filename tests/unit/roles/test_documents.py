@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The documents of the whole cluster are for changes. An init or a join does not take them for its own."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+
+from tools.collection_link import ROOT, ensure_link
+
+CLUSTER = [{"kind": "ClusterConfiguration"}]
+JOIN = [{"kind": "JoinConfiguration", "given": True}]
+
+
+def test_given_documents_are_used_only_if_they_have_the_kind_that_is_needed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ensure_link()))
+    roles = ROOT / "roles"
+    files = [roles / "decisions/defaults/main.yml"]
+    files += [roles / role / part / "main.yml" for role in ("control_plane", "worker") for part in ("defaults", "vars")]
+    expected = [
+        (CLUSTER, "__worker_join_documents[0].kind == 'JoinConfiguration'"),
+        (CLUSTER, "__control_plane_join_documents[0].kind == 'JoinConfiguration'"),
+        (CLUSTER, "__control_plane_init_documents[0].kind == 'InitConfiguration'"),
+        (JOIN, "__worker_join_documents[0].given and __control_plane_join_documents[0].given"),
+    ]
+    tasks = [
+        {"ansible.builtin.assert": {"that": that}, "vars": {"worker_documents": one, "control_plane_documents": one}}
+        for one, that in expected
+    ]
+    play = {"hosts": "all", "gather_facts": False, "vars_files": list(map(str, files)), "tasks": tasks}
+    done = run_plays([play], {"all": {"hosts": {"h1": {"kube_version": "1.37.1"}}}}, tmp_path)
+    assert done.returncode == 0, done.stdout + done.stderr
