@@ -82,7 +82,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
     own = own_variables.listed(raw)
     for host, mine in raw.values.items():
         others: dict[str, list[str]] = {}
-        for name in dict.fromkeys([*mine, *raw.broken.get(host, {})]):
+        for name in dict.fromkeys([*mine, *(one for one in raw.broken.get(host, {}) if one.startswith("kube_"))]):
             if name in VARIABLES or name in own or name in GROUPS or name.startswith(_ROLE_PREFIXES) or meanings(name):
                 continue
             file, suggestion = raw.origins.get(host, {}).get(name, ""), _suggestion(name)

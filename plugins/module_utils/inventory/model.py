@@ -131,6 +131,13 @@ class RawInventory:
     deferred: Mapping[str, Any] = field(default_factory=dict)
     """What the inventory check of this run returned for later tasks: see `checks.report.Report.deferred`."""
 
+    def forget(self, name: str) -> None:
+        """Remove a variable from all hosts."""
+        for values in (*self.values.values(), *self.plain.values()):
+            values.pop(name, None)
+        for texts in (*self.broken.values(), self.repeated):
+            texts.pop(name, None)
+
 
 class Inventory:
     """Groups, hosts and values. An unset or invalid value is replaced by its default.

@@ -36,5 +36,4 @@ def listed(raw: RawInventory) -> frozenset[str]:
 def leave_out(raw: RawInventory) -> None:
     """Remove the listed variables, so that neither checks nor plan take them for settings."""
     for name in listed(raw) & (VARIABLES.keys() - ALWAYS_READ):
-        for mine in (*raw.values.values(), *raw.broken.values(), raw.repeated):
-            mine.pop(name, None)
+        raw.forget(name)

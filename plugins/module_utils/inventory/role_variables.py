@@ -35,8 +35,7 @@ NAMES: dict[str, str] = {
 def apply(raw: RawInventory) -> None:
     """Let the roles' variables in `raw.plain` replace the kube_* ones. The first control plane decides for all."""
     for name in own_variables.listed(raw) & NAMES.keys():
-        for mine in (*raw.plain.values(), *raw.broken.values()):
-            mine.pop(name, None)
+        raw.forget(name)
     for host, name, ours in _settings(raw):
         variable = VARIABLES[ours]
         value, file = raw.plain[host][name], raw.origins[host].get(name, "")

@@ -67,7 +67,8 @@ def codes(site: Site) -> set[str]:
 def test_an_inventory_of_kubespray_is_accepted_by_the_third_run(site: Site) -> None:
     site.write("inventory.ini", KUBESPRAY)
     site.write("group_vars/k8s_cluster/k8s-cluster.yml", CLUSTER)
-    assert codes(site) == {"E0603", "E0905", "E0907", "E0926"}
+    assert codes(site) == {"E0603", "E0905", "E0926"}
+    assert "W0907" in site.output  # `ip` may be the user's own: cluster.yml refuses it once it finds no cluster
     assert "set kube_node_ip: '{{ ip }}' in group_vars/all" in site.output
     assert "add [k8s_cluster:children] with kube_control_plane and kube_node" in site.output
     site.write("group_vars/all/cluster.yml", "kube_version: 1.37.1\nkube_node_ip: '{{ ip }}'\n")
