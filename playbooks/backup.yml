@@ -4,6 +4,8 @@
 
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
+  vars:
+    __operation: backup
 
 - name: Look at the hosts
   ansible.builtin.import_playbook: steps/hosts.yml

@@ -5,6 +5,8 @@
 
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
+  vars:
+    __operation: maintenance
   tags: [always]
 
 - name: Look at the hosts that answer

@@ -5,6 +5,8 @@
 
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
+  vars:
+    __operation: remove_node
 
 - name: Check the names of the hosts
   hosts: all

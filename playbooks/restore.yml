@@ -6,6 +6,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
+    __operation: restore
     __confirmations: [kube_confirm_restore, restore_confirm]
 
 - name: Look at the hosts
@@ -171,8 +172,15 @@
         name: quorum.kubernetes.restore
         tasks_from: earlier
 
-# Lost control planes join, nodes are checked, the kubeconfig is fetched.
+# Lost control planes join, nodes are checked, the kubeconfig is fetched. If no node is missing and a setting is wrong,
+# the plan says restore_only, and the rest is skipped.
 - name: Build what is missing
   ansible.builtin.import_playbook: cluster.yml
   vars:
     __is_restored: true
+    __operation: after_restore
+  when: not quorum_plan.restore_only | default(false)
+
+- name: Release the lock if the settings were not applied
+  ansible.builtin.import_playbook: steps/unlock.yml
+  when: quorum_plan.restore_only | default(false)

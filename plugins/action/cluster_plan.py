@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.checks import report
+from ..module_utils.checks import report, scope
 from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..module_utils.inventory import reading
 from ..module_utils.plan import cluster
@@ -44,9 +44,11 @@ class ActionModule(ActionBase):
         asked = inventory.hosts if variables.get("ansible_limit") else variables["ansible_play_hosts_all"]
         unasked = frozenset(inventory.hosts).difference(asked)
         context = Context(inventory, facts, arguments["purpose"], time.time(), unasked)
-        result.update(say.outcome(report.check_hosts(context), "what was found on the hosts"))
+        checked = report.check_hosts(context)
+        result.update(say.outcome(checked, "what was found on the hosts"))
         if not result["failed"]:
-            result["plan"] = cluster.make(inventory, facts, arguments["purpose"] == BUILD)
+            result["plan"] = cluster.make(scope.plannable(context), facts, arguments["purpose"] == BUILD)
+            result["plan"]["restore_only"] = checked.restore_only
         return result
 
 

@@ -20,6 +20,8 @@ NAMED = 3
 
 def wanted(inventory: Inventory, kept: Configuration) -> Configuration:
     """What the inventory asks for. The endpoint and the names in certificates are those that the cluster has."""
+    if inventory.invalid & {f"kube_{name}" for name in documents.SETTINGS}:
+        return kept  # the inventory check has printed the error, and cluster.yml would apply nothing
     external = (kept.cluster.get("etcd") or {}).get("external") or {}
     endpoint, names = str(kept.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(kept.cluster)
     shared = documents.settings(inventory, endpoint, names, external.get("endpoints") or ())

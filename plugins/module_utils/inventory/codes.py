@@ -68,6 +68,9 @@ CATALOGUE: dict[str, Entry] = {
         "The endpoint is the only control plane's address, and must move before others can take over.",
         "kube_allow_single_endpoint",
     ),
+    "0126": _warning("A child group in a YAML inventory has no hosts; it may be meant as a host."),
+    "0127": _warning("One of several inventory sources has no hosts."),
+    "0128": _warning("With this version of ansible-core, parts of the inventory that Ansible skipped cannot be found."),
     # Names and addresses
     "0201": _error("The name of a node must be lower case (RFC 1123)."),
     "0202": _error("The name of a node may have only the letters a-z, digits, - and . (RFC 1123)."),
@@ -284,6 +287,8 @@ CATALOGUE: dict[str, Entry] = {
     "0943": _warning("A variable stands twice in a file, and only the last one counts."),
     "0944": _warning("A part of kube_no_proxy is one that programs do not understand, so they ask the proxy."),
     "0945": _warning("The directory for backups is one that a restart empties."),
+    "0946": _warning("In an INI inventory, a comment becomes a part of a value, or a # cuts a value off."),
+    "0947": _warning("A variable of the role control_plane or worker does not have its full effect in the playbooks."),
     "0999": _error("A check itself failed: this is a defect of the collection."),
     # The living cluster
     "1007": _error("The host belongs to another cluster."),

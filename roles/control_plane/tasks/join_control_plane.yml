@@ -49,7 +49,7 @@
 
     - name: Join | Join the cluster
       quorum.kubernetes.kubeadm_join:
-        documents: "{{ control_plane_documents or __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}"
+        documents: "{{ __control_plane_join_documents }}"
         token: "{{ control_plane_join_token.token | default('') }}"
         certificate_key: "{{ __control_plane_join_settings[__control_plane_joins_as].certificate_key }}"
         ca_cert_hashes: "{{ [control_plane_join_token.ca_cert_hash] if control_plane_join_token.ca_cert_hash is defined else [] }}"
