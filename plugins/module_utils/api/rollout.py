@@ -1,0 +1,297 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Waits for the rollout of a DaemonSet or Deployment, and fails early with the reason of the pod that does not start.
+
+Unlike `kubectl rollout status` it never waits for a node that is down.
+"""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Callable, Collection
+from dataclasses import dataclass, field
+
+from ..core import last_words
+from ..core.errors import QuorumError
+from ..core.module import Json
+from . import health, pods
+from .kubectl import Kubectl
+
+DAEMON_SET, DEPLOYMENT = "DaemonSet", "Deployment"
+INTERVAL_SECONDS = 1.0
+#: A container must keep failing for this long. One failed pull or one crash is retried by the kubelet.
+FAILING_SECONDS = 5.0
+#: After this long without progress, events are searched for the reason.
+STALLED_SECONDS = 30.0
+
+_WAITING_FAILURES = (
+    "CrashLoopBackOff",
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "ErrImageNeverPull",
+    "ErrImagePull",
+    "ImagePullBackOff",
+    "InvalidImageName",
+    "RunContainerError",
+)
+_EVENT_FAILURES = ("FailedCreate", "FailedCreatePodSandBox", "FailedMount", "FailedScheduling")
+_DEPLOYMENT_REVISION = "deployment.kubernetes.io/revision"
+
+
+@dataclass(frozen=True)
+class Pod:
+    """A pod of the workload. `updated`: it has the workload's current template. `node` is "" before it is scheduled."""
+
+    item: Json
+    name: str
+    node: str
+    updated: bool
+    terminating: bool
+    ready: bool
+
+    @property
+    def containers(self) -> list[Json]:
+        """The statuses of its init containers and containers."""
+        status = self.item.get("status") or {}
+        return [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]
+
+    def __str__(self) -> str:
+        return f"pod {self.name} on {self.node}" if self.node else f"pod {self.name}"
+
+
+@dataclass(frozen=True)
+class State:
+    """A workload at one moment. `owner` creates its updated pods; `down` are the nodes that cannot run a pod."""
+
+    workload: Json
+    owner: Json
+    pods: list[Pod]
+    down: frozenset[str]
+
+    @property
+    def observed(self) -> bool:
+        """Whether its controller has seen the last change."""
+        generation = self.workload["metadata"].get("generation", 0)
+        return bool((self.workload.get("status") or {}).get("observedGeneration", 0) >= generation)
+
+
+def is_down(node: Json) -> bool:
+    """Whether a node cannot run a pod. One that is NotReady only for lack of a pod network can run the CNI's pod."""
+    conditions = (node.get("status") or {}).get("conditions") or []
+    ready: Json = next((one for one in conditions if one.get("type") == "Ready"), {})
+    lacks_network = ready.get("status") == "False" and "NetworkPluginNotReady" in ready.get("message", "")
+    return ready.get("status") != "True" and not lacks_network
+
+
+def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
+    """The workload with its pods. `kind` is DaemonSet or Deployment, in any case."""
+    workload = kubectl.get(kind.lower(), name, namespace)
+    if workload is None:
+        raise QuorumError("E2760", f"{kind} {namespace}/{name} does not exist", "run cluster.yml again")
+    labels = workload["spec"]["selector"].get("matchLabels") or {}
+    history = "controllerrevisions" if workload["kind"] == DAEMON_SET else "replicasets"
+    items = kubectl.list(f"{history},pods", namespace, ",".join(f"{key}={value}" for key, value in labels.items()))
+    revisions = sorted((one for one in items if one["kind"] != "Pod" and _is_owned(one, [workload])), key=_revision)
+    newest = revisions[-1] if revisions else workload
+    label = "controller-revision-hash" if workload["kind"] == DAEMON_SET else "pod-template-hash"
+    current = (newest["metadata"].get("labels") or {}).get(label)
+    found = [
+        Pod(
+            item=one,
+            name=one["metadata"]["name"],
+            node=_node(one),
+            updated=(one["metadata"].get("labels") or {}).get(label) == current,
+            terminating=bool(one["metadata"].get("deletionTimestamp")),
+            ready=health.pod_ready(one),
+        )
+        for one in items
+        if one["kind"] == "Pod" and _is_owned(one, [workload, *revisions]) and not _is_finished(one)
+    ]
+    down = frozenset(node["metadata"]["name"] for node in kubectl.list("nodes") if is_down(node))
+    return State(workload, workload if workload["kind"] == DAEMON_SET else newest, found, down)
+
+
+def _is_owned(item: Json, owners: list[Json]) -> bool:
+    uids = {owner["metadata"]["uid"] for owner in owners}
+    return any(one["uid"] in uids for one in item["metadata"].get("ownerReferences") or [])
+
+
+def _is_finished(pod: Json) -> bool:
+    """Evicted pods stay until the garbage collector deletes them."""
+    return (pod.get("status") or {}).get("phase") in ("Failed", "Succeeded")
+
+
+def _revision(item: Json) -> int:
+    return int(item.get("revision") or (item["metadata"].get("annotations") or {}).get(_DEPLOYMENT_REVISION, 0))
+
+
+def _node(pod: Json) -> str:
+    """Until it is scheduled, a DaemonSet's pod names its node only in its affinity."""
+    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
+    terms = (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []
+    named = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
+    return str(pod["spec"].get("nodeName") or next(iter(named), ""))
+
+
+def failing_container(pod: Pod) -> Json | None:
+    """The status of a container that cannot start or crashes repeatedly."""
+    for container in pod.containers:
+        state = container.get("state") or {}
+        crashed_again = (state.get("terminated") or {}).get("exitCode", 0) and container.get("restartCount", 0)
+        if crashed_again or (state.get("waiting") or {}).get("reason") in _WAITING_FAILURES:
+            return container
+    return None
+
+
+def _failure(kubectl: Kubectl, pod: Pod, container: Json) -> str:
+    """Why a container fails. The kubelet's message of a crash says nothing, so its log is read."""
+    state, name = container["state"], container["name"]
+    waiting = state.get("waiting") or {"reason": "CrashLoopBackOff"}
+    if waiting["reason"] != "CrashLoopBackOff":
+        return f"{pod} is in {waiting['reason']}: {last_words.plain(waiting.get('message', ''))}"
+    exited = state.get("terminated") or (container.get("lastState") or {}).get("terminated") or {}
+    log = kubectl.run_once(["logs", pod.name, "-n", pod.item["metadata"]["namespace"], "-c", name, "--tail=200"])
+    line = last_words.of((log.stdout or exited.get("message", "")).splitlines()) or exited.get("reason", "")
+    return f"{pod} is in CrashLoopBackOff: container {name} exited with code {exited.get('exitCode')}: {line}"
+
+
+def missing(state: State, available: Collection[str], ignored: Collection[str] = ()) -> list[str]:
+    """Why the rollout is not complete. `available` names the pods that have been ready for minReadySeconds."""
+    workload = state.workload
+    if not state.observed:
+        return ["its controller has not observed the change"]
+    skipped = state.down | set(ignored)
+    live = [pod for pod in state.pods if pod.node not in skipped]
+    if workload["kind"] == DAEMON_SET:
+        present = {pod.node for pod in state.pods} | skipped
+        absent = workload["status"].get("desiredNumberScheduled", 0) - len(present)
+    else:
+        # Anti-affinity may leave a replica no other node than one that is down.
+        unscheduled = [pod for pod in live if pod.updated and not pod.node]
+        if len(unscheduled) <= len(state.down) and any(pod.updated and pod.name in available for pod in live):
+            live = [pod for pod in live if pod not in unscheduled]
+        absent = workload["spec"].get("replicas", 1) - sum(pod.updated for pod in state.pods)
+        live = [pod for pod in live if not pod.terminating]
+    lacking = [f"{pod} is not ready" for pod in live if pod.updated and pod.name not in available]
+    outdated = sum(not pod.updated for pod in live)
+    lacking += [f"{outdated} of {len(live)} pods are not updated"] if outdated else []
+    return lacking + ([f"{absent} pods have not been created"] if absent > 0 else [])
+
+
+def blocked_pod(state: State, available: Collection[str], ignored: Collection[str] = ()) -> Pod | None:
+    """The next pod to replace if nodes that are down use up a DaemonSet's maxUnavailable, which stalls its controller.
+
+    There is none while a pod on a node that is up is unavailable.
+    """
+    workload = state.workload
+    if workload["kind"] != DAEMON_SET or not state.observed:
+        return None
+    strategy = (workload["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}
+    desired = workload["status"].get("desiredNumberScheduled", 0)
+    limit = str(strategy.get("maxUnavailable", 1) or strategy.get("maxSurge", 1))
+    allowed = math.ceil(int(limit[:-1]) * desired / 100) if limit.endswith("%") else int(limit)
+    skipped = state.down | set(ignored)
+    blocking = {pod.node for pod in state.pods if pod.node in skipped and (pod.terminating or not pod.ready)}
+    live = [pod for pod in state.pods if pod.node not in skipped]
+    complete = len({pod.node for pod in state.pods} | skipped) >= desired
+    if len(blocking) < allowed or not complete or any(pod.name not in available for pod in live):
+        return None
+    return max((pod for pod in live if not pod.updated), key=lambda pod: pod.node, default=None)
+
+
+@dataclass
+class _Timers:
+    """For how long conditions have held without interruption, by this host's clock: a node's may differ."""
+
+    clock: Callable[[], float]
+    since: dict[str, float] = field(default_factory=dict)
+
+    def held(self, keys: Collection[str], seconds: float) -> set[str]:
+        """Those of the conditions that hold now and have held for `seconds`."""
+        now = self.clock()
+        self.since = {key: self.since.get(key, now) for key in keys}
+        return {key for key, since in self.since.items() if now - since >= seconds}
+
+
+def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Pod]) -> str:
+    """The newest event of a pod that is not ready, else that of the object that cannot create pods."""
+    events = kubectl.list("events", state.workload["metadata"]["namespace"])
+    for pod in waiting:
+        if event := pods.last_event(events, pod.item["metadata"]):
+            return last_words.plain(f"{event} ({pod})")
+    event = pods.last_event(events, state.owner["metadata"])
+    return last_words.plain(event) if event.startswith(_EVENT_FAILURES) else ""
+
+
+def _fatal(state: State, down_before: Collection[str]) -> str:
+    """What nodes that are down mean for the rollout, "" if it can go on without them."""
+    recreates = (state.workload["spec"].get("strategy") or {}).get("type") == "Recreate"
+    for pod in state.pods if state.observed else ():
+        # Going on would take down one node after the other.
+        if pod.node in state.down and pod.node not in down_before and pod.updated and pod.containers:
+            return f"node {pod.node} became NotReady after its pod {pod.name} was updated"
+        if pod.node in state.down and recreates and not pod.updated:
+            return f"its strategy is Recreate, and {pod} cannot terminate while that node is down"
+    return ""
+
+
+def await_rollout(
+    kubectl: Kubectl,
+    kind: str,
+    namespace: str,
+    name: str,
+    timeout: float,
+    *,
+    canary: bool = False,
+    ignored: Collection[str] = (),
+    clock: Callable[[], float] = time.monotonic,
+    sleep: Callable[[float], None] = time.sleep,
+) -> None:
+    """Wait until a DaemonSet or Deployment has rolled out on all nodes that are up; with `canary`, on the first one.
+
+    `timeout` is the time allowed without progress, so it need not grow with the cluster. Pods on `ignored` nodes may
+    fail. Raises E2761 within seconds if an updated pod fails, and E2762 after the timeout. A pod without a readiness
+    probe is ready until it crashes, so only the workload's minReadySeconds keeps its controller from moving on.
+    """
+    subject, fix = f"{kind} {namespace}/{name}", f"see kubectl -n {namespace} describe {kind.lower()} {name}"
+    ready, failing, steady = _Timers(clock), _Timers(clock), _Timers(clock)
+    state = observe(kubectl, kind, namespace, name)
+    down_before, most_updated, progress_at = {*state.down, *ignored}, 0, clock()
+    while True:
+        spec = state.workload["spec"]
+        if spec.get("paused") or (spec.get("updateStrategy") or {}).get("type") == "OnDelete":
+            return  # its administrator replaces the pods
+        running = [pod.name for pod in state.pods if pod.ready and not pod.terminating]
+        available = ready.held(running, spec.get("minReadySeconds", 0))
+        judged = [pod for pod in state.pods if pod.node not in state.down and pod.node not in ignored]
+        updated = [pod for pod in judged if state.observed and pod.updated and not pod.terminating]
+        waiting = [pod for pod in updated if pod.name not in available]
+
+        failures = {pod.name: (pod, container) for pod in updated if (container := failing_container(pod))}
+        failed = failing.held(failures, FAILING_SECONDS)
+        reason = _failure(kubectl, *failures[min(failed)]) if failed else _fatal(state, down_before)
+        if reason:
+            raise QuorumError("E2761", f"the rollout of {subject} failed: {reason}", fix)
+
+        if len(updated) - len(waiting) > most_updated:
+            most_updated, progress_at = len(updated) - len(waiting), clock()
+        lacking, blocked = missing(state, available, ignored), blocked_pod(state, available, ignored)
+        # Between the deletion of a pod and the creation of its replacement nothing is unavailable, so look twice.
+        confirmed = steady.held(["done"] if not lacking else [blocked.name] if blocked else [], INTERVAL_SECONDS)
+        if (confirmed and not lacking) or (canary and most_updated):
+            return
+        if confirmed and blocked:
+            kubectl.delete("pod", [blocked.name], namespace)
+
+        stalled = clock() - progress_at
+        if lacking and stalled >= min(STALLED_SECONDS, timeout):
+            reason = _stall_reason(kubectl, state, waiting)
+            if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in judged):
+                raise QuorumError("E2761", f"the rollout of {subject} failed: {reason}", fix)
+            if stalled >= timeout:
+                seen = "; ".join(filter(None, [*lacking[:3], reason]))
+                raise QuorumError("E2762", f"the rollout of {subject} made no progress for {timeout:g} s: {seen}", fix)
+        sleep(INTERVAL_SECONDS)
+        state = observe(kubectl, kind, namespace, name)
