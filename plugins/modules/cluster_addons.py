@@ -13,6 +13,7 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they work.
+  - With O(wait), a change after which a running add-on no longer works is rolled back.
   - Notes their objects in the ConfigMap C(kube-system/quorum-addons). So it deletes those that an add-on no longer has,
     and all of an add-on that is not in O(addons) any more.
   - Custom resource definitions, namespaces and volumes stay, because objects and data of users would go with them.
@@ -96,11 +97,16 @@ shared:
 """
 
 import os
+from collections.abc import Sequence
+from itertools import chain
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import addons, apply, charts
+from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.objects import Reference, delete, obsolete, reference
+from ..module_utils.api.transaction import Transaction, exclusive
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.core.waiter import wait_until
@@ -125,18 +131,25 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
     read = {name: _objects(one, params["mirror"], check_mode, kubectl) for name, one in ours.items()}
     objects = {name: own for name, (own, _theirs) in read.items()}
     shared = [one for _own, theirs in read.values() for one in theirs]
-    wanted = {name: list(map(addons.reference, own)) for name, own in objects.items()}
-    gone = _gone(there, wanted)
+    wanted = {name: list(map(reference, own)) for name, own in objects.items()}
+    gone = obsolete(chain(*there.values()), chain(*wanted.values()))
     applied = addons.with_one_default(kubectl, [item for own in objects.values() for item in own])
     # Noted before they are made, so that the next run knows them if this one is killed.
     noted = {**there, **{name: list(dict.fromkeys([*there.get(name, []), *new])) for name, new in wanted.items()}}
-    if gone and not check_mode:
-        # First, because an API that no longer works can keep kubectl from applying anything.
-        addons.delete(kubectl, gone)
-    text = apply.stream([addons.record_of(noted), *applied], [])
-    patience = params["timeout"] if params["wait"] else apply.SERVE_SECONDS
-    result = apply.settle(kubectl, text, check_mode, patience) if noted else {}
+    # The previous pods of an add-on that stays need their objects until its rollout is verified.
+    superseded = [one for one in gone if any(one in there.get(name, ()) for name in wanted)]
     if not check_mode:
+        # First, because an API that no longer works can keep kubectl from applying anything.
+        delete(kubectl, [one for one in gone if one not in superseded])
+    text = apply.stream([addons.record_of(noted), *applied], [])
+
+    def verify(workloads: Sequence[Reference]) -> None:
+        _await(kubectl, params, {name: one for name, one in ours.items() if {*workloads} & {*wanted[name]}}, wanted)
+
+    timeout, patience = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
+    result = Transaction(kubectl, "addons", timeout, patience, verify).settle(text, check_mode) if noted else {}
+    if not check_mode:
+        delete(kubectl, superseded)
         if noted != wanted:
             _note(kubectl, wanted)
         if params["wait"]:
@@ -159,23 +172,14 @@ def _objects(addon: Json, mirror: str, check_mode: bool, kubectl: Kubectl) -> tu
     return [*own, *addon["objects"]], theirs
 
 
-def _gone(
-    there: dict[str, list[addons.Reference]], wanted: dict[str, list[addons.Reference]]
-) -> list[addons.Reference]:
-    """The objects that no add-on has any more, and that nobody loses anything with."""
-    kept = {one.identity for references in wanted.values() for one in references}
-    old = [one for references in there.values() for one in references]
-    return [one for one in old if one.identity not in kept and one.kind not in addons.KEPT]
-
-
-def _note(kubectl: Kubectl, wanted: dict[str, list[addons.Reference]]) -> None:
+def _note(kubectl: Kubectl, wanted: dict[str, list[Reference]]) -> None:
     if wanted:
         apply.apply(kubectl, apply.stream([addons.record_of(wanted)], []))
     else:
         kubectl.delete("configmap", [addons.RECORD], addons.NAMESPACE)
 
 
-def _await(kubectl: Kubectl, params: Json, ours: Json, wanted: dict[str, list[addons.Reference]]) -> None:
+def _await(kubectl: Kubectl, params: Json, ours: Json, wanted: dict[str, list[Reference]]) -> None:
     for name, one in ours.items():
 
         def look(name: str = name, one: Json = one) -> list[str]:
@@ -199,7 +203,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["mirror"]]))
-    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
+    kubectl = DirectKubectl(SubprocessRunner(), module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
 
     def work() -> Json:
         result = converge(module.params, module.check_mode, kubectl)
@@ -209,7 +213,8 @@ def main() -> None:
             module.warn(f"these stay as they are, because somebody else has made them: {', '.join(result['shared'])}")
         return result
 
-    finish(module, work)
+    with exclusive(module.params["kubeconfig"]):
+        finish(module, work)
 
 
 if __name__ == "__main__":

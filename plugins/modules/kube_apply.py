@@ -15,11 +15,29 @@ description:
   - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), also to fields that other
     managers have set.
   - Asks the API server first what would change (C(kubectl diff)), and applies nothing if nothing would.
+  - >-
+    A change that replaces working pods of a DaemonSet or Deployment starts with one canary pod, and the module waits
+    for the rollout on all nodes that are up. If a pod fails, it restores the previous objects except
+    CustomResourceDefinitions, and fails with the pod's reason. It does not wait for new workloads.
+  - >-
+    The previous objects stay in the Secret C(kube-system/quorum-rollback-NAME) until the rollout is verified, so the
+    next run finishes or rolls back an interrupted change. If the kubeconfig may not write that Secret, or the
+    compressed objects exceed 1 MiB, only the run itself can roll back.
   - A manifest that it downloads has a known SHA-256 digest, and stays in C(/var/cache/quorum.kubernetes).
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
+  name:
+    description: Name of this set of objects, as a DNS label. An interrupted change is resumed under the same name.
+    type: str
+    default: objects
+  timeout:
+    description: >-
+      Seconds that a rollout may make no progress before it is rolled back. With V(0) the objects are applied without
+      a canary, and nothing is verified.
+    type: int
+    default: 300
   objects:
     description: Objects as data.
     type: list
@@ -99,7 +117,9 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import apply, charts
+from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.transaction import Transaction, exclusive
 from ..module_utils.core import paths
 from ..module_utils.core.addresses import server_url
 from ..module_utils.core.disk import Disk
@@ -129,13 +149,15 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
         text = apply.stream([], [charts.manifest(kubectl, archive, params["patches"], check_mode)]) + text
     if params["new"] and not check_mode:
         return {"changed": True, "diff": {"before": "", "after": text}, "applied": apply.apply(kubectl, text)}
-    return apply.settle(kubectl, text, check_mode)
+    return Transaction(kubectl, params["name"], params["timeout"]).settle(text, check_mode)
 
 
 def main() -> None:
     """Entry point."""
     module = AnsibleModule(
         argument_spec={
+            "name": {"type": "str", "default": "objects"},
+            "timeout": {"type": "int", "default": 300},
             "objects": {"type": "list", "elements": "dict", "default": []},
             "manifests": {"type": "list", "elements": "str", "default": []},
             "url": {"type": "str", "default": ""},
@@ -148,8 +170,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["url"]]))
-    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"], server(module.params, Disk()), REQUEST_SECONDS)
-    finish(module, lambda: converge(module.params, module.check_mode, kubectl))
+    kubectl = DirectKubectl(
+        SubprocessRunner(), module.params["kubeconfig"], server(module.params, Disk()), REQUEST_SECONDS
+    )
+    with exclusive(module.params["kubeconfig"]):
+        finish(module, lambda: converge(module.params, module.check_mode, kubectl))
 
 
 if __name__ == "__main__":

@@ -16,6 +16,12 @@ description:
     no release in the cluster.
   - Downloads helm and the chart, verifies their SHA-256 digests, and keeps both in C(/var/cache/quorum.kubernetes).
   - Leaves the hooks of the chart out.
+  - >-
+    The chart sees the cluster's API versions. If it cannot be rendered without the cluster, or if it generates Cilium's
+    certificates, it is rendered with C(--dry-run=server), so that C(lookup) works.
+  - >-
+    Lists the objects in the ConfigMap C(quorum-chart-NAME), and deletes those that the chart no longer renders.
+    CustomResourceDefinitions, namespaces, volumes and Secrets stay.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -51,6 +57,18 @@ options:
     description: Checksum of this archive as C(sha256:HEX). The collection knows those of some releases.
     type: str
     default: ""
+  timeout:
+    description: >-
+      Seconds that a rollout may make no progress before it is rolled back. With V(0) the objects are applied without
+      a canary, and nothing is verified.
+    type: int
+    default: 300
+  overwrite:
+    description: >-
+      Whether to change values in the ConfigMaps of an installation that somebody else made, for example with
+      C(helm install). If not, the module fails before its first change and names the keys.
+    type: bool
+    default: true
   proxy:
     description: Proxy for the downloads, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
     type: dict
@@ -83,6 +101,12 @@ applied:
   type: list
   elements: str
   sample: [daemonset.apps/cilium serverside-applied]
+removed:
+  description: The objects that were deleted, or would be.
+  returned: when there is a cluster
+  type: list
+  elements: str
+  sample: [apps/v1 Deployment kube-system/hubble-relay]
 """
 
 import os
@@ -90,8 +114,10 @@ import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import apply, charts
+from ..module_utils.api import addons, apply, charts, objects
+from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.transaction import Transaction, exclusive
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import proxy
@@ -107,8 +133,23 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
         places = [charts.STORE, *([scratch] if check_mode else [])]
         helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), places)
         chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), places)
-        text = charts.render(runner, helm, chart, params, params["values"])
-    return apply.settle(kubectl, text, check_mode)
+        text = charts.render(runner, kubectl, helm, chart, params)
+    name, namespace, record = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
+    desired = objects.parse(kubectl, text) if text.strip() else []
+    recorded = addons.read(kubectl.get("configmap", record, namespace)).get(name, [])
+    if not (recorded or params["overwrite"]):
+        charts.refuse_overwrite(kubectl, name, desired)
+    rendered = [objects.reference(item) for item in desired]
+    # Certificates outlive the template that made them: other clusters of a mesh trust Cilium's CA.
+    obsolete = [one for one in objects.obsolete(recorded, rendered) if one.kind != "Secret"]
+    # Obsolete objects stay on record until they are deleted, which is after the rollout: the previous pods need them.
+    text = apply.stream([addons.record_of({name: rendered + obsolete}, record, namespace)], [text])
+    result = Transaction(kubectl, f"chart-{name}", params["timeout"]).settle(text, check_mode)
+    if obsolete and not check_mode:
+        objects.delete(kubectl, obsolete)
+        apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record, namespace)], []))
+    result["diff"]["prepared"] += "".join(f"- {one}\n" for one in obsolete)
+    return {**result, "changed": result["changed"] or bool(obsolete), "removed": [str(one) for one in obsolete]}
 
 
 def main() -> None:
@@ -123,6 +164,8 @@ def main() -> None:
             "kubernetes_version": {"type": "str", "required": True},
             "helm_url": {"type": "str", "required": True},
             "helm_checksum": {"type": "str", "default": ""},
+            "timeout": {"type": "int", "default": 300},
+            "overwrite": {"type": "bool", "default": True},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
@@ -131,8 +174,9 @@ def main() -> None:
     urls = [module.params["url"], module.params["helm_url"]]
     os.environ.update(proxy.environment(module.params["proxy"], urls))
     runner = SubprocessRunner()
-    kubectl = Kubectl(runner, module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
-    finish(module, lambda: converge(module.params, module.check_mode, runner, kubectl))
+    kubectl = DirectKubectl(runner, module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
+    with exclusive(module.params["kubeconfig"]):
+        finish(module, lambda: converge(module.params, module.check_mode, runner, kubectl))
 
 
 if __name__ == "__main__":

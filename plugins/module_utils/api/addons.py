@@ -6,50 +6,17 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import NamedTuple
 
 from ..core.module import Json
 from . import health, nodes
-from .kubectl import FIELD_MANAGER, Kubectl, kubectl_error
+from .kubectl import Kubectl
+from .objects import KEPT, Reference, is_unmanaged, reference
 
 RECORD, NAMESPACE = "quorum-addons", "kube-system"
 
-#: With these, objects and data of users would go.
-KEPT = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
 #: How the annotation ends that storageclass.kubernetes.io and ingressclass.kubernetes.io have for it.
 DEFAULT_CLASS = ".kubernetes.io/is-default-class"
-_NOT_SERVED = re.compile(r'no matches for kind "([^"]+)" in version "([^"]+)"')
-
-
-class Reference(NamedTuple):
-    """Which object it is; `namespace` is "" for one of the whole cluster."""
-
-    version: str
-    kind: str
-    namespace: str
-    name: str
-
-    def __str__(self) -> str:
-        return f"{self.version} {self.kind} {self.namespace}/{self.name}"
-
-    @property
-    def identity(self) -> tuple[str, ...]:
-        """What stays the same when the API offers the object in another version."""
-        return (self.version.rpartition("/")[0], *self[1:])
-
-    @property
-    def bare(self) -> Json:
-        """The object without its content."""
-        metadata = {"name": self.name, **({"namespace": self.namespace} if self.namespace else {})}
-        return {"apiVersion": self.version, "kind": self.kind, "metadata": metadata}
-
-
-def reference(item: Json) -> Reference:
-    """Which object this is."""
-    metadata = item["metadata"]
-    return Reference(item["apiVersion"], item["kind"], metadata.get("namespace", ""), metadata["name"])
 
 
 def read(record: Json | None) -> dict[str, list[Reference]]:
@@ -61,13 +28,13 @@ def read(record: Json | None) -> dict[str, list[Reference]]:
     return found
 
 
-def record_of(addons: Mapping[str, Iterable[Reference]]) -> Json:
+def record_of(addons: Mapping[str, Iterable[Reference]], record: str = RECORD, namespace: str = NAMESPACE) -> Json:
     """The ConfigMap that lists these objects."""
     data = {name: "\n".join(map(str, references)) for name, references in addons.items()}
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
-        "metadata": {"name": RECORD, "namespace": NAMESPACE},
+        "metadata": {"name": record, "namespace": namespace},
         "data": data,
     }
 
@@ -80,14 +47,9 @@ def owner(kubectl: Kubectl, signs: Sequence[str]) -> str:
     for sign in signs:
         kind, _slash, name = sign.partition("/")
         found = kubectl.get(kind, name, managed=True)
-        if found and _is_theirs(found):
+        if found and is_unmanaged(found):
             return sign
     return ""
-
-
-def _is_theirs(found: Json) -> bool:
-    """Whether we never had a part in this object, which has its managed fields."""
-    return all(one.get("manager") != FIELD_MANAGER for one in found["metadata"].get("managedFields") or [])
 
 
 def without_theirs(kubectl: Kubectl, objects: Sequence[Json]) -> tuple[list[Json], list[str]]:
@@ -96,7 +58,7 @@ def without_theirs(kubectl: Kubectl, objects: Sequence[Json]) -> tuple[list[Json
     If there are some, we only add definitions that are missing, and no rules for them.
     """
     found = kubectl.get_all(objects, managed=True)
-    theirs = {reference(item).identity for item in found if _is_theirs(item)}
+    theirs = {reference(item).identity for item in found if is_unmanaged(item)}
     if not theirs:
         return list(objects), []
     missing = [item for item in objects if reference(item).identity not in theirs and item["kind"] in KEPT]
@@ -122,19 +84,6 @@ def _not_default(item: Json) -> Json:
     notes = item["metadata"]["annotations"].items()
     changed = {name: "false" if name.endswith(DEFAULT_CLASS) else value for name, value in notes}
     return {**item, "metadata": {**item["metadata"], "annotations": changed}}
-
-
-def delete(kubectl: Kubectl, references: Sequence[Reference]) -> None:
-    """Delete objects, the last one first. Those of a kind that the API no longer has are gone already."""
-    left, arguments = list(reversed(references)), ["delete", "--ignore-not-found", "--wait=false", "-f", "-"]
-    while left:
-        items = [one.bare for one in left]
-        result = kubectl.run(arguments, stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
-        unserved = set(_NOT_SERVED.findall(result.stderr))
-        served = [one for one in left if (one.kind, one.version) not in unserved]
-        if not result.ok and served == left:
-            raise kubectl_error(arguments, result)
-        left = [] if result.ok else served
 
 
 def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Json, measured: Sequence[str] = ()) -> list[str]:

@@ -13,6 +13,7 @@ from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Result
 from .kubectl import FIELD_MANAGER, Kubectl, is_not_found
+from .objects import in_output
 
 # kubectl diff: 0 is no difference, 1 is a difference, more is an error.
 RC_DIFFERENT = 1
@@ -53,13 +54,15 @@ def difference(kubectl: Kubectl, text: str) -> str:
     raise QuorumError("E2201", f"kubectl diff failed: {result.reason()}")
 
 
-def settle(kubectl: Kubectl, text: str, check_mode: bool, patience: float = SERVE_SECONDS) -> Json:
-    """Apply what differs, and return a module's result. `patience` is as in `apply`."""
-    changes = difference(kubectl, text)
-    result: Json = {"changed": bool(changes), "diff": {"prepared": changes}}
-    if changes and not check_mode:
-        result["applied"] = apply(kubectl, text, patience=patience)
-    return result
+def dry_run(kubectl: Kubectl, items: Sequence[Json]) -> list[Json]:
+    """The objects as they would be after an apply. Raises QuorumError if the API server rejects one."""
+    if not items:
+        return []
+    result = kubectl.run(["apply", "--dry-run=server", "-o", "json", *SERVER_SIDE], stdin=stream(items, []))
+    if not result.ok:
+        seen = f"the API server rejects the change, and nothing was applied: {result.reason()}"
+        raise QuorumError("E2765", seen, "correct the objects and run again")
+    return in_output(result)
 
 
 def apply(

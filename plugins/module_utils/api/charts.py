@@ -15,11 +15,13 @@ import tempfile
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ..core import last_words
 from ..core.errors import QuorumError
 from ..core.module import Json
-from ..core.runner import Runner, run_checked
+from ..core.runner import Runner
 from ..host.download import fetch_digest
 from ..host.system import ARCHITECTURES
+from . import objects
 from .kubectl import Kubectl
 
 STORE = "/var/cache/quorum.kubernetes"
@@ -32,6 +34,8 @@ KNOWN: dict[str, str] = {
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
 }
+#: The label of Secrets that Cilium's chart generates anew, with a new CA, unless `lookup` finds them.
+_GENERATED = "cilium.io/helm-template-non-idempotent"
 _DIGEST = re.compile(r"sha256:([0-9a-f]{64})")
 
 
@@ -124,12 +128,58 @@ def patched(kubectl: Kubectl, manifest: str, patches: Sequence[Json]) -> str:
         return kubectl.checked(["kustomize", folder]).stdout
 
 
-def render(runner: Runner, program: str, chart: str, release: Json, values: Json) -> str:
-    """The objects of a chart as YAML. `release` has name, namespace and kubernetes_version. Asks no API server.
+def api_versions(kubectl: Kubectl) -> list[str]:
+    """What the cluster serves, as in a chart's `.Capabilities.APIVersions`: group/version and group/version/Kind."""
+    arguments = ["api-resources", "--no-headers"]
+    result = kubectl.run_once(arguments)
+    # An aggregated API that is down makes kubectl fail after it has printed all others.
+    rows = [line.split() for line in (result.stdout or kubectl.checked(arguments).stdout).splitlines()]
+    return sorted({name for *_, version, _namespaced, kind in rows for name in (version, f"{version}/{kind}")})
 
-    Hooks are left out: they are jobs that would run again each time.
+
+def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: Json) -> str:
+    """The objects of a chart as YAML. `release` has name, namespace, kubernetes_version, values and kubeconfig.
+
+    Hooks are left out: they are jobs that would run again each time. helm queries the cluster only for a chart that
+    needs `lookup`, because that takes several times as long.
     """
     argv = [program, "template", release["name"], chart, "--namespace", release["namespace"], "--no-hooks"]
     argv += ["--kube-version", release["kubernetes_version"], "--values", "-"]
-    fix = "correct the values that the inventory has for this chart"
-    return run_checked(runner, argv, "E2754", fix, stdin=json.dumps(values), timeout=120).stdout
+    argv += ["--api-versions", ",".join(api_versions(kubectl))]
+    values = json.dumps(release["values"])
+    offline = runner.run(argv, stdin=values, timeout=120)
+    if offline.ok and _GENERATED not in offline.stdout:
+        return offline.stdout
+    # Without --is-upgrade helm refuses objects that exist and belong to no release.
+    argv += ["--dry-run=server", "--is-upgrade", "--kubeconfig", release["kubeconfig"]]
+    online = runner.run(argv, stdin=values, timeout=120)
+    if not online.ok:
+        # The last line is only a hint at --debug.
+        reason = last_words.plain(online.stderr.partition("Use --debug")[0], 400) or online.reason()
+        fix = "correct the values that the inventory has for this chart"
+        raise QuorumError("E2754", f"helm template failed: {reason}", fix)
+    return online.stdout
+
+
+def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> None:
+    """Raise QuorumError if applying the objects would change a value in a ConfigMap that somebody else installed."""
+    config_maps = [item for item in desired if item["kind"] == "ConfigMap"]
+    changed = []
+    for live in filter(objects.is_unmanaged, objects.existing(kubectl, list(map(objects.reference, config_maps)))):
+        data = (objects.find(live, config_maps) or {}).get("data") or {}
+        changed += [
+            f"{live['metadata']['name']} {_change(key, value, data[key] or '')}"
+            for key, value in sorted((live.get("data") or {}).items())
+            if key in data and (data[key] or "") != value
+        ]
+    if changed:
+        raise QuorumError(
+            "E2766",
+            f"{name} was not installed by this collection, and these settings would change: {'; '.join(changed)}",
+            "add the chart values that keep them to the inventory, or run with -e kube_overwrite_manual_changes=true",
+        )
+
+
+def _change(key: str, before: str, after: str) -> str:
+    """A changed key, with its values unless they are whole files."""
+    return key if "\n" in before + after else last_words.plain(f"{key}: {before!r} -> {after!r}")

@@ -20,7 +20,10 @@ from . import health, pods
 from .kubectl import Kubectl
 
 DAEMON_SET, DEPLOYMENT = "DaemonSet", "Deployment"
+KINDS = (DAEMON_SET, DEPLOYMENT)
 INTERVAL_SECONDS = 1.0
+#: Each observation lists all nodes and pods, so a large cluster is queried less often.
+PODS_PER_SECOND = 50
 #: A container must keep failing for this long. One failed pull or one crash is retried by the kubelet.
 FAILING_SECONDS = 5.0
 #: After this long without progress, events are searched for the reason.
@@ -293,5 +296,5 @@ def await_rollout(
             if stalled >= timeout:
                 seen = "; ".join(filter(None, [*lacking[:3], reason]))
                 raise QuorumError("E2762", f"the rollout of {subject} made no progress for {timeout:g} s: {seen}", fix)
-        sleep(INTERVAL_SECONDS)
+        sleep(INTERVAL_SECONDS * max(1, len(state.pods) // PODS_PER_SECOND))
         state = observe(kubectl, kind, namespace, name)

@@ -4,5 +4,6 @@
 
 - name: Flannel | Apply its objects
   quorum.kubernetes.kube_apply:
+    name: network
     objects: "{{ __network_flannel_objects }}"
     new: "{{ quorum_plan.is_new | default(false) }}"

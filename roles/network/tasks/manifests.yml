@@ -1,6 +1,7 @@
 ---
 - name: Manifests | Apply the files
   quorum.kubernetes.kube_apply:
+    name: network
     manifests: "{{ query('ansible.builtin.file', *__network_manifests) }}"
   vars:
     # Text from an INI file or -e, as modules read lists.

@@ -9,7 +9,7 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import addons
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import addons, objects
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils.addons import known
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
@@ -18,18 +18,18 @@ KNOWN: dict[str, Any] = known()
 
 @pytest.mark.parametrize("name", KNOWN)
 def test_what_is_noted_is_read_again(name: str) -> None:
-    objects = [addons.reference(item) for item in KNOWN[name]["objects"]]
-    assert addons.read(addons.record_of({name: objects, "nothing": []})) == {name: objects, "nothing": []}
+    noted = [objects.reference(item) for item in KNOWN[name]["objects"]]
+    assert addons.read(addons.record_of({name: noted, "nothing": []})) == {name: noted, "nothing": []}
     assert addons.read(None) == {}
 
 
 def test_the_last_object_goes_first() -> None:
     runner = FakeRunner().on("delete")
     account, api = (
-        addons.reference(KNOWN["metrics-server"]["objects"][0]),
-        addons.Reference("v1", "APIService", "", "x"),
+        objects.reference(KNOWN["metrics-server"]["objects"][0]),
+        objects.Reference("v1", "APIService", "", "x"),
     )
-    addons.delete(kubectl_of(runner), [account, api])
+    objects.delete(kubectl_of(runner), [account, api])
     (call,) = runner.calls
     assert "--ignore-not-found" in call.argv
     assert json.loads(call.stdin or "")["items"] == [

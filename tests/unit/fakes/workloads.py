@@ -63,12 +63,13 @@ class Cluster:
     """`disrupted` are the nodes that had a pod that cannot work; `most_unavailable` counts nodes at one moment."""
 
     def __init__(self, *objects: Json, nodes: int = 4, manager: str = FIELD_MANAGER) -> None:
-        self.now = 0.0
+        self.now = self.now_at_start = 0.0
         self.nodes = {f"n{number}": "True" for number in range(1, nodes + 1)}
         self.objects: dict[tuple[str, str], Json] = {}
         self.pods: list[Json] = []
         self.calls: list[list[str]] = []
         self.kill_at = math.inf
+        self.unpullable = {"missing"}
         self.disrupted: set[str] = set()
         self.most_unavailable = 0
         self.kubectl = Kubectl(self, retry_seconds=0)
@@ -121,7 +122,7 @@ class Cluster:
         image, age, node = _image(pod), self.now - pod["created"], pod["spec"]["nodeName"]
         crashes = image == "crashes" or (image == "late-crash" and age > 2)
         state: Json = {"running": {}}
-        if image == "missing":
+        if image in self.unpullable and pod["created"] >= self.now_at_start:
             state = {"waiting": {"reason": "ImagePullBackOff", "message": 'Back-off pulling image "missing"'}}
         elif crashes:
             state = {"waiting": {"reason": "CrashLoopBackOff", "message": "back-off 10s"}}
@@ -185,10 +186,12 @@ class Cluster:
         """kubectl."""
         words = list(argv[4:])
         self.calls.append(words)
+        if "--type=json" in words:
+            return self._patch(self.objects[words[1].partition(".")[0].lower(), words[2]], json.loads(stdin or ""))
         given = [
             one for document in yaml.safe_load_all(stdin or "") if document for one in document.get("items", [document])
         ]
-        if words[0] in ("apply", "diff", "replace"):
+        if words[0] in ("apply", "diff"):
             return self._write(words, given)
         if words[0] == "delete":
             for pod in self.pods:
@@ -197,8 +200,12 @@ class Cluster:
             for key in [*map(_key, given), (words[1], words[2])]:
                 self.objects.pop(key, None)
             return Result(0)
+        if words[0] == "api-resources":  # it fails if one aggregated API is down
+            return Result(1, "bindings     v1       true  Binding\ndaemonsets ds apps/v1  true  DaemonSet\n", "stale")
         if words[0] == "logs":
             return Result(0, "starting\nE1226 10:00:00.000000 1 main.go:1] Failed to find interface eth9\n")
+        if words[0] == "patch" and "--local" not in words:
+            self.objects[words[1], words[2]]["spec"].update(given[0]["spec"])
         if words[0] == "patch":
             return Result(0, "\n".join(map(json.dumps, given)))
         if given:
@@ -210,9 +217,20 @@ class Cluster:
             items = self._list(words[1])
         return Result(0, json.dumps({"kind": "List", "items": items}))
 
+    def _patch(self, item: Json, operations: list[Json]) -> Result:
+        for operation in operations:
+            *parents, key = operation["path"].split("/")[1:]
+            parent = item[parents[0]] if parents else item
+            parent.pop(key, None)
+            parent.update({key: operation["value"]} if "value" in operation else {})
+            item["metadata"]["generation"] += key == "spec"
+        return Result(0)
+
     def _write(self, words: list[str], given: list[Json]) -> Result:
-        if any("invalid" in item["metadata"]["name"] for item in given):
-            return Result(2, "", "The object is invalid")
+        selectors = [(one["spec"]["selector"], self.objects.get(_key(one), one)) for one in given if "spec" in one]
+        # kubectl diff hides this error behind one about a namespace that does not exist yet.
+        if words[0] != "diff" and any(selector != live["spec"]["selector"] for selector, live in selectors):
+            return Result(1, "", "spec.selector: Invalid value: field is immutable")
         merged = [self._merged(item, FIELD_MANAGER) for item in given]
         if words[0] == "diff":
             before, after = (

@@ -7,16 +7,20 @@ from __future__ import annotations
 
 import hashlib
 import json
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import addons, charts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.objects import reference
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.transaction import Transaction
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_addons
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items, node
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, config_map, daemon_set
 
 NOT_FOUND = Result(1, "", 'Error from server (NotFound): configmaps "x" not found')
 RIGHT = Result(0)
@@ -45,7 +49,7 @@ STORAGE = {"objects": [thing("ConfigMap", "storage"), thing("CustomResourceDefin
 
 def recorded(**chosen: dict[str, Any]) -> Result:
     """Return kubectl's answer with the record of a cluster that has these add-ons."""
-    found = {name: [addons.reference(item) for item in one["objects"]] for name, one in chosen.items()}
+    found = {name: [reference(item) for item in one["objects"]] for name, one in chosen.items()}
     return Result(0, json.dumps(addons.record_of(found)))
 
 
@@ -69,6 +73,8 @@ def cluster(
         FakeRunner()
         .on("get configmap quorum-addons", record)
         .on("get apiservices", NOT_FOUND)
+        .on("get secret", NOT_FOUND)
+        .on("patch --local", read_yaml)
         .on("get storageclasses", items())
         .on("diff", Result(1, "+kind: X\n") if differs else Result(0))
         .on("apply", Result(0, "x applied\n"))
@@ -229,3 +235,19 @@ def test_check_mode_without_a_cluster_would_install_all(tmp_path: Path) -> None:
     runner = FakeRunner()
     assert converge(runner, tmp_path / "none", check=True, metrics=METRICS)["diff"] == {"prepared": "+ metrics\n"}
     assert runner.calls == []
+
+
+def test_a_wrong_change_of_an_add_on_is_rolled_back_with_what_its_pods_need(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = [config_map("old"), daemon_set("v1")]
+    record = addons.record_of({"agent": map(reference, before)})
+    running = Cluster(record, *before)
+    monkeypatch.setattr(cluster_addons, "Transaction", partial(Transaction, clock=running.clock, sleep=running.sleep))
+    chosen = {"agent": {"objects": [config_map("new"), daemon_set("missing")]}}
+    params = {"addons": chosen, "mirror": "", "wait": True, "timeout": 60, "kubeconfig": str(tmp_path), "measured": []}
+    with pytest.raises(QuorumError, match=r"E2763 .*ImagePullBackOff"):
+        cluster_addons.converge(params, False, running.kubectl)
+    assert {name for _kind, name in running.objects} == {addons.RECORD, "old", "agent"}
+    assert running.objects["configmap", addons.RECORD]["data"] == record["data"]
+    assert running.images() == dict.fromkeys(running.nodes, "v1")

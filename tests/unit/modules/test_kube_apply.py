@@ -23,7 +23,8 @@ OBJECT: dict[str, Any] = {"apiVersion": "v1", "kind": "Namespace", "metadata": {
 
 def converge(runner: FakeRunner, kubeconfig: Path, check: bool = False, **more: Any) -> dict[str, Any]:
     params = {"objects": [OBJECT], "manifests": [], "url": "", "new": False, "kubeconfig": str(kubeconfig), **more}
-    return kube_apply.converge(params, check, kubectl_of(runner))
+    runner.on("get secret", Result(1, "", "Error from server (NotFound)")).on("patch --local")
+    return kube_apply.converge({"name": "objects", "timeout": 300, **params}, check, kubectl_of(runner))
 
 
 def test_without_a_difference_nothing_is_applied(tmp_path: Path) -> None:
@@ -40,7 +41,8 @@ def test_a_difference_is_shown_and_applied(tmp_path: Path) -> None:
         "diff": {"prepared": "+kind: Namespace\n"},
         "applied": ["namespace/a applied"],
     }
-    assert all("--field-manager=quorum.kubernetes" in line and "--force-conflicts" in line for line in runner.lines())
+    sent = [line for line in runner.lines() if " diff " in line or " apply " in line]
+    assert [line.count("--force-conflicts --field-manager=quorum.kubernetes") for line in sent] == [1, 1]
 
 
 @pytest.mark.parametrize(
@@ -66,7 +68,7 @@ def test_what_a_new_cluster_cannot_have_is_not_compared(tmp_path: Path) -> None:
 def test_check_mode_asks_only(tmp_path: Path) -> None:
     runner = FakeRunner().on("diff", Result(1, "+x\n"))
     assert converge(runner, tmp_path, check=True)["changed"]
-    assert len(runner.calls) == 1
+    assert [call.argv[4] for call in runner.calls] == ["get", "diff"]
 
 
 def test_check_mode_without_a_cluster_would_create_all(tmp_path: Path) -> None:

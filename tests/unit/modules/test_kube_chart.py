@@ -18,7 +18,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import download
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_chart
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, Json, config_map, daemon_set
 
 # It prints what it was told: the values as the one object, its arguments as a comment.
 HELM = '#!/bin/sh\necho "# $*"\ncat\n'
@@ -43,7 +44,9 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
         "namespace": "kube-system",
         "url": chart.as_uri(),
         "checksum": sha256(chart),
-        "values": {"mtu": 1400},
+        "values": config_map(mtu="1400"),
+        "timeout": 300,
+        "overwrite": True,
         "kubernetes_version": "1.37.1",
         "helm_url": helm.as_uri(),
         "helm_checksum": sha256(helm),
@@ -51,21 +54,39 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     }
 
 
-def converge(params: dict[str, Any], api: FakeRunner, check: bool = False) -> dict[str, Any]:
-    return kube_chart.converge(params, check, SubprocessRunner(), kubectl_of(api))
+def converge(params: dict[str, Any], api: Cluster, *items: Json, check: bool = False) -> dict[str, Any]:
+    values = {"kind": "List", "items": items} if items else params["values"]
+    return kube_chart.converge({**params, "values": values}, check, SubprocessRunner(), api.kubectl)
 
 
 def test_the_values_reach_helm_on_standard_input_and_its_objects_the_api(params: dict[str, Any]) -> None:
-    api = FakeRunner().on("diff", Result(1, "+x\n")).on("apply", Result(0, "daemonset.apps/net applied\n"))
-    assert converge(params, api)["applied"] == ["daemonset.apps/net applied"]
-    told, values = (api.calls[-1].stdin or "").removeprefix("---\n").splitlines()
-    assert "template net /" in told
-    assert told.endswith("--namespace kube-system --no-hooks --kube-version 1.37.1 --values -")
-    assert json.loads(values) == {"mtu": 1400}
+    api, runner = Cluster(), FakeRunner(SubprocessRunner())
+    assert "configmap/settings serverside-applied" in kube_chart.converge(params, False, runner, api.kubectl)["applied"]
+    (helm,) = runner.calls
+    assert "template net /" in helm.line
+    assert "--namespace kube-system --no-hooks --kube-version 1.37.1 --values -" in helm.line
+    assert json.loads(helm.stdin or "") == params["values"]
+    assert api.objects["configmap", "settings"]["data"] == {"mtu": "1400"}
+
+
+def test_the_chart_sees_the_api_versions_of_the_cluster(params: dict[str, Any]) -> None:
+    runner = FakeRunner(SubprocessRunner())
+    kube_chart.converge(params, True, runner, Cluster().kubectl)
+    assert runner.calls[0].argv[-2:] == ["--api-versions", "apps/v1,apps/v1/DaemonSet,v1,v1/Binding"]
+
+
+@pytest.mark.parametrize(
+    "offline", [Result(1, "", "Error: cluster-info not found"), Result(0, "cilium.io/helm-template-non-idempotent")]
+)
+def test_a_chart_that_needs_lookup_is_rendered_with_the_cluster(params: dict[str, Any], offline: Result) -> None:
+    online = Result(0, json.dumps(config_map(ca="stored")))
+    runner, api = FakeRunner().on("template", offline).on("template --dry-run=server --kubeconfig", online), Cluster()
+    kube_chart.converge(params, False, runner, api.kubectl)
+    assert api.objects["configmap", "settings"]["data"] == {"ca": "stored"}
 
 
 def test_a_second_run_compares_without_a_download(params: dict[str, Any]) -> None:
-    api = FakeRunner().on("diff")
+    api = Cluster()
     converge(params, api)
     for url in ("url", "helm_url"):
         Path(params[url].removeprefix("file://")).unlink()
@@ -73,12 +94,33 @@ def test_a_second_run_compares_without_a_download(params: dict[str, Any]) -> Non
 
 
 def test_check_mode_leaves_nothing_on_the_host(params: dict[str, Any]) -> None:
-    assert converge(params, FakeRunner().on("diff", Result(1, "+x\n")), check=True)["changed"]
+    assert converge(params, Cluster(), check=True)["changed"]
     assert not os.path.exists(charts.STORE)
-    assert converge({**params, "kubeconfig": "/proc/nonexistent"}, FakeRunner(), check=True)["changed"]
+    assert converge({**params, "kubeconfig": "/proc/nonexistent"}, Cluster(), check=True)["changed"]
 
 
 def test_helm_says_what_is_wrong_with_the_values(params: dict[str, Any]) -> None:
-    runner = FakeRunner().on("template", Result(1, "", "Error: values don't meet the schema: MTU: want integer\n"))
+    stderr = "Error: values don't meet the schema: MTU: want integer\n\nUse --debug flag to render out invalid YAML\n"
     with pytest.raises(QuorumError, match=r"E2754 .*MTU: want integer"):
-        kube_chart.converge(params, False, runner, kubectl_of(FakeRunner()))
+        kube_chart.converge(params, False, FakeRunner().on("template", Result(1, "", stderr)), Cluster().kubectl)
+
+
+def test_what_the_chart_no_longer_renders_is_deleted_except_secrets(params: dict[str, Any]) -> None:
+    api = Cluster()
+    converge(params, api, config_map(), daemon_set("v1", "envoy"), {**config_map("ca"), "kind": "Secret"})
+    for check in (True, False):
+        assert ("daemonset", "envoy") in api.objects
+        result = converge(params, api, config_map(), check=check)
+        assert (result["changed"], result["removed"]) == (True, ["apps/v1 DaemonSet net/envoy"])
+    assert {name for _kind, name in api.objects} == {"quorum-chart-net", "settings", "ca"}
+    assert not converge(params, api, config_map())["changed"]
+
+
+def test_settings_that_helm_installed_are_overwritten_only_on_request(params: dict[str, Any]) -> None:
+    api, careful = Cluster(config_map(mtu="9000"), manager="helm"), {**params, "overwrite": False}
+    with pytest.raises(QuorumError, match=r"E2766 .*mtu: '9000' -> '1400'"):
+        converge(careful, api)
+    assert list(api.objects) == [("configmap", "settings")]
+    assert converge(careful, api, config_map(mtu="9000", added="key"), check=True)["changed"]
+    assert converge(params, api)["changed"]
+    assert converge(careful, api, config_map(mtu="1300"))["changed"]

@@ -1,0 +1,173 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Applies objects so that a wrong change to a running DaemonSet or Deployment costs one node and is rolled back.
+
+The steps: a server-side dry run; the previous objects go into a journal; a canary pod must stay ready; the workload's
+own update strategy does the rest. A first installation, or a change that replaces no working pod, is a plain apply.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+
+from ..core.errors import QuorumError
+from ..core.module import Json
+from . import apply, journal, objects, rollout
+from .journal import Journal
+from .kubectl import Kubectl
+from .objects import Reference
+
+TIMEOUT_SECONDS = 300
+#: For how long the canary must stay ready. A pod without a readiness probe is ready until it crashes.
+CANARY_SECONDS = 5
+_PACE = ("minReadySeconds", "updateStrategy")
+
+
+@contextlib.contextmanager
+def exclusive(kubeconfig: str) -> Iterator[None]:
+    """Wait for another module on this host that uses the kubeconfig: it outlives a killed run, and may roll back."""
+    with contextlib.ExitStack() as stack:
+        with contextlib.suppress(OSError):  # kubectl reports a file that cannot be read
+            fcntl.flock(stack.enter_context(open(kubeconfig, "rb")), fcntl.LOCK_EX)
+        yield
+
+
+def _canary(desired: Json, result: Json) -> Json:
+    """The workload, slowed down to one node at a time. `result` is its dry run, which has the defaults."""
+    pace: Json = {"minReadySeconds": max(CANARY_SECONDS, result["spec"].get("minReadySeconds", 0))}
+    rolling = result["spec"].get("updateStrategy", {}).get("rollingUpdate")
+    if rolling:
+        surges = rolling.get("maxSurge", 0) not in (0, "0%")
+        limits = {"maxSurge": int(surges), "maxUnavailable": int(not surges)}
+        pace["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": limits}
+    return {**desired, "spec": {**desired["spec"], **pace}}
+
+
+@dataclass(frozen=True)
+class Transaction:
+    """One set of objects. Its `name` lets the next run find the journal if this one is killed.
+
+    `timeout` is as in `await_rollout`; with 0 nothing is verified. `patience` is as in `apply`. `verify` gets the
+    workloads that have rolled out, and raises QuorumError if they do not do their job.
+    """
+
+    kubectl: Kubectl
+    name: str
+    timeout: float = TIMEOUT_SECONDS
+    patience: float = apply.SERVE_SECONDS
+    verify: Callable[[Sequence[Reference]], None] | None = None
+    clock: Callable[[], float] = time.monotonic
+    sleep: Callable[[float], None] = time.sleep
+
+    def settle(self, text: str, check_mode: bool) -> Json:
+        """Apply what differs, finish or roll back an interrupted change, and return a module's result."""
+        interrupted = journal.load(self.kubectl, self.name)
+        changes = apply.difference(self.kubectl, text)
+        if interrupted:
+            changes += "".join(f"~ finish the interrupted rollout of {one}\n" for one in interrupted.workloads)
+        result: Json = {"changed": bool(changes), "diff": {"prepared": changes}}
+        if changes and not check_mode:
+            result["applied"] = self._change(text, interrupted)
+        return result
+
+    def _change(self, text: str, interrupted: Journal | None) -> list[str]:
+        record, desired = interrupted or Journal(), objects.parse(self.kubectl, text) if self.timeout else []
+        workloads = [item for item in desired if item["apiVersion"] == "apps/v1" and item["kind"] in rollout.KINDS]
+        running = objects.existing(self.kubectl, [objects.reference(item) for item in workloads])
+        results = apply.dry_run(self.kubectl, [item for item in workloads if objects.find(item, running)])
+        for result in results:
+            self._enlist(record, result, objects.find(result, running) or result)
+        stored = interrupted is not None
+        if self.timeout and record.workloads:
+            # An object with generateName cannot be applied, which kubectl reports.
+            named = [item for item in desired if item["metadata"].get("name")]
+            record.add(named, objects.existing(self.kubectl, [objects.reference(item) for item in named]))
+            stored = journal.save(self.kubectl, self.name, record) or stored
+            try:
+                applied = self._roll_out(named, results, record.workloads)
+            except QuorumError as cause:
+                raise self._roll_back(record, stored, cause) from cause
+        else:
+            applied = apply.apply(self.kubectl, text, self.clock, self.sleep, self.patience)
+        if stored:
+            journal.discard(self.kubectl, self.name)
+        return applied
+
+    def _enlist(self, record: Journal, result: Json, live: Json) -> None:
+        """Add a workload to the journal if the change replaces its pods and one of them works."""
+        workload = objects.reference(result)
+        if workload in record.workloads or result["spec"]["template"] == live["spec"]["template"]:
+            return
+        pods = rollout.observe(self.kubectl, workload.kind, workload.namespace, workload.name).pods
+        if any(pod.ready for pod in pods):
+            record.workloads.append(workload)
+            record.unready[str(workload)] = [pod.node for pod in pods if not pod.ready]
+
+    def _roll_out(self, desired: list[Json], results: list[Json], workloads: list[Reference]) -> list[str]:
+        """DaemonSets go one after the other, or each would pick its own canary node.
+
+        Deployments start with the first, which may need them: Cilium's agent waits for the CRDs of its operator.
+        """
+        changes = {
+            objects.reference(result): (item, result)
+            for item in desired
+            if (result := objects.find(item, results)) and objects.reference(result) in workloads
+        }
+        daemon_sets = [one for one in changes if one.kind == rollout.DAEMON_SET]
+        deployments = [one for one in changes if one.kind == rollout.DEPLOYMENT]
+        others = [item for item in desired if all(item is not changed for changed, _result in changes.values())]
+        applied = self._apply(others)
+        for stage in [daemon_sets[:1] + deployments, *([one] for one in daemon_sets[1:])]:
+            self._apply([_canary(*changes[one]) for one in stage])
+            for one in stage:
+                self._await(one, canary=True)
+            applied += self._apply([changes[one][0] for one in stage])
+            for one in stage:
+                # Somebody else may have set what the canary overwrote. Otherwise this patch changes nothing.
+                pace = {key: value for key, value in changes[one][1]["spec"].items() if key in _PACE}
+                self.kubectl.patch(one.kind.lower(), one.name, {"spec": pace}, one.namespace, "merge")
+            for one in stage:
+                self._await(one)
+        if self.verify:
+            self.verify(workloads)
+        return applied
+
+    def _roll_back(self, record: Journal, stored: bool, cause: QuorumError) -> QuorumError:
+        """Restore the previous objects and wait for their pods; return the error to report."""
+        try:
+            journal.restore(self.kubectl, record)
+        except QuorumError as error:
+            seen = f"{cause.seen.rstrip('.')}. The rollback failed too: {error.seen}"
+            return QuorumError("E2764", seen, "correct the change and run again")
+        if stored:
+            journal.discard(self.kubectl, self.name)
+        try:
+            for one in record.workloads:
+                self._await(one, ignored=record.unready[str(one)])
+        except QuorumError as error:
+            seen = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
+            return QuorumError("E2764", seen, error.fix)
+        seen = f"{cause.seen.rstrip('.')}. The change was rolled back"
+        return QuorumError("E2763", seen, "correct the setting that caused it and run again")
+
+    def _apply(self, items: Sequence[Json]) -> list[str]:
+        text = apply.stream(items, [])
+        return apply.apply(self.kubectl, text, self.clock, self.sleep, self.patience) if text else []
+
+    def _await(self, workload: Reference, canary: bool = False, ignored: Sequence[str] = ()) -> None:
+        rollout.await_rollout(
+            self.kubectl,
+            workload.kind,
+            workload.namespace,
+            workload.name,
+            self.timeout,
+            canary=canary,
+            ignored=ignored,
+            clock=self.clock,
+            sleep=self.sleep,
+        )
