@@ -7,14 +7,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..core import versions
+from ..plan import cni_takeover
 from ..plan.facts import mapping, text
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
-from .releases import untested
+from .releases import target, untested
 
 # The newest minor of Kubernetes with which each minor of Cilium is tested (Cilium's page "Kubernetes Compatibility").
 _TESTED = {17: "1.32", 18: "1.33", 20: "1.36"}
+# The minor of Kubernetes with whose client libraries each minor of Calico is built. They support one minor more.
+_CALICO_CLIENT = {32: 35}
 
 
 def _found(context: Context) -> dict[str, object]:
@@ -35,10 +38,36 @@ def cilium(context: Context) -> Iterator[Finding]:
 
 
 def tested(context: Context) -> Iterator[Finding]:
-    """The Cilium that runs is tested with the Kubernetes that an upgrade would bring."""
-    running = versions.parse(text(_found(context), "cilium"))
-    if context.purpose == UPGRADE and running and running.minor in _TESTED:
-        yield from untested(context.inventory, "0531", f"Cilium {running}", _TESTED[running.minor], "Cilium")
+    """The CNI is known to work with the Kubernetes of a new cluster, or with the one that an upgrade would bring."""
+    inventory, is_new = context.inventory, context.purpose == BUILD and not context.existing()
+    if not (is_new or context.purpose == UPGRADE):
+        return
+    plugin, kubernetes = inventory.text("kube_network_plugin"), target(inventory)
+    chosen = versions.parse(inventory.text(f"kube_{plugin}_version")) if plugin in ("cilium", "calico") else None
+    agent = chosen if is_new and plugin == "cilium" else versions.parse(text(_found(context), "cilium"))
+    if agent and agent.minor in _TESTED:
+        yield from untested(inventory, "0531", f"Cilium {agent}", _TESTED[agent.minor], "Cilium")
+    client = _CALICO_CLIENT.get(chosen.minor) if chosen and plugin == "calico" else None
+    if client and kubernetes and kubernetes.minor > client + 1:
+        wrong = f"is more than one minor version ahead of 1.{client}, the Kubernetes that Calico {chosen} is built with"
+        yield about(inventory, "0532", "kube_version", wrong, "look for a newer Calico, or try it on another cluster")
+
+
+def takeover(context: Context) -> Iterator[Finding]:
+    """A CNI that somebody else installed keeps its settings when cluster.yml takes it over."""
+    inventory, name, cni = context.inventory, "kube_network_plugin", mapping(_found(context), "unmanaged")
+    if context.maintains or text(cni, "plugin") != inventory.text(name):
+        return
+    installed = f"was installed {'with Helm' if cni.get('helm') else 'manually'}"
+    changes = cni_takeover.changes(inventory, cni)
+    if changes:
+        # upgrade.yml does not apply the CNI.
+        wrong = f"{installed}, and cluster.yml would change {cni_takeover.described(changes)}"
+        code = "1061" if context.purpose == BUILD else "1062"
+        yield about(inventory, code, name, wrong, cni_takeover.advice(changes))
+    elif cni.get("helm"):
+        fix = "stop using helm upgrade and helm uninstall for it, or set kube_network_plugin: none"
+        yield about(inventory, "1062", name, f"{installed}, and cluster.yml takes it over", fix)
 
 
 def calico(context: Context) -> Iterator[Finding]:
@@ -74,4 +103,5 @@ RULES = (
     Rule("0531", tested),
     Rule("0450", calico),
     Rule("1060", policies),
+    Rule("1061", takeover),
 )

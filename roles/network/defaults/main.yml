@@ -10,6 +10,8 @@ network_flannel_interface: "{{ quorum_plan.flannel_interface | default(kube_flan
 network_flannel_cni_plugin_image: "{{ kube_flannel_cni_plugin_image }}"
 network_calico_version: "{{ quorum_plan.versions.calico | default(kube_calico_version) }}"
 network_calico_vxlan: "{{ kube_calico_vxlan }}"
+network_calico_ip_autodetection: >-
+  {{ quorum_plan.calico_autodetection | default(kube_calico_ip_autodetection or 'kubernetes-internal-ip') }}
 network_calico_manifest_url: "{{ kube_calico_manifest_url }}"
 network_calico_manifest_checksum: "{{ kube_calico_manifest_checksum }}"
 network_cilium_version: "{{ quorum_plan.versions.cilium | default(kube_cilium_version) }}"
@@ -17,6 +19,7 @@ network_cilium_hubble: "{{ kube_cilium_hubble }}"
 network_cilium_values: "{{ kube_cilium_values }}"
 network_cilium_chart_url: "{{ kube_cilium_chart_url }}"
 network_cilium_chart_checksum: "{{ kube_cilium_chart_checksum }}"
+network_overwrite_manual_changes: "{{ kube_overwrite_manual_changes }}"
 network_helm_version: "{{ quorum_plan.versions.helm | default(kube_helm_version) }}"
 network_helm_archive_url: "{{ kube_helm_archive_url }}"
 network_helm_archive_checksum: "{{ kube_helm_archive_checksum }}"

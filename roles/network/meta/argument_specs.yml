@@ -39,6 +39,9 @@ argument_specs:
         type: str
         choices: [Always, CrossSubnet]
         description: Whether pods' packets travel in VXLAN between all nodes, or only between those of different subnets.
+      network_calico_ip_autodetection:
+        type: str
+        description: Calico's IP_AUTODETECTION_METHOD. Empty means Calico's own default, first-found.
       network_calico_manifest_url:
         type: str
         description: Calico's own C(calico-vxlan.yaml). C({version}) is filled in.
@@ -60,6 +63,9 @@ argument_specs:
       network_cilium_chart_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX), if the collection does not know it.
+      network_overwrite_manual_changes:
+        type: bool
+        description: Whether to change the settings of a Cilium that somebody else installed.
       network_helm_version:
         type: str
         description: Version of helm, which renders the chart.

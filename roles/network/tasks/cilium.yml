@@ -12,4 +12,5 @@
     kubernetes_version: "{{ network_kubernetes_version }}"
     helm_url: "{{ network_helm_archive_url | replace('{version}', network_helm_version) }}"
     helm_checksum: "{{ network_helm_archive_checksum }}"
+    overwrite: "{{ network_overwrite_manual_changes }}"
     proxy: "{{ quorum_proxy }}"

@@ -1,5 +1,14 @@
 ---
 # What differs from Calico's own manifest (https://github.com/projectcalico/calico, manifests/calico-vxlan.yaml).
+# Calico makes its pool of addresses from these when it starts for the first time.
+__network_calico_pool:
+  - name: CALICO_IPV4POOL_CIDR
+    value: "{{ network_pod_subnet }}"
+  - name: CALICO_IPV4POOL_VXLAN
+    value: "{{ network_calico_vxlan }}"
+__network_calico_address:
+  - name: IP_AUTODETECTION_METHOD
+    value: "{{ network_calico_ip_autodetection }}"
 __network_calico_patches:
   - apiVersion: v1
     kind: ConfigMap
@@ -27,9 +36,4 @@ __network_calico_patches:
         spec:
           containers:
             - name: calico-node
-              # Calico makes its pool of addresses from these when it starts for the first time.
-              env:
-                - name: CALICO_IPV4POOL_CIDR
-                  value: "{{ network_pod_subnet }}"
-                - name: CALICO_IPV4POOL_VXLAN
-                  value: "{{ network_calico_vxlan }}"
+              env: "{{ __network_calico_pool + (__network_calico_address if network_calico_ip_autodetection else []) }}"

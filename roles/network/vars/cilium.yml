@@ -23,6 +23,10 @@ __network_cilium_values:
   updateStrategy:
     rollingUpdate:
       maxUnavailable: 10%
+  envoy:
+    updateStrategy:
+      rollingUpdate:
+        maxUnavailable: 10%
   operator:
     rollOutPods: true
     replicas: "{{ [2, network_nodes | length] | min }}"
@@ -36,3 +40,8 @@ __network_cilium_values:
       auto:
         # Jobs in the cluster make and renew its certificates. Otherwise the chart does, anew in each run.
         method: cronJob
+  clustermesh:
+    apiserver:
+      tls:
+        auto:
+          method: cronJob

@@ -12,7 +12,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import network_facts
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
-NOTHING = {"cilium": "", "calico": "", "vxlan": "", "unenforced": ""}
+NOTHING = {"cilium": "", "calico": "", "vxlan": "", "autodetection": "", "unenforced": "", "unmanaged": {}}
+MANAGED = {"managedFields": [{"manager": "quorum.kubernetes"}]}
 POLICY = [{"metadata": {"namespace": "shop", "name": "deny-all"}}]
 AGENT = "quay.io/cilium/cilium:v1.20.5@sha256:aa72"
 
@@ -33,7 +34,7 @@ def items(found: list[dict[str, object]]) -> Result:
 )
 def test_a_policy_without_effect_is_named(sets: list[str], policies: list[dict[str, object]], expected: object) -> None:
     spec = {"template": {"spec": {"containers": [{"name": "agent", "image": AGENT}]}}}
-    daemons: list[dict[str, object]] = [{"metadata": {"name": name}, "spec": spec} for name in sets]
+    daemons: list[dict[str, object]] = [{"metadata": {"name": name, **MANAGED}, "spec": spec} for name in sets]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items(policies))
     assert network_facts.read(kubectl_of(runner)) == expected
@@ -47,7 +48,14 @@ def test_an_api_that_does_not_answer_says_nothing() -> None:
     ("spec", "mode"), [({"vxlanMode": "CrossSubnet"}, "CrossSubnet"), ({"ipipMode": "Always"}, "Never")]
 )
 def test_calico_is_found_with_the_encapsulation_of_its_pool(spec: dict[str, str], mode: str) -> None:
-    daemons: list[dict[str, object]] = [{"metadata": {"name": "calico-node", "namespace": "calico-system"}, "spec": {}}]
+    pod = {"containers": [{"env": [{"name": "IP_AUTODETECTION_METHOD", "value": "interface=eth1"}]}]}
+    metadata = {"name": "calico-node", "namespace": "calico-system", **MANAGED}
+    daemons: list[dict[str, object]] = [{"metadata": metadata, "spec": {"template": {"spec": pod}}}]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/crd.projectcalico.org/v1/ippools", items([{"spec": spec}]))
-    assert network_facts.read(kubectl_of(runner)) == {**NOTHING, "calico": "calico-system", "vxlan": mode}
+    assert network_facts.read(kubectl_of(runner)) == {
+        **NOTHING,
+        "calico": "calico-system",
+        "vxlan": mode,
+        "autodetection": "interface=eth1",
+    }

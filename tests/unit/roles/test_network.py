@@ -171,4 +171,14 @@ def test_calico_gets_the_ranges_and_the_encapsulation_of_the_inventory() -> None
     assert {one["name"]: one["value"] for one in container["env"]} == {
         "CALICO_IPV4POOL_CIDR": "10.1.0.0/16",
         "CALICO_IPV4POOL_VXLAN": "CrossSubnet",
+        "IP_AUTODETECTION_METHOD": "kubernetes-internal-ip",
     }
+
+
+def test_a_calico_that_runs_with_its_default_method_is_not_restarted() -> None:
+    patches = render("network", "__network_calico_patches", "calico.yml", quorum_plan={"calico_autodetection": ""})
+    assert "IP_AUTODETECTION_METHOD" not in str(patches)
+
+
+def test_a_second_run_makes_no_new_certificates_for_cluster_mesh() -> None:
+    assert _cilium()["clustermesh"]["apiserver"]["tls"]["auto"]["method"] == "cronJob"

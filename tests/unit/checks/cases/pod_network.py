@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_s
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
 
 
-def found(**network: str) -> Change:
+def found(**network: object) -> Change:
     """What the cluster says about its pod network."""
 
     def change(made: World) -> None:
@@ -31,6 +31,22 @@ def on_calico() -> World:
     files = fact("cp1", "theirs", "networks", ["10-calico.conflist"])
     network = found(calico="kube-system", vxlan="Always")
     return changed(lambda: living(world().set("kube_network_plugin", "calico")), network, files)
+
+
+def newest() -> World:
+    """A new cluster of a Kubernetes that is newer than the CNIs."""
+    return world().set("kube_version", "1.37.1")
+
+
+def by_helm(**settings: str) -> Change:
+    """Helm installed the cluster's Cilium."""
+    return found(cilium="1.20.5", unmanaged={"plugin": "cilium", "helm": True, "settings": settings})
+
+
+def upgrading_by_helm(made: World) -> None:
+    """The cluster that is upgraded has a Cilium with another IPAM mode."""
+    made.set("kube_network_plugin", "cilium")
+    found(unmanaged={"plugin": "cilium", "helm": True, "settings": {"ipam": "multi-pool"}})(made)
 
 
 WRONG = [
@@ -91,6 +107,39 @@ WRONG = [
         fix=found(cilium="1.21.0"),
     ),
     Case(
+        "0531",
+        value("kube_network_plugin", "cilium"),
+        "kube_version",
+        "with which Cilium 1.20.5",
+        newest,
+        fix=value("kube_cilium_version", "1.21.0"),
+    ),
+    Case(
+        "0532",
+        value("kube_network_plugin", "calico"),
+        "kube_version",
+        "Calico 3.32.1",
+        newest,
+        fix=value("kube_calico_version", "3.33.0"),
+    ),
+    Case(
+        "1061",
+        by_helm(ipam="cluster-pool"),
+        "kube_network_plugin",
+        'kube_cilium_values: {"ipam": {"mode": "cluster-pool"}}',
+        on_cilium,
+        fix=value("kube_cilium_values", {"ipam": {"mode": "cluster-pool"}}),
+    ),
+    Case("1062", by_helm(ipam="kubernetes"), "kube_network_plugin", "Helm", on_cilium),
+    Case(
+        "1062",
+        upgrading_by_helm,
+        "kube_network_plugin",
+        "ipam=multi-pool",
+        upgrading,
+        fix=value("kube_network_plugin", "none"),
+    ),
+    Case(
         "1060",
         found(unenforced="shop/deny-all"),
         "kube_network_plugin",
@@ -102,6 +151,12 @@ WRONG = [
 
 RIGHT = {
     "Calico as it runs": on_calico,
+    "a flannel that was applied manually": lambda: changed(
+        living, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
+    ),
+    "a Cilium that stays with Helm": lambda: changed(
+        on_cilium, by_helm(ipam="cluster-pool"), value("kube_network_plugin", "none")
+    ),
     "Cilium one minor back": lambda: changed(on_cilium, value("kube_cilium_version", "1.19.7")),
     "another pod network that enforces policies": lambda: changed(
         living, value("kube_network_plugin", "none"), found(unenforced="shop/deny-all")

@@ -1,0 +1,157 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The settings of the CNI: they are for the chosen one, and agree with the collection's own variables."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+
+from ..core import versions
+from ..inventory.model import Inventory, parse_networks
+from ..inventory.variables import default_of
+from ..plan import endpoint
+from ..plan.cni_takeover import as_text, cilium_value, has_kube_proxy
+from .common import Rule, about
+from .findings import Finding
+
+_VALUES = "kube_cilium_values"
+# Not download sources and versions, which a site may set for all of its clusters.
+_SETTINGS = {
+    "kube_flannel_interface": ("flannel",),
+    "kube_calico_vxlan": ("calico",),
+    "kube_calico_ip_autodetection": ("calico",),
+    "kube_cilium_hubble": ("cilium",),
+    _VALUES: ("cilium",),
+    "kube_network_mtu": ("flannel", "calico", "cilium"),
+}
+# Values that the chart's templates/validate.yaml rejects, with the minor version of Cilium that removed them.
+_REMOVED = {
+    "tunnel": 15,
+    "enableK8sEventHandover": 15,
+    "enableCnpStatusUpdates": 15,
+    "containerRuntime.integration": 16,
+    "encryption.interface": 16,
+    "encryption.keyFile": 16,
+    "encryption.mountPath": 16,
+    "encryption.secretName": 16,
+    "endpointStatus": 16,
+    "etcd.managed": 16,
+    "proxy.prometheus.enabled": 16,
+    "remoteNodeIdentity": 16,
+    "ciliumEndpointSlice.sliceMode": 18,
+    "enableCiliumEndpointSlice": 18,
+}
+_BOOLEAN_REPLACEMENT_SINCE = 16
+_AUTODETECTION = re.compile(r"first-found|kubernetes-internal-ip|(can-reach|interface|skip-interface|cidr)=\S.*")
+
+
+def unused(inventory: Inventory) -> Iterator[Finding]:
+    """Settings are for the CNI that is installed."""
+    plugin = inventory.text("kube_network_plugin")
+    for name, plugins in _SETTINGS.items():
+        if plugin not in plugins and inventory.deciding_host(name) and inventory.value(name) != default_of(name):
+            wrong = f"has no effect, because kube_network_plugin is {plugin}"
+            choose = f", or choose {plugins[0]} before you build the cluster" if len(plugins) == 1 else ""
+            yield about(inventory, "0940", name, wrong, f"remove it{choose}", seen="")
+
+
+def calico(inventory: Inventory) -> Iterator[Finding]:
+    """calico-node exits if it does not know the autodetection method."""
+    name = "kube_calico_ip_autodetection"
+    method = inventory.text(name)
+    if method and inventory.text("kube_network_plugin") == "calico" and not _AUTODETECTION.fullmatch(method):
+        fix = (
+            "use kubernetes-internal-ip, first-found, interface=REGEX, skip-interface=REGEX, cidr=CIDR or can-reach=IP"
+        )
+        yield about(inventory, "0456", name, "is not an IP autodetection method of Calico", fix)
+
+
+def cilium(inventory: Inventory) -> Iterator[Finding]:
+    """The chart renders only after kubeadm init, so what it rejects or what cannot work is reported here."""
+    if inventory.text("kube_network_plugin") == "cilium":
+        for check in (_rejected, _services, _api_address, _pod_addresses):
+            yield from check(inventory)
+
+
+def _finding(inventory: Inventory, code: str, path: str, wrong: str, fix: str) -> Finding:
+    return about(inventory, code, _VALUES, wrong, fix, seen=f"{path}: {json.dumps(cilium_value(inventory, path))}")
+
+
+def _cidrs(inventory: Inventory) -> dict[int, str]:
+    return {network.version: str(network) for network in inventory.pod_networks()}
+
+
+def _rejected(inventory: Inventory) -> Iterator[Finding]:
+    version = versions.parse(inventory.text("kube_cilium_version"))
+    minor = version.minor if version else 0
+    for path, since in _REMOVED.items():
+        if minor >= since and cilium_value(inventory, path):
+            fix = f"see the upgrade notes of Cilium 1.{since} for its replacement"
+            yield _finding(inventory, "0453", path, f"was removed in Cilium 1.{since}", fix)
+    replacement = as_text(cilium_value(inventory, "kubeProxyReplacement", ""))
+    if minor >= _BOOLEAN_REPLACEMENT_SINCE and replacement not in ("", "true", "false"):
+        yield _finding(inventory, "0453", "kubeProxyReplacement", "is rejected by the chart", "use true or false")
+    mode = cilium_value(inventory, "ipam.mode")
+    derived = mode == "cluster-pool" and cilium_value(inventory, "nativeRoutingCIDRFromClusterPool")
+    exempt = derived or mode in ("eni", "alibabacloud") or cilium_value(inventory, "ipMasqAgent.enabled")
+    if cilium_value(inventory, "routingMode") != "native" or exempt or cilium_value(inventory, "eni.enabled"):
+        return
+    for family, cidr in _cidrs(inventory).items():
+        masquerades = all(
+            cilium_value(inventory, one, True) for one in (f"enableIPv{family}Masquerade", f"ipv{family}.enabled")
+        )
+        if masquerades and not cilium_value(inventory, f"ipv{family}NativeRoutingCIDR"):
+            key = f"ipv{family}NativeRoutingCIDR"
+            yield _finding(inventory, "0453", "routingMode", f"needs {key}", f"give it {key}: {cidr}")
+
+
+def _services(inventory: Inventory) -> Iterator[Finding]:
+    if has_kube_proxy(inventory):
+        return
+    if as_text(cilium_value(inventory, "kubeProxyReplacement", True)) == "false":
+        wrong = "leaves Services without an implementation, because kube_cluster_configuration disables kube-proxy"
+        yield _finding(inventory, "0454", "kubeProxyReplacement", wrong, "delete this value, or enable kube-proxy")
+    elsewhere = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
+    if cilium_value(inventory, "k8sServiceHost") == "" and not elsewhere:
+        wrong = "leaves Cilium no way to the API server, because kube_cluster_configuration disables kube-proxy"
+        yield _finding(inventory, "0454", "k8sServiceHost", wrong, "delete this value")
+
+
+def _api_address(inventory: Inventory) -> Iterator[Finding]:
+    host, port = (as_text(cilium_value(inventory, f"k8sService{part}", "")) for part in ("Host", "Port"))
+    try:
+        api = endpoint.decide(inventory, {}, "")
+    except ValueError:  # reported with kube_api_endpoint
+        return
+    fix = "delete k8sServiceHost and k8sServicePort: the role sets them where they are needed"
+    if endpoint.is_loopback(host) and not endpoint.is_loopback(api.host) and inventory.workers:
+        wrong = "is a loopback address, and this collection serves the API there on no worker"
+        yield _finding(inventory, "0455", "k8sServiceHost", wrong, fix)
+    elif port and host != "auto" and port not in (str(api.port), str(inventory.number("kube_api_port"))):
+        yield _finding(inventory, "0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
+
+
+def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
+    cidrs = _cidrs(inventory)
+    for family in (4, 6) if cidrs else ():
+        path = f"ipv{family}.enabled"
+        if cilium_value(inventory, path, family in cidrs) != (family in cidrs):
+            yield _finding(inventory, "0455", path, "contradicts kube_pod_subnet", "delete this value")
+    for family, cidr in cidrs.items() if cilium_value(inventory, "ipam.mode") == "cluster-pool" else ():
+        path = f"ipam.operator.clusterPoolIPv{family}PodCIDRList"
+        pools = parse_networks(as_text(cilium_value(inventory, path, "")).replace(" ", ","))
+        whole = parse_networks(cidr)[0]
+        if not pools or any(pool.network_address not in whole or pool.prefixlen < whole.prefixlen for pool in pools):
+            wrong = "gives pods addresses outside kube_pod_subnet, which nothing compares with hosts and Services"
+            yield _finding(
+                inventory, "0455", "ipam.mode", wrong, f"before you build the cluster, give it {path}: [{cidr}]"
+            )
+
+
+RULES = (
+    Rule("0940", unused),
+    Rule("0456", calico),
+    Rule("0453", cilium),
+)

@@ -1,0 +1,21 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The address that Calico uses between nodes; pure."""
+
+from __future__ import annotations
+
+from ..inventory.model import Inventory
+from .facts import Facts, mapping, text
+
+NODE_ADDRESS = "kubernetes-internal-ip"
+
+
+def autodetection(inventory: Inventory, first: Facts | None) -> str:
+    """Calico's IP_AUTODETECTION_METHOD, "" for its own default. `first` is the first control plane.
+
+    That default takes the last interface, which may be a storage network or a VPN. But a running Calico keeps its
+    method, because another one may move its traffic to another network.
+    """
+    network = mapping(first.cluster or {}, "network") if first else {}
+    current = text(network, "autodetection") if text(network, "calico") else NODE_ADDRESS
+    return inventory.text("kube_calico_ip_autodetection") or current
