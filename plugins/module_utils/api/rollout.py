@@ -240,6 +240,12 @@ def _fatal(state: State, down_before: Collection[str]) -> str:
     return ""
 
 
+def _failed(subject: str, namespace: str, reason: str) -> QuorumError:
+    return QuorumError(
+        "E2761", f"the rollout of {subject} failed: {reason}", f"see kubectl -n {namespace} describe pods"
+    )
+
+
 def await_rollout(
     kubectl: Kubectl,
     kind: str,
@@ -258,7 +264,7 @@ def await_rollout(
     fail. Raises E2761 within seconds if an updated pod fails, and E2762 after the timeout. A pod without a readiness
     probe is ready until it crashes, so only the workload's minReadySeconds keeps its controller from moving on.
     """
-    subject, fix = f"{kind} {namespace}/{name}", f"see kubectl -n {namespace} describe {kind.lower()} {name}"
+    subject = f"{kind} {namespace}/{name}"
     ready, failing, steady = _Timers(clock), _Timers(clock), _Timers(clock)
     state = observe(kubectl, kind, namespace, name)
     down_before, most_updated, progress_at = {*state.down, *ignored}, 0, clock()
@@ -276,7 +282,7 @@ def await_rollout(
         failed = failing.held(failures, FAILING_SECONDS)
         reason = _failure(kubectl, *failures[min(failed)]) if failed else _fatal(state, down_before)
         if reason:
-            raise QuorumError("E2761", f"the rollout of {subject} failed: {reason}", fix)
+            raise _failed(subject, namespace, reason)
 
         if len(updated) - len(waiting) > most_updated:
             most_updated, progress_at = len(updated) - len(waiting), clock()
@@ -292,9 +298,13 @@ def await_rollout(
         if lacking and stalled >= min(STALLED_SECONDS, timeout):
             reason = _stall_reason(kubectl, state, waiting)
             if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in judged):
-                raise QuorumError("E2761", f"the rollout of {subject} failed: {reason}", fix)
+                raise _failed(subject, namespace, reason)
             if stalled >= timeout:
                 seen = "; ".join(filter(None, [*lacking[:3], reason]))
-                raise QuorumError("E2762", f"the rollout of {subject} made no progress for {timeout:g} s: {seen}", fix)
+                raise QuorumError(
+                    "E2762",
+                    f"the rollout of {subject} made no progress for {timeout:g} s: {seen}",
+                    f"see kubectl -n {namespace} describe pods",
+                )
         sleep(INTERVAL_SECONDS * max(1, len(state.pods) // PODS_PER_SECOND))
         state = observe(kubectl, kind, namespace, name)

@@ -151,7 +151,7 @@ class Transaction:
                 self._await(one, ignored=record.unready[str(one)])
         except QuorumError as error:
             seen = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
-            return QuorumError("E2764", seen, error.fix)
+            return QuorumError("E2767", seen, "run check.yml, and repair the pod or node that is named last")
         seen = f"{cause.seen.rstrip('.')}. The change was rolled back"
         return QuorumError("E2763", seen, "correct the setting that caused it and run again")
 

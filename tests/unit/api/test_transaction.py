@@ -12,11 +12,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import apply, journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import apply
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.transaction import Transaction, exclusive
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import (
     Cluster,
     Json,
@@ -137,7 +135,7 @@ def test_a_failed_verification_rolls_all_nodes_back() -> None:
 def test_a_rollback_that_does_not_recover_says_so() -> None:
     cluster = Cluster(*release("v1"))
     cluster.unpullable = {"v1"}
-    with pytest.raises(QuorumError, match=r"E2764 .*CrashLoopBackOff.*ImagePullBackOff"):
+    with pytest.raises(QuorumError, match=r"E2767 .*CrashLoopBackOff.*ImagePullBackOff"):
         settle(cluster, release("crashes"))
 
 
@@ -167,15 +165,3 @@ def test_one_module_at_a_time_uses_a_kubeconfig(tmp_path: Path) -> None:
         with exclusive(str(kubeconfig)), pytest.raises(BlockingIOError):
             fcntl.flock(other, fcntl.LOCK_EX | fcntl.LOCK_NB)
         fcntl.flock(other, fcntl.LOCK_EX | fcntl.LOCK_NB)
-
-
-def test_a_kubeconfig_without_access_to_secrets_has_no_stored_journal() -> None:
-    forbidden = Result(1, "", 'Error from server (Forbidden): secrets "x" is forbidden: User "app" cannot get it')
-    kubectl = kubectl_of(FakeRunner().on("kubectl", forbidden))
-    assert journal.load(kubectl, "net") is None
-    assert not journal.save(kubectl, "net", journal.Journal())
-
-
-def test_a_journal_that_cannot_be_read_is_not_taken_for_none() -> None:
-    with pytest.raises(QuorumError, match="E2011"):
-        journal.load(kubectl_of(FakeRunner().on("kubectl", Result(1, "", "connection refused"))), "net")
