@@ -22,6 +22,7 @@ PARTS = {
     "2571": "Changing settings",
     "2700": "Checking a cluster",
     "2750": "Helm charts",
+    "2760": "Rollouts of DaemonSets and Deployments",
 }
 """Each part by its first number."""
 

@@ -31,6 +31,7 @@ PATHS = {
     "nodes": "/api/v1/nodes",
     "pods": "/api/v1/namespaces/{}/pods",
     "configmap": "/api/v1/namespaces/{}/configmaps",
+    "secret": "/api/v1/namespaces/{}/secrets",
     "daemonset": "/apis/apps/v1/namespaces/{}/daemonsets",
     "deployments.apps": "/apis/apps/v1/namespaces/{}/deployments",
 }

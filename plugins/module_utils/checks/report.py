@@ -27,6 +27,7 @@ from . import (
     machines,
     name_servers,
     names,
+    network_settings,
     other_tools,
     ownership,
     pod_network,
@@ -64,6 +65,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *other_tools.RULES,
     *ownership.RULES,
     *addons.RULES,
+    *network_settings.RULES,
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,

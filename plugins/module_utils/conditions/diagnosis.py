@@ -9,10 +9,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import last_words
-from . import api, containers, control_plane, machines, network, nodes, settings
+from . import api, cni, containers, control_plane, machines, network, nodes, settings
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_ALL = [one for room in (control_plane, api, machines, containers, network, nodes, settings) for one in room.CONDITIONS]
+_ROOMS = (control_plane, api, machines, containers, network, cni, nodes, settings)
+_ALL = [one for room in _ROOMS for one in room.CONDITIONS]
 #: From the worst for the cluster to what can wait.
 ORDER = (
     "ServiceAnswers",
@@ -58,6 +59,7 @@ ORDER = (
     "PoliciesHold",
     "VersionsAgree",
     "InventoryAgrees",
+    "CniIsManaged",
     "ApisStay",
     "NamespacesEnd",
     "NodesTakePods",

@@ -39,6 +39,7 @@ class Cluster:
     now: float = 0.0
     kept: Configuration = field(default_factory=Configuration)
     wanted: Configuration = field(default_factory=Configuration)
+    inventory: Inventory | None = None
 
     @property
     def hosts(self) -> tuple[str, ...]:
@@ -113,4 +114,5 @@ def cluster_of(inventory: Inventory, told: Mapping[str, Json], now: float) -> Cl
         names={host: inventory.node_name(host) for host in inventory.nodes},
         vip=inventory.text("kube_api_vip") if inventory.load_balancers else "",
         now=now,
+        inventory=inventory,
     )

@@ -142,6 +142,10 @@ CATALOGUE: dict[str, Entry] = {
     "0450": _error("Calico is set up for IPv4 pods alone."),
     "0451": _error("The cluster has a Calico that was installed in another way."),
     "0452": _error("Calico's pool of addresses has another encapsulation than the inventory."),
+    "0453": _error("Cilium's chart rejects a value."),
+    "0454": _error("Cilium's values cannot work in a cluster without kube-proxy."),
+    "0455": _warning("Cilium's values contradict the pod CIDR or the API endpoint of the inventory."),
+    "0456": _error("Calico has no such IP autodetection method."),
     "0460": _error("There is no add-on of this name."),
     "0461": _error("An add-on does not support this version of Kubernetes."),
     "0462": _error("Kubelets whose certificates nobody signs cannot be measured."),
@@ -178,6 +182,7 @@ CATALOGUE: dict[str, Entry] = {
     "0516": _warning("When an upgrade of etcd fails, this version of kubeadm does not put etcd's data back."),
     "0530": _error("Cilium is upgraded one minor version at a time."),
     "0531": _warning("The makers of the pod network do not test it with the new version of Kubernetes."),
+    "0532": _warning("Calico is built with a Kubernetes that is more than one minor version older."),
     # Settings of etcd
     "0601": _error("More than seven etcd members.", "kube_allow_many_control_planes"),
     "0602": _warning("An even number of etcd members survives no more failures than one member fewer."),
@@ -323,6 +328,11 @@ CATALOGUE: dict[str, Entry] = {
     "1056": _warning("The cluster uses external etcd that this collection did not set up."),
     "1057": _warning("The kubelet of a node is older than the cluster."),
     "1060": _warning("The cluster has NetworkPolicies, and nothing enforces them."),
+    "1061": _error(
+        "The run would change settings of a CNI that was installed with Helm or manually.",
+        "kube_overwrite_manual_changes",
+    ),
+    "1062": _warning("The CNI was installed with Helm or manually, and cluster.yml would take it over."),
 }
 """Entries by code."""
 

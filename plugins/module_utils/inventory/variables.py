@@ -87,6 +87,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_calico_vxlan", "str", "Always", "When packets travel in VXLAN.", choices=("Always", "CrossSubnet")
         ),
+        Variable(
+            "kube_calico_ip_autodetection",
+            "str",
+            "",
+            "Calico's `IP_AUTODETECTION_METHOD`. By default the node's address; a running Calico keeps its method.",
+        ),
         Variable("kube_calico_manifest_url", "str", _CALICO, "Its `calico-vxlan.yaml`. `{version}` is filled in."),
         Variable("kube_calico_manifest_checksum", "str", "", "Its `sha256:HEX`, if the version is not the default."),
         Variable("kube_cilium_version", "str", "1.20.5", "Version of Cilium."),

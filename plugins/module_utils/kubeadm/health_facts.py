@@ -59,7 +59,7 @@ CONNECTIONS = "/proc/sys/net/netfilter/nf_conntrack"
 OUTSIDE = "registry.k8s.io"
 ANSWERS = ("", dns.REFUSALS[3], dns.NO_ADDRESS)
 #: What control planes tell of the cluster.
-OF_CLUSTER = ("api", "etcd", "static", "objects", "waiting", "refused", "unenforced", "service")
+OF_CLUSTER = ("api", "etcd", "static", "objects", "waiting", "refused", "unenforced", "unmanaged_cni", "service")
 
 _REFUSED_MANIFEST = re.compile(r'"Could not process manifest file" err="(.*)" path=')
 _CLUSTER_DNS = re.compile(r"^clusterDNS:\n- [\"']?([\w.:]+)", re.MULTILINE)
@@ -287,6 +287,7 @@ def cluster(runner: Runner, disk: Disk, api: tuple[str, str], asked: Asked) -> J
     if not has_speaker(asked.speaker, api, disk):
         questions["waiting"] = lambda: overview.waiting(kubectl)
         questions["refused"] = lambda: overview.refused(patient)
+        questions["unmanaged_cni"] = lambda: network_facts.unmanaged(kubectl)
         if disk.exists(overlay.LEASE):
             questions["unenforced"] = lambda: network_facts.unenforced(kubectl)
     if asked.service:

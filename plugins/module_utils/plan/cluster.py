@@ -15,7 +15,7 @@ from ..host.images import missing_images
 from ..inventory.model import Inventory, IPNetwork, parse_address
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, endpoint_move, flannel, handover, load_balancer, packages, proxy
+from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
@@ -396,6 +396,7 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
             "unneeded": unneeded,
         },
         "flannel_interface": flannel.interface(inventory, addresses, facts.get(first)),
+        "calico_autodetection": calico.autodetection(inventory, facts.get(first)),
         "flannel_selector": flannel.found(facts.get(first)).get("selector") or {},
         "etcd": {**etcd, "snapshot_hosts": savers},
         "versions": plan_images.version_data(inventory),

@@ -115,6 +115,7 @@ class World:
         self.silent: dict[str, str] = {}
         self.late: frozenset[str] = frozenset()
         self.kept = self.wanted = Configuration()
+        self.inventory: object = None
 
     def kill(self, *hosts: str) -> World:
         """Let hosts be dead: nobody hears of them but through others."""
@@ -152,7 +153,7 @@ class World:
     def cluster(self) -> Cluster:
         """The cluster as conditions see it."""
         groups = {"control_planes": CONTROL_PLANES, "nodes": NODES, "load_balancers": BALANCERS}
-        more = {"vip": VIP, "now": NOW, "kept": self.kept, "wanted": self.wanted}
+        more = {"vip": VIP, "now": NOW, "kept": self.kept, "wanted": self.wanted, "inventory": self.inventory}
         return Cluster(self.facts, self.silent, self.late, **groups, **more)  # type: ignore[arg-type]  # as named
 
     def look(self, *accepted: str) -> list[Trouble]:

@@ -72,6 +72,7 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         "etcd": {"members": []},
         "objects": None,
         "refused": None,
+        "unmanaged_cni": None,
         "static": None,
         "waiting": None,
     }

@@ -135,8 +135,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
         "module_utils/kubeadm/static_pods.py Containers.hurry: rmp",
     ),
-    "Objects that the cluster has noted as those of an add-on, without volumes, namespaces and definitions.": (
-        "module_utils/api/addons.py delete: delete",
+    "Objects recorded for an add-on, a chart or a change, without volumes, namespaces and definitions.": (
+        "module_utils/api/objects.py delete: delete",
     ),
     "The file that the user names for it.": ("callback/cost.py CallbackModule.v2_playbook_on_stats: write_text",),
 }

@@ -2,7 +2,7 @@
 # The decisions of a cluster. Everything else has a default: see docs/variables.md.
 
 # What is built
-kube_version: 1.37.1
+kube_version: 1.37.3
 kube_cluster_name: kubernetes
 
 # How the API is reached: an address that moves between the load balancer hosts,

@@ -20,6 +20,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     machines,
     name_servers,
     names,
+    network_settings,
     other_tools,
     ownership,
     pod_network,
@@ -56,6 +57,7 @@ FILES = (
     ownership,
     sources,
     addons,
+    network_settings,
 )
 
 BY_FILE = {module.__name__.rpartition(".")[2]: module for module in FILES}
