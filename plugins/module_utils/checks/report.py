@@ -32,6 +32,7 @@ from . import (
     machines,
     name_servers,
     names,
+    network_settings,
     other_tools,
     ownership,
     pod_network,
@@ -74,6 +75,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *other_tools.RULES,
     *ownership.RULES,
     *addons.RULES,
+    *network_settings.RULES,
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
