@@ -5,7 +5,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin]
+    __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin, kube_overwrite_manual_changes]
   tags: [inventory]
 
 - name: Look at the hosts

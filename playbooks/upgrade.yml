@@ -6,6 +6,8 @@
 
 - name: Check the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
+  vars:
+    __confirmations: [kube_overwrite_manual_changes]
   tags: [plan]
 
 - name: Look at the hosts

@@ -23,7 +23,7 @@ options:
       - Variables that confirm what must not happen by mistake. They must come from the command line, because a value in
         a file would confirm every run.
       - By default these are C(kube_confirm_endpoint), C(kube_confirm_rejoin), C(kube_confirm_reset),
-        C(kube_confirm_restore), C(reset_confirm) and C(restore_confirm).
+        C(kube_confirm_restore), C(kube_overwrite_manual_changes), C(reset_confirm) and C(restore_confirm).
     type: list
     elements: str
   operation:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from ..core import paths
 from ..etcd import data_directory as etcd_data_directory
+from ..inventory.codes import OVERWRITE
 from ..inventory.model import Inventory, RawInventory
 from ..inventory.values import show
 from ..kubeadm import cleanup
@@ -25,7 +26,8 @@ def confirmations(raw: RawInventory) -> Iterator[Finding]:
     for host, found in raw.stored_confirmations.items():
         for name, file in found.items():
             wrong = "would confirm every run, not only this one"
-            yield Finding("0915", name, "", wrong, f"remove it there, and give it with -e {name}=NAME", host, file)
+            fix = f"remove it there, and give it with -e {name}={'true' if name == OVERWRITE else 'NAME'}"
+            yield Finding("0915", name, "", wrong, fix, host, file)
 
 
 def kubeconfig(raw: RawInventory) -> Iterator[Finding]:

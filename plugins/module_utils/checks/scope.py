@@ -106,7 +106,7 @@ SCOPES: dict[str, Scope] = {
         only_servers=True,
     ),
     RESTORE: _RESTORE,
-    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "1012 1013 1014"), only_servers=True),
+    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "1012 1013 1014 1015"), only_servers=True),
     "reset": Scope(
         MAINTAIN,
         _codes(_GROUPS, _MACHINES, "0615"),  # 0615: it would delete the backups

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from ..core.versions import DEFAULT
 from ..inventory import own_variables, role_variables
+from ..inventory.codes import OVERRIDES
 from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
 from ..inventory.other_tools import DECISIVE, LASTING, meanings, replacement
 from ..inventory.reading import own_groups, strings
@@ -40,7 +41,7 @@ _ANYWHERE = frozenset(
         "kube_maintenance_hosts",
         "kube_remove_hosts",
     ]
-    + [name for name in VARIABLES if name.startswith("kube_allow_")]
+    + list(OVERRIDES)
 )
 _CONTROL_PLANE_ONLY = frozenset(
     (

@@ -377,7 +377,10 @@ CATALOGUE: dict[str, Entry] = {
 }
 """Entries by code."""
 
-OVERRIDES: dict[str, str] = {}
+OVERWRITE = "kube_overwrite_manual_changes"
+OVERRIDES: dict[str, str] = {
+    OVERWRITE: "Manual changes of static pod manifests, containerd or the CNI are removed. Give it with `-e`."
+}
 """Each boolean variable that allows something, with what it allows."""
 for _code, _entry in CATALOGUE.items():
     if _entry.override:

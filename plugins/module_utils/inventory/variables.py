@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Union
 
-from .codes import OVERRIDES
+from .codes import OVERRIDES, OVERWRITE
 
 Scalar = Union[str, int, bool, None]
 Default = Union[Scalar, list[str], dict[str, object]]
@@ -418,7 +418,7 @@ RANGES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
-    *("reset_confirm", "restore_confirm"),
+    *("reset_confirm", "restore_confirm", OVERWRITE),
 )
 """Variables of the collection and of roles that confirm what must not happen by mistake."""
 

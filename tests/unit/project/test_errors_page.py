@@ -7,7 +7,7 @@ from collections import defaultdict
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import CATALOGUE, GROUPS, OVERRIDES
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import CONFIRMATIONS, VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, load, tasks_in, texts
 
 from tools import errors, raised
@@ -89,7 +89,7 @@ def test_every_code_belongs_to_a_group() -> None:
 
 def test_every_override_is_a_public_variable_that_is_off() -> None:
     for name in OVERRIDES:
-        assert name.startswith("kube_allow_")
+        assert name.startswith("kube_allow_") or name in CONFIRMATIONS
         assert VARIABLES[name].kind == "bool"
         assert VARIABLES[name].default is False
 
