@@ -7,11 +7,35 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 
 CONTAINERD = "/run/containerd/containerd.sock"
+
+
+class Image(NamedTuple):
+    """An image by the parts of its name. `tag` may be a digest."""
+
+    registry: str
+    path: str
+    tag: str
+
+    def __str__(self) -> str:
+        return f"{self.registry}/{self.path}{'@' if ':' in self.tag else ':'}{self.tag}"
+
+
+def image_of(name: str) -> Image:
+    """Read a name as containerd does: with a digest the tag does not count, and short names are Docker's."""
+    place, _at, digest = name.partition("@")
+    path, _colon, tag = place.rpartition(":") if ":" in place.rpartition("/")[2] else (place, "", "latest")
+    registry, _slash, rest = path.partition("/")
+    if not rest or not (set(".:") & set(registry) or registry == "localhost"):
+        registry, rest = "docker.io", path
+    if registry in ("docker.io", "index.docker.io"):
+        registry, rest = "docker.io", rest if "/" in rest else f"library/{rest}"
+    return Image(registry, rest, digest or tag)
 
 
 def crictl(socket: str) -> list[str]:
@@ -36,5 +60,5 @@ def parse_images(text: str) -> list[str]:
 
 def missing_images(wanted: Iterable[str], present: Iterable[str]) -> list[str]:
     """The wanted references that are missing, without duplicates, in order."""
-    there = set(present)
-    return [reference for reference in dict.fromkeys(wanted) if reference not in there]
+    there = set(map(image_of, present))
+    return [reference for reference in dict.fromkeys(wanted) if image_of(reference) not in there]

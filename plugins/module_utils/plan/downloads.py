@@ -11,6 +11,7 @@ from typing import Callable, NamedTuple
 from ..api import charts
 from ..core.errors import QuorumError
 from ..etcd import release
+from ..host.images import Image, image_of
 from ..inventory.model import Inventory
 from . import addons, cluster
 from . import images as plan_images
@@ -24,27 +25,6 @@ class File(NamedTuple):
 
     url: str
     sha256: str
-
-
-class Image(NamedTuple):
-    """An image by the parts of its name. `tag` may be a digest."""
-
-    registry: str
-    path: str
-    tag: str
-
-    def __str__(self) -> str:
-        return f"{self.registry}/{self.path}{'@' if ':' in self.tag else ':'}{self.tag}"
-
-
-def image_of(name: str) -> Image:
-    """Read a name as containerd does: with a digest the tag does not count, and short names are Docker's."""
-    place, _at, digest = name.partition("@")
-    path, _colon, tag = place.rpartition(":") if ":" in place.rpartition("/")[2] else (place, "", "latest")
-    registry, _slash, rest = path.partition("/")
-    if not rest or not (set(".:") & set(registry) or registry == "localhost"):
-        registry, rest = "docker.io", path if "/" in path else f"library/{path}"
-    return Image(registry, rest, digest or tag)
 
 
 def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:

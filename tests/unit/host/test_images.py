@@ -44,3 +44,23 @@ def test_tags_and_digests_count_as_present() -> None:
 
 def test_a_runtime_that_does_not_answer_has_no_list() -> None:
     assert host_images.present(FakeRunner()) is None
+
+
+@pytest.mark.parametrize(
+    ("wanted", "listed"),
+    [
+        ("flannel/flannel:v1", "docker.io/flannel/flannel:v1"),
+        ("busybox", "docker.io/library/busybox:latest"),
+        ("docker.io/busybox:1", "docker.io/library/busybox:1"),
+        ("index.docker.io/flannel/flannel:v1", "docker.io/flannel/flannel:v1"),
+        ("quay.io/cilium/cilium:v1@sha256:ab", "quay.io/cilium/cilium@sha256:ab"),
+        ("localhost:5000/pause", "localhost:5000/pause:latest"),
+    ],
+)
+def test_references_are_compared_in_containerds_form(wanted: str, listed: str) -> None:
+    assert host_images.missing_images([wanted], [listed]) == []
+    assert host_images.missing_images([wanted], [f"{listed}0"]) == [wanted]
+
+
+def test_the_same_tag_does_not_stand_in_for_a_digest() -> None:
+    assert host_images.missing_images(["a.io/b:1@sha256:ab"], ["a.io/b:1"]) == ["a.io/b:1@sha256:ab"]
