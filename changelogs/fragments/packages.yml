@@ -1,12 +1,18 @@
 ---
 minor_changes:
-  - "cluster.yml - renews a repository's signing key on the hosts before it ends, or warns where there is no later copy yet."
-  - "cluster.yml, upgrade.yml - wait for every lock of apt and dpkg, such as those of the daily updates after a boot."
+  - "New clusters get Kubernetes 1.37.3 and containerd 2.4."
+  - "cluster.yml, upgrade.yml - unless kube_containerd_version is set, an installed containerd.io that Kubernetes supports is kept,
+    and new nodes get the release line of the control planes."
+  - "cluster.yml - warns if kube_package_repository belongs to another minor version of Kubernetes (W0518)."
+  - "cluster.yml - waits up to 15 minutes for apt's locks on hosts that are not nodes."
+  - "check.yml - the condition ContainersCanSignal reports nodes on which AppArmor denies signals inside containers."
+  - "apt_packages - a package can have allow_downgrade."
 bugfixes:
-  - "cluster.yml - a download or pull that fails is tried again after a pause; one that was cut off is no longer called a wrong digest."
-  - "cluster.yml - swap stays off after a restart too where something else than fstab turns it on, such as zram. reset.yml gives it back."
-  - "cluster.yml - load balancers that are nodes as well carry the virtual address."
-  - "cluster.yml - connections through haproxy follow a lost control plane after a reload too, within a minute."
-  - "cluster.yml, upgrade.yml - a package repository that cannot be reached is no longer reported as a version that it lacks."
-  - "cluster.yml, upgrade.yml - on Debian 13 an expired or foreign signing key is recognised."
-  - "etcd - members start on hosts whose umask keeps others out of new directories."
+  - "cluster.yml - on Ubuntu 26.04, containerd before 2.3.8 and 2.4.3 denies signals inside containers, which breaks PostgreSQL.
+    Such nodes now get kernel.apparmor_restrict_unprivileged_unconfined=0 (W0890)."
+  - "cluster.yml, upgrade.yml - a newer containerd.io, kubeadm, kubelet or kubectl no longer fails in apt. It is downgraded on a host
+    that is not a node yet, and reported before the first change on a node (E0517)."
+  - "cluster.yml - the package runc, which conflicts with containerd.io, is reported before the first change (E1054)."
+  - "cluster.yml - images with a short name, or with both a tag and a digest, are no longer pulled by every run."
+  - "kube_packages - kube_packages_more adds to haproxy and keepalived instead of replacing them."
+  - "Errors name an expired signing key's variable, missing CA certificates, and an API endpoint that a joining host cannot reach."

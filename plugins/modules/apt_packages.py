@@ -67,6 +67,10 @@ options:
         description: Version. It may end with C(*). Without it any version will do.
         type: str
         default: ""
+      allow_downgrade:
+        description: Whether a newer installed version is replaced. Otherwise the task fails (E2416).
+        type: bool
+        default: false
   fetch:
     description: Packages that are downloaded now and installed later.
     type: list

@@ -11,6 +11,7 @@ from ..core import versions
 from ..core.quantities import mib
 from ..inventory.model import Inventory
 from ..inventory.values import show
+from ..inventory.variables import default_of
 from ..kubeadm import disk_limits
 from ..kubeadm.host_state import NONE
 from ..plan import addons, endpoint
@@ -242,7 +243,7 @@ def containerd(context: Context) -> Iterator[Finding]:
         if installed is not None and not versions.containerd_accepted(wanted, installed):
             floors = ", ".join(str(floor) for floor in versions.RELEASES[wanted.line].containerd)
             wrong = f"is too old for Kubernetes {wanted}, which wants one of {floors} or later of its line"
-            fix = "run cluster.yml with a newer kube_containerd_version first"
+            fix = f"first run cluster.yml with -e kube_containerd_version='{default_of('kube_containerd_version')}'"
             yield Finding("0512", "containerd", str(installed), wrong, fix, host)
 
 

@@ -16,7 +16,7 @@ from .common import Rule, about
 from .findings import Finding
 from .proposals import write
 
-_CONTAINERD_MAJOR = 2
+_MINOR_IN_URL = re.compile(r"/v(1\.\d+)(?:/|$)")
 _PACKAGE_PATTERN = re.compile(r"[0-9*?\[][A-Za-z0-9.+~:*?\[\]-]*(?<!\.)")
 
 
@@ -96,31 +96,32 @@ def _is_package_version(pattern: str) -> bool:
 def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[Finding]:
     name = "kube_containerd_version"
     wanted = target(inventory)
-    newest = containerd_meant(pattern)
-    if wanted is None or newest is None:
+    matched = versions.pattern_range(pattern)
+    if wanted is None or matched is None:
         return
+    newest, fix = matched[1], f"write '{default_of(name)}'"
     if not versions.containerd_accepted(wanted, newest):
         floors = ", ".join(str(floor) for floor in versions.RELEASES[wanted.line].containerd)
         wrong = f"is too old for Kubernetes {wanted}, which wants one of {floors} or later of its line"
-        yield about(inventory, "0512", name, wrong, "write '2.3.*'", host=host)
-    elif newest.major < _CONTAINERD_MAJOR:
-        wrong = f"does not read the configuration of containerd {_CONTAINERD_MAJOR}, which this collection writes"
-        yield about(inventory, "0512", name, wrong, "write '2.3.*'", host=host)
-    ended = versions.CONTAINERD_ENDED.get(newest.line)
-    if ended is not None and inventory.today > ended:
-        yield about(inventory, "0514", name, f"gets no fixes since {ended}", "write '2.3.*'", host=host)
+        yield about(inventory, "0512", name, wrong, fix, host=host)
+    elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
+        major = versions.CONTAINERD_CONFIG_MAJOR
+        wrong = f"does not read the configuration of containerd {major}, which this collection writes"
+        yield about(inventory, "0512", name, wrong, fix, host=host)
+    ended = versions.containerd_ended(newest, inventory.today)
+    if ended:
+        yield about(inventory, "0514", name, f"gets no fixes since {ended}", fix, host=host)
 
 
-def containerd_meant(pattern: str) -> versions.Version | None:
-    """The newest version that a pattern can mean: the exact one, or the last patch of a line; None without a line."""
-    exact = versions.parse_package(pattern.rstrip("*"))
-    if exact is not None:
-        return exact
-    line = re.match(r"(?:\d+:)?(\d+)\.(\d+)\.", pattern)
-    return versions.Version(int(line[1]), int(line[2]), _LAST_PATCH) if line else None
-
-
-_LAST_PATCH = 999
+def repository(inventory: Inventory) -> Iterator[Finding]:
+    """The package repository is not that of another minor. Only a warning: hosts that have their packages work."""
+    name, wanted = "kube_package_repository", target(inventory)
+    for host in inventory.holders(name) if wanted else ():
+        found = _MINOR_IN_URL.search(inventory.text(name, host))
+        if wanted and found and found[1] != wanted.line:
+            wrong = f"is the repository of Kubernetes {found[1]}, which has no packages of {wanted}"
+            fix = f"replace {found[1]} in the URL with {{minor}}, which follows kube_version"
+            yield about(inventory, "0518", name, wrong, fix, host=host, seen="")
 
 
 def flannel(inventory: Inventory) -> Iterator[Finding]:
@@ -154,6 +155,7 @@ def charts(inventory: Inventory) -> Iterator[Finding]:
 RULES = (
     Rule("0502", kubernetes),
     Rule("0512", containerd),
+    Rule("0518", repository),
     Rule("0515", flannel),
     Rule("0515", charts),
 )

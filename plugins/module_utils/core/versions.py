@@ -56,6 +56,7 @@ class Release(NamedTuple):
     containerd: tuple[Version, ...]
 
 
+_LAST_PATCH = 999
 _VERSION = re.compile(r"v?(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})")
 
 
@@ -71,6 +72,15 @@ def parse_package(text: str) -> Version | None:
     return Version(int(match[1]), int(match[2]), int(match[3])) if match else None
 
 
+def pattern_range(pattern: str) -> tuple[Version, Version] | None:
+    """The oldest and the newest version that an apt pattern such as ``2.4.*`` can match; None if it names no line."""
+    exact = parse_package(pattern)
+    if exact is not None:
+        return exact, exact
+    line = re.match(r"(?:\d+:)?(\d+)\.(\d+)\.", pattern)
+    return (Version(int(line[1]), int(line[2]), 0), Version(int(line[1]), int(line[2]), _LAST_PATCH)) if line else None
+
+
 def _known(text: str) -> Version:
     version = parse(text)
     if version is None:
@@ -79,7 +89,7 @@ def _known(text: str) -> Version:
 
 
 # The table of Kubernetes support in containerd's RELEASES.md. Later releases take what the last one here takes.
-# For 1.37 containerd recommends 2.3, because 2.2 has reached its end of life; W0514 warns of that.
+# For 1.37 containerd recommends 2.3 or 2.4, because 2.2 has reached its end of life; W0514 warns of that.
 _CONTAINERD: dict[str, tuple[str, ...]] = {
     "1.33": ("1.7.24", "2.0.4", "2.1.0"),
     "1.34": ("1.7.28", "2.0.6", "2.1.3"),
@@ -130,6 +140,13 @@ CONTAINERD_ENDED: dict[str, date] = {
 }
 """End of life of the containerd lines (RELEASES.md)."""
 
+CONTAINERD_CONFIG_MAJOR = 2
+"""Older major versions of containerd cannot read the configuration that this collection writes."""
+
+# First patch of each line whose default AppArmor profile allows signals between processes with stacked labels
+# (contrib/apparmor/template.go).
+_CONTAINERD_STACKED_LABELS = (_known("2.3.8"), _known("2.4.3"))
+
 FAIL_CGROUP_V1_SINCE = "1.35"
 """From this minor on the kubelet does not start on cgroup v1 unless `failCgroupV1: false` is set."""
 
@@ -157,7 +174,7 @@ def wanted_by(version: Version | None) -> Components:
 
 def example(line: str) -> str:
     """A version of a supported release line that exists."""
-    return releases.READ[line].partition("-")[0]
+    return DEFAULT if DEFAULT.startswith(f"{line}.") else releases.READ[line].partition("-")[0]
 
 
 def etcd_version(tag: str) -> Version | None:
@@ -168,12 +185,23 @@ def etcd_version(tag: str) -> Version | None:
 def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
     """Whether containerd's table of Kubernetes support has this pair. Lines newer than the table are accepted."""
     release = RELEASES.get(kubernetes.line)
-    if release is None:
-        return True
-    floors = {floor.line: floor for floor in release.containerd}
-    if containerd.line in floors:
-        return containerd >= floors[containerd.line]
-    return containerd > max(release.containerd)
+    return release is None or _meets(containerd, release.containerd)
+
+
+def containerd_ended(containerd: Version, today: date) -> date | None:
+    """The end of life of this containerd's line, if that day has passed."""
+    ended = CONTAINERD_ENDED.get(containerd.line)
+    return ended if ended is not None and today > ended else None
+
+
+def containerd_allows_stacked_labels(containerd: Version) -> bool:
+    """Whether processes in a container can signal each other on a kernel that stacks AppArmor labels."""
+    return _meets(containerd, _CONTAINERD_STACKED_LABELS)
+
+
+def _meets(version: Version, floors: tuple[Version, ...]) -> bool:
+    """Whether the version is at least the floor of its line, or of a line that is newer than all floors."""
+    return version >= next((floor for floor in floors if floor.line == version.line), max(floors))
 
 
 def upgrade_problem(current: Version, target: Version) -> str | None:

@@ -67,10 +67,11 @@ def earlier(sources: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Package:
-    """A wanted package. `version` may end with ``*``. Empty means any."""
+    """A wanted package. `version` may end with ``*``; empty means any. `allow_downgrade`: may replace a newer one."""
 
     name: str
     version: str = ""
+    allow_downgrade: bool = False
 
     @property
     def argument(self) -> str:
@@ -162,8 +163,10 @@ _TELLING = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fetch")
 
 _EXPIRED = (
     "the repository's signing key has expired; a run fetches a renewed key with the same fingerprint if the key URL "
-    "has one: use the URL of a release that is still maintained"
+    "has one: set kube_package_key_url to the Release.key of the newest Kubernetes minor (for containerd.io, "
+    "kube_containerd_key_url)"
 )
+UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 _FOREIGN = "the repository is signed with another key: correct its address, or the URL and fingerprint of its key"
 
 # gpgv checks signatures, or sqv since apt 3 (Debian 13). Their messages differ.
@@ -178,6 +181,8 @@ _FIXES = (
         "use a release that is still maintained, or a mirror with a stronger signature",
     ),
     ("remove is disabled", "remove what conflicts yourself (apt-get install --simulate shows it), if nothing needs it"),
+    ("without --allow-downgrades", "a newer version is installed (dpkg-query --show PACKAGE): ask for that version"),
+    ("Certificate verification failed", UNTRUSTED_CERTIFICATE),
     ("Conflicting values set for option Signed-By", "remove the other entry of this repository from /etc/apt"),
     ("No space left on device", "free disk space"),
     ("Failed to fetch", "let this host reach that address (network, DNS, proxy), or correct the address"),

@@ -15,6 +15,8 @@ from .download import download
 RENEWAL = 60 * 86400
 """Seconds before its expiry at which a key is renewed."""
 
+_AFTER_EXPIRY = "From then on apt may reject the whole repository, so that no host can be added or upgraded."
+
 
 def trusted(text: str, fingerprint: str) -> bytes:
     """The key in a key file. Empty if the file is damaged, or has any other key."""
@@ -53,5 +55,4 @@ def renew(repository: Repository, text: str, is_needed: bool, now: float) -> tup
         return text, []
     day = time.strftime("%Y-%m-%d", time.gmtime(end))
     expires = "expires" if end > now else "expired"
-    warning = f"The signing key of {repository.uris[0]} {expires} on {day}. apt rejects anything signed later. {why}"
-    return text, [warning]
+    return text, [f"The signing key of {repository.uris[0]} {expires} on {day}. {_AFTER_EXPIRY} {why}"]

@@ -16,6 +16,7 @@ from typing import IO
 from ansible.module_utils.urls import open_url
 
 from ..core.errors import QuorumError
+from .apt import UNTRUSTED_CERTIFICATE
 
 TIMEOUT = 30
 """Seconds without any data after which a try ends."""
@@ -36,7 +37,8 @@ def download(url: str, patient: bool = True) -> bytes:
         else:
             _copy(url, content, SHORT_TIMEOUT)
     except (OSError, ValueError) as error:
-        fix = "check the address, the network and the proxy"
+        is_untrusted = "CERTIFICATE_VERIFY_FAILED" in str(error)
+        fix = UNTRUSTED_CERTIFICATE if is_untrusted else "check the address, the network and the proxy"
         raise QuorumError("E2413", f"{url} cannot be downloaded: {error}", fix) from error
     return content.getvalue()
 

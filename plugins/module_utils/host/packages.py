@@ -125,13 +125,21 @@ class Apt:
         self._apt_get(["update"])
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
         options += [f"--option=Dpkg::Options::={option}" for option in KEEP_CONFIGURATION]
-        self._apt_get(["install", *options, *(package.argument for package in packages)])
+        # apt allows downgrades only for a whole transaction, so the packages that may need one get their own.
+        present = {name for name, seen in before.items() if seen.unpacked}
+        replacing = [package for package in packages if package.allow_downgrade and package.name in present]
+        others = [package for package in packages if package not in replacing]
+        if replacing:
+            self._apt_get(["install", *options, "--allow-downgrades", *(package.argument for package in replacing)])
+        if others:
+            self._apt_get(["install", *options, *(package.argument for package in others)])
 
     def _fetch(self, packages: list[Package], updated: bool) -> None:
         """Download packages into apt's cache. This does not count as a change of the host."""
         if not updated:
             self._apt_get(["update"])
         options = ["--yes", "--download-only", "--no-install-recommends", apt.ALLOW_HELD]
+        options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
         self._apt_get(["install", *options, *(package.argument for package in packages)])
 
     def _repair(self) -> None:

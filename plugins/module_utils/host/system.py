@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from ..core.disk import Disk
 from ..core.module import Json
 from ..core.runner import Runner
-from . import apt
+from . import apparmor, apt
 from .kernel import swap_devices
 
 MIB = 1024 * 1024
@@ -27,12 +27,14 @@ PACKAGES = (
     "kubernetes-cni",
     "containerd.io",
     "containerd",
+    "runc",
     "haproxy",
     "keepalived",
 )
 # Where administrators put units. Mount units of packages are not for disks.
 UNITS = ("/etc/systemd/system",)
 _WHERE = re.compile(r"^Where=(/\S*)", re.MULTILINE)
+_VERSION_OPTIONS = {"kubeadm": ("version", "--output=short"), "kubelet": ("--version",), "containerd": ("--version",)}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
 
 
@@ -48,7 +50,7 @@ def operating_system(disk: Disk) -> dict[str, str]:
 
 
 def machine(disk: Disk) -> Json:
-    """Processor, kernel, memory in MiB, swap devices, cgroup version, Python."""
+    """Processor, kernel, memory in MiB, swap devices, cgroup version, AppArmor's restriction, Python."""
     uname = platform.uname()
     return {
         "machine_id": disk.read("/etc/machine-id").strip(),
@@ -58,6 +60,7 @@ def machine(disk: Disk) -> Json:
         "memory_mib": memory_mib(disk.read("/proc/meminfo")),
         "swap": swap_devices(disk.read("/proc/swaps")),
         "cgroup_version": 2 if disk.exists("/sys/fs/cgroup/cgroup.controllers") else 1,
+        "apparmor": apparmor.state(disk),
         "python": platform.python_version(),
     }
 
@@ -122,13 +125,13 @@ def packages(runner: Runner) -> dict[str, Json]:
 
 
 def versions(runner: Runner) -> dict[str, str]:
-    """The versions that the programs print, without a leading v. "" for a missing program."""
-    commands = {
-        "kubeadm": ["kubeadm", "version", "--output=short"],
-        "kubelet": ["kubelet", "--version"],
-        "containerd": ["containerd", "--version"],
-    }
-    return {name: parse_version(runner.run(command, timeout=20).stdout) for name, command in commands.items()}
+    """The versions of kubeadm, the kubelet and containerd."""
+    return {name: version(runner, name) for name in _VERSION_OPTIONS}
+
+
+def version(runner: Runner, name: str) -> str:
+    """The version that a program prints, without a leading v. "" if it is missing."""
+    return parse_version(runner.run([name, *_VERSION_OPTIONS[name]], timeout=20).stdout)
 
 
 def parse_version(text: str) -> str:

@@ -1,12 +1,29 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What hosts need from their distribution; pure."""
+"""Which packages each host gets, and in which versions; pure."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from fnmatch import fnmatchcase
 
+from ..core import versions
+from ..host import apparmor
 from ..inventory.model import Inventory
+from ..kubeadm.host_state import COMPLETE, NONE
+from .facts import Facts
+
+CONTAINERD = "containerd.io"
+CONTAINERD_VARIABLE = "kube_containerd_version"
+
+
+def of_host(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, object]:
+    """The part of a host's plan that depends on its installed packages."""
+    return {
+        "containerd_version": containerd_line(inventory, facts, host),
+        "allow_downgrade": allows_downgrade(facts.get(host)),
+        "sysctls": {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {},
+    }
 
 
 def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[dict[str, str]]:
@@ -17,3 +34,68 @@ def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[
         "nftables": host in inventory.nodes and inventory.text("kube_proxy_mode") == "nftables",
     }
     return [{"name": name} for name, is_needed in needed.items() if is_needed]
+
+
+def installed(own: Facts | None, package: str) -> versions.Version | None:
+    """The upstream version of an installed package."""
+    return versions.parse_package(own.packages.get(package, "")) if own else None
+
+
+def allows_downgrade(own: Facts | None) -> bool:
+    """Whether newer packages are replaced without asking: only on a host that has no part of a cluster."""
+    return own is not None and own.state == NONE
+
+
+def containerd_pattern(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> str:
+    """The apt pattern that the host's containerd.io has to match."""
+    return containerd_line(inventory, facts, host) or inventory.text(CONTAINERD_VARIABLE, host)
+
+
+def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> str:
+    """The pattern that replaces the default of kube_containerd_version on this host; "" if the variable applies.
+
+    The default is for new clusters: when it moves, no running containerd may restart. A node that is added gets the
+    line of the control planes, which is also the one that an air-gapped site has mirrored.
+    """
+    if inventory.has(host, CONTAINERD_VARIABLE):
+        return ""
+    own = kept_containerd(inventory, facts, host)
+    if own:
+        return f"{own.line}.*"
+    for other in inventory.control_planes:
+        found = kept_containerd(inventory, facts, other)
+        if found and facts[other].state == COMPLETE and not versions.containerd_ended(found, inventory.today):
+            return f"{found.line}.*"
+    return ""
+
+
+def kept_containerd(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> versions.Version | None:
+    """The installed containerd.io, if the inventory asks for no version and the desired Kubernetes supports it."""
+    own, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
+    found = installed(own, CONTAINERD)
+    if own and own.state == COMPLETE and not own.packages:  # dpkg-query failed, which is no reason for an upgrade
+        found = versions.parse_package(own.versions.get("containerd", ""))
+    if found is None or kubernetes is None or inventory.has(host, CONTAINERD_VARIABLE):
+        return None
+    is_supported = found.major >= versions.CONTAINERD_CONFIG_MAJOR and versions.containerd_accepted(kubernetes, found)
+    return found if is_supported else None
+
+
+def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> bool:
+    """Whether the node needs `apparmor.RESTRICTION` at 0, because its containerd may have the old profile.
+
+    Once disabled, it stays so: the old profile remains loaded after an upgrade, and a second run must change nothing.
+    """
+    own = facts.get(host)
+    if own is None or not own.apparmor or host not in inventory.nodes:
+        return False
+    if own.apparmor == apparmor.DISABLED:
+        return True
+    pattern, present = containerd_pattern(inventory, facts, host), installed(own, CONTAINERD)
+    possible = [present] if present else []
+    if not fnmatchcase(own.packages.get(CONTAINERD, ""), pattern) or not present:
+        matched = versions.pattern_range(pattern)
+        if matched is None:
+            return True
+        possible.append(matched[0])
+    return not all(map(versions.containerd_allows_stacked_labels, possible))

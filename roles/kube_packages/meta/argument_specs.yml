@@ -6,12 +6,22 @@ argument_specs:
       kube_packages_node: &node
         type: bool
         default: true
-        description: Whether the host is a node. Otherwise only O(kube_packages_more) is installed.
+        description: Whether the host is a node. Otherwise only O(kube_packages_required) and O(kube_packages_more) are installed.
+      kube_packages_required:
+        type: list
+        elements: dict
+        default: []
+        description: Packages of the distribution that the cluster needs on this host, such as haproxy. The playbooks set it.
+      kube_packages_allow_downgrade:
+        type: bool
+        default: false
+        description: >-
+          Whether a newer containerd.io, kubeadm, kubelet or kubectl is downgraded. The playbooks allow it on hosts that are not nodes yet.
       kube_packages_more:
         type: list
         elements: dict
         default: []
-        description: Further packages of the distribution, each with a C(name) and, if wanted, a C(version).
+        description: Additional packages of the distribution, each with a C(name) and an optional C(version). They may pin a required package.
       kube_packages_only:
         type: list
         elements: str
@@ -28,7 +38,7 @@ argument_specs:
       kube_packages_lock_timeout: &lock_timeout
         type: int
         default: 300
-        description: Seconds to wait while another program uses the package database.
+        description: Seconds to wait while another program uses the package database. The playbooks wait 900 on hosts that are not nodes.
       kube_packages_version:
         type: str
         description: Version of kubeadm, kubelet and kubectl, three numbers.
@@ -43,7 +53,7 @@ argument_specs:
         description: OpenPGP fingerprint that this key must have.
       kube_packages_containerd_version:
         type: str
-        description: Version of containerd.io. C(*) stands for any ending.
+        description: Version of containerd.io. C(*) stands for any ending. Without C(kube_containerd_version) the playbooks keep a supported one.
       kube_packages_containerd_repository:
         type: dict
         description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are filled in.

@@ -23,17 +23,19 @@ __kube_packages_node_packages: >-
   {{ [{'name': 'containerd.io', 'version': kube_packages_containerd_version},
       {'name': 'kubeadm', 'version': __kube_packages_version ~ '-*'},
       {'name': 'kubelet', 'version': __kube_packages_version ~ '-*'},
-      {'name': 'kubectl', 'version': __kube_packages_version ~ '-*'},
-      {'name': 'kubernetes-cni'},
-      {'name': 'cri-tools'}] }}
+      {'name': 'kubectl', 'version': __kube_packages_version ~ '-*'}]
+     | map('combine', {'allow_downgrade': kube_packages_allow_downgrade | bool}) | list
+     + [{'name': 'kubernetes-cni'}, {'name': 'cri-tools'}] }}
+__kube_packages_of_distribution: >-
+  {{ kube_packages_required | rejectattr('name', 'in', kube_packages_more | map(attribute='name') | list) | list + kube_packages_more }}
 # Packages of a node that are installed now. With kube_packages_fetch the others are downloaded.
 __kube_packages_now: "{{ kube_packages_only or __kube_packages_held }}"
 __kube_packages_wanted: >-
   {{ {'repositories': __kube_packages_node_repositories,
-      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + kube_packages_more,
+      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + __kube_packages_of_distribution,
       'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_now) if kube_packages_fetch | bool else [],
       'hold': __kube_packages_held}
-     if kube_packages_node | bool else {'packages': kube_packages_more} }}
+     if kube_packages_node | bool else {'packages': __kube_packages_of_distribution} }}
 __kube_packages_patience:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
 __kube_packages_settings: "{{ __kube_packages_wanted | combine(__kube_packages_patience) }}"

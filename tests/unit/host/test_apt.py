@@ -92,6 +92,9 @@ def test_a_repository_with_components_in_deb822_form() -> None:
         ("E: Unable to locate package kubeadm", "address of the package repository"),
         ("E: Conflicting values set for option Signed-By regarding source x", "remove the other entry"),
         ("something else", "run the same command"),
+        ("W: GPG error: https://a InRelease: EXPKEYSIG 234654DA9A296436", "kube_package_key_url"),
+        ("E: Packages were downgraded and -y was used without --allow-downgrades.", "dpkg-query --show"),
+        ("W: Failed to fetch https://a/InRelease Certificate verification failed: NOT trusted.", "ca-certificates"),
     ],
 )
 def test_a_failure_says_what_to_do(output: str, advice: str) -> None:

@@ -87,3 +87,9 @@ def test_a_file_that_is_not_there_is_asked_for_once(monkeypatch: pytest.MonkeyPa
 def test_a_file_that_the_server_packed_has_another_length(monkeypatch: pytest.MonkeyPatch) -> None:
     Server(monkeypatch, Answer(b"unpacked", Content_Encoding="gzip", Content_Length="5"))
     assert download.download(URL) == b"unpacked"
+
+
+def test_a_certificate_that_cannot_be_verified_is_not_blamed_on_the_network(monkeypatch: pytest.MonkeyPatch) -> None:
+    Server(monkeypatch, OSError("[SSL: CERTIFICATE_VERIFY_FAILED] unable to get local issuer certificate"))
+    with pytest.raises(QuorumError, match=r"E2413 .*ca-certificates"):
+        download.download(URL, patient=False)

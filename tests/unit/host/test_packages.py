@@ -289,3 +289,21 @@ def test_a_lock_that_is_never_given_back_is_named(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", held)
     with pytest.raises(QuorumError, match=r"E2415 after 0 s: .*held by process 7 \(apt-get\)"):
         Apt(runner, check_mode=False, lock_timeout=0, now=OCTOBER).settle([], [KUBEADM], [])
+
+
+def test_only_the_packages_that_allow_it_may_be_downgraded(disk: Disk) -> None:
+    newer = Result(1, "kubeadm\tii \t1.37.3-1.1\nhaproxy\tii \t3.0.1-1\n")
+    runner = FakeRunner().on("dpkg-query", newer).on("dpkg --audit").on("apt-get")
+    wanted = [Package("kubeadm", "1.37.1-*", True), Package("kubelet", "1.37.1-*", True), Package("haproxy", "2.6.*")]
+    _apt(runner).settle([], wanted, [])
+    _update, first, second = _commands(runner)
+    assert first.endswith(" --allow-downgrades kubeadm=1.37.1-*")
+    assert second.endswith(" kubelet=1.37.1-* haproxy=2.6.*")
+    assert "--allow-downgrades" not in second
+
+
+def test_a_bare_host_needs_one_transaction_even_if_downgrades_are_allowed(disk: Disk) -> None:
+    runner = FakeRunner().on("dpkg-query", Result(1)).on("dpkg --audit").on("apt-get")
+    _apt(runner).settle([], [Package("kubeadm", "1.37.1-*", True), Package("haproxy")], [])
+    _update, install = _commands(runner)
+    assert install.endswith(" kubeadm=1.37.1-* haproxy")

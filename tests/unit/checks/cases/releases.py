@@ -46,6 +46,13 @@ WRONG = [
     ),
     Case("0515", value("kube_containerd_version", "2.3"), "kube_containerd_version", "Fix: write '2.3.*'"),
     Case("0515", value("kube_containerd_version", "v2.3.7"), "kube_containerd_version", "Fix: write '2.3.7*'"),
+    Case(
+        "0518",
+        value("kube_package_repository", "https://pkgs.k8s.io/core:/stable:/v1.36/deb/"),
+        "kube_package_repository",
+        "Kubernetes 1.36",
+        fix=value("kube_package_repository", "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/"),
+    ),
     Case("0515", value("kube_flannel_version", "v0.28"), "kube_flannel_version", "is not a version of three numbers"),
     Case(
         "0515",
@@ -78,5 +85,6 @@ RIGHT: dict[str, Callable[[], World]] = {
     ),
     "any containerd": lambda: world().set("kube_containerd_version", "*"),
     "an exact containerd package": lambda: world().set("kube_containerd_version", "2.3.4-1~debian.12~bookworm"),
-    "the next containerd": lambda: world().set("kube_containerd_version", "2.4.*"),
+    "the next containerd": lambda: world().set("kube_containerd_version", "2.5.*"),
+    "the repository of this minor": lambda: world().set("kube_package_repository", "https://example.com/v1.37/deb/"),
 }

@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Whether AppArmor denies signals between the processes of a container.
+
+With the sysctl `RESTRICTION` at 1, as on Ubuntu 26.04, the kernel stacks a container's label with `unconfined`. The
+default profile of older containerd versions allows signals only between unstacked labels, which breaks PostgreSQL and
+the preemption of Go programs. containerd never replaces a profile that is loaded, so an upgrade needs a reboot.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ..core import versions
+from ..core.disk import Disk
+from ..core.module import Json
+from .kernel import sysctl_path
+
+RESTRICTION = "kernel.apparmor_restrict_unprivileged_unconfined"
+RESTRICTED = "restricted"
+DISABLED = "disabled"
+
+_SYSCTL_FILE = "/etc/sysctl.d/90-kubernetes.conf"
+_STACKED_LABEL = "cri-containerd.apparmor.d//&unconfined"
+
+
+def state(disk: Disk) -> str:
+    """DISABLED if this collection's sysctl file turns the restriction off, RESTRICTED if it is on, otherwise ""."""
+    value = _value(disk)
+    if value and f"{RESTRICTION} = 0" in disk.read(_SYSCTL_FILE).splitlines():
+        return DISABLED
+    return RESTRICTED if value == "1" else ""
+
+
+def exposure(disk: Disk, containerd: Callable[[], str]) -> Json:
+    """Whether the restriction is on, and how many processes have a stacked label; {} if the host is not affected."""
+    value = _value(disk)
+    version = versions.parse_package(containerd()) if value else None
+    if version is None or versions.containerd_allows_stacked_labels(version):
+        return {}
+    labels = (disk.read(f"/proc/{name}/attr/current") for name in disk.names("/proc") if name.isdigit())
+    stacked = sum(label.startswith(_STACKED_LABEL) for label in labels)
+    return {"containerd": str(version), "restricted": value == "1", "stacked": stacked}
+
+
+def _value(disk: Disk) -> str:
+    return disk.read(sysctl_path(RESTRICTION)).strip()
