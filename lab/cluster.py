@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
-from lab import addons, build, cilium, mirror, networks, nodeimage, nodes, sources, system
+from lab import addons, build, cilium, isolation, mirror, networks, nodeimage, nodes, sources, system
 from lab.cache import CLUSTERS, locked, read_state, write_file
 from lab.debian import SYSTEMS, Debian
 from lab.errors import INSTALL, LabError
@@ -84,7 +84,17 @@ def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clust
             topology.nodes,
             lambda node: nodes.wait(nodes.container_name(name, node.name), cluster.address_of(node.name)),
         )
+        _isolate(cluster)
     return cluster
+
+
+def _isolate(cluster: Cluster) -> None:
+    """Let the nodes reach nothing outside of the lab but Debian's packages and name servers."""
+    allowed = isolation.destinations()
+    isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
+    nodes.on_each(
+        cluster.topology.nodes, lambda node: isolation.pin_names(nodes.container_name(cluster.name, node.name), allowed)
+    )
 
 
 def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:
@@ -221,6 +231,7 @@ def _replace(cluster: Cluster, node: Node) -> None:
         nodes.discard(cluster.name, [node])
         _create_once(cluster, _images(_state(cluster.name)["os"]))
     nodes.wait(nodes.container_name(cluster.name, node.name), cluster.address_of(node.name))
+    _isolate(cluster)
 
 
 def _known(cluster: Cluster, node: str) -> Node:

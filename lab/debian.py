@@ -42,9 +42,14 @@ def init_command(debian: Debian) -> tuple[str, ...]:
     return ("/sbin/init", *(() if _CGROUP_V2.exists() else debian.legacy_cgroups))
 
 
+def mirror_url() -> str:
+    """Return where Debian's packages come from; QUORUM_LAB_DEBIAN_MIRROR names another mirror than Debian's."""
+    return os.environ.get("QUORUM_LAB_DEBIAN_MIRROR", "http://deb.debian.org").rstrip("/")
+
+
 def sources_list(debian: Debian) -> str:
-    """Return the release's sources.list; QUORUM_LAB_DEBIAN_MIRROR names another mirror than Debian's."""
-    mirror = os.environ.get("QUORUM_LAB_DEBIAN_MIRROR", "http://deb.debian.org").rstrip("/")
+    """Return the release's sources.list."""
+    mirror = mirror_url()
     option = f"[signed-by={_KEYRING}]"
     return (
         f"deb {option} {mirror}/debian {debian.codename} main\n"

@@ -8,6 +8,7 @@ import json
 from collections.abc import Iterable
 from ipaddress import IPv4Network
 
+from lab import isolation
 from lab.errors import LabError
 from lab.podman import LABEL, listed, podman, try_podman
 from lab.process import attempt, run
@@ -56,9 +57,15 @@ def find(cluster: str) -> IPv4Network | None:
     return next(IPv4Network(subnet) for subnet in subnets if ":" not in subnet)
 
 
+def bridge(cluster: str) -> str:
+    """Return the name of the bridge of the cluster's network, "" if there is no such network."""
+    return next((str(network["network_interface"]) for network in listed(("network", "ls"), cluster)), "")
+
+
 def remove(cluster: str) -> None:
-    """Remove the cluster's network if it is ours, and its bridge where a killed podman would leave that behind."""
+    """Remove the cluster's network if it is ours, its routing rules, and the bridge that a killed podman leaves."""
     for network in listed(("network", "ls"), cluster):
+        isolation.release(network["network_interface"])  # first: the next network may get the same bridge
         podman("network", "rm", "--force", network["name"])
         attempt(["ip", "link", "delete", "dev", network["network_interface"], "type", "bridge"])
 

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Keep nodes inside the lab: this machine forwards their packets only to Debian's packages and to name servers.
+
+The limit is a set of routing rules (ip-rule(8)) for the cluster's bridge. Unlike filter rules they do not depend on
+podman's firewall driver or on the order of its chains, and a connection fails at once. Traffic between nodes is
+bridged, and the mirror has an address of this machine, so no rule concerns either.
+"""
+
+from __future__ import annotations
+
+import re
+import socket
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from ipaddress import ip_address
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from lab.debian import apt_settings, mirror_url
+from lab.podman import podman
+from lab.process import attempt, run
+
+# Priorities: before the rules of VPNs, which would otherwise route the packets.
+_ALLOW, _PROHIBIT, _CONTINUE = "77", "78", "79"
+_PROXY = re.compile(r'^Acquire::https?::Proxy\S* "(\w+://[^"]+)";$', re.MULTILINE)
+_DEFAULT_PORTS = {"http": 80, "https": 443, "socks5h": 1080}
+# podman gives a node the name servers of the second file if the first one names only systemd-resolved's stub.
+_RESOLVER_FILES = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
+_DNS_PORT = 53
+_MARK = "# quorum-lab"
+# /etc/hosts is rewritten in place, since it may be a mount point. apt would prefer the names in SRV records to it.
+_PIN = f"""
+hosts=$(grep -v '{_MARK}$' /etc/hosts; cat)
+[ "$hosts" = "$(cat /etc/hosts)" ] || printf '%s\\n' "$hosts" >/etc/hosts
+setting=/etc/apt/apt.conf.d/80lab-no-srv
+[ -s $setting ] || echo 'Acquire::EnableSrvRecords "false";' >$setting
+"""
+
+
+@dataclass(frozen=True)
+class Destination:
+    """An address outside of the lab that nodes may reach, and the name by which they know it."""
+
+    address: str
+    protocol: str
+    port: int
+    name: str = ""
+
+
+def destinations() -> list[Destination]:
+    """Return what nodes need on this machine's network."""
+    files = [path.read_text(encoding="utf-8") for path in _RESOLVER_FILES if path.is_file()]
+    return [*package_sources(mirror_url(), apt_settings()), *name_servers("\n".join(files))]
+
+
+def package_sources(mirror: str, settings: str) -> list[Destination]:
+    """Return the addresses of Debian's mirror and of apt's proxies. Behind a proxy the mirror may have none."""
+    urls = [urlsplit(url) for url in (mirror, *_PROXY.findall(settings))]
+    found = [
+        Destination(address, "tcp", url.port or _DEFAULT_PORTS[url.scheme], url.hostname)
+        for url in urls
+        if url.hostname
+        for address in _resolve(url.hostname)
+    ]
+    return list(dict.fromkeys(found))
+
+
+def _resolve(name: str) -> list[str]:
+    try:
+        return [address for address in socket.gethostbyname_ex(name)[2] if not ip_address(address).is_loopback]
+    except OSError:
+        return []
+
+
+def name_servers(resolv_conf: str) -> list[Destination]:
+    """Return the name servers, to which CoreDNS forwards. Nodes cannot use one on a loopback address."""
+    addresses = dict.fromkeys(map(ip_address, re.findall(r"^nameserver\s+([0-9A-Fa-f:.]+)", resolv_conf, re.MULTILINE)))
+    usable = [address for address in addresses if not address.is_loopback]
+    return [Destination(str(address), protocol, _DNS_PORT) for address in usable for protocol in ("udp", "tcp")]
+
+
+def restrict(bridge: str, allowed: Iterable[Destination], *, dual_stack: bool) -> None:
+    """Forward what comes from the bridge only to these destinations. Called again, it never opens the lab meanwhile."""
+    wanted = list(allowed)
+    for family in (4, 6) if dual_stack else (4,):
+        for priority, action in ((_PROHIBIT, "prohibit"), (_CONTINUE, "nop")):
+            if not run(_rule(family, "show", priority, bridge)):
+                run([*_rule(family, "add", priority, bridge), action])
+        _delete(family, _ALLOW, bridge)
+        for address, protocol, port in {(one.address, one.protocol, one.port) for one in wanted}:
+            if ip_address(address).version == family:
+                selector = ["to", address, "ipproto", protocol, "dport", str(port)]
+                run([*_rule(family, "add", _ALLOW, bridge), *selector, "goto", _CONTINUE])
+
+
+def release(bridge: str) -> None:
+    """Remove the rules of a bridge, whichever of them exist."""
+    for family in (4, 6):
+        for priority in (_ALLOW, _PROHIBIT, _CONTINUE):
+            _delete(family, priority, bridge)
+
+
+def _rule(family: int, verb: str, priority: str, bridge: str) -> list[str]:
+    return ["ip", f"-{family}", "rule", verb, "priority", priority, "iif", bridge]
+
+
+def _delete(family: int, priority: str, bridge: str) -> None:
+    while attempt(_rule(family, "delete", priority, bridge)).returncode == 0:
+        pass
+
+
+def pin_names(container: str, allowed: Sequence[Destination]) -> None:
+    """Make a node use exactly the allowed addresses: a CDN gives other ones to later queries."""
+    named = sorted({(one.address, one.name) for one in allowed if one.name not in ("", one.address)})
+    lines = "".join(f"{address} {name} {_MARK}\n" for address, name in named)
+    podman("exec", "--interactive", container, "sh", "-ec", _PIN, stdin=lines)
