@@ -14,7 +14,7 @@ from lab.debian import DEFAULT_SYSTEM, SYSTEMS
 from lab.errors import LabError
 from lab.podman import command
 from lab.progress import say
-from lab.sources import DEFAULT_KUBERNETES, RELEASES, release_of
+from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, RELEASES, release_of
 from lab.topology import TOPOLOGIES
 
 _NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?")
@@ -49,6 +49,9 @@ def parser() -> argparse.ArgumentParser:
     power.add_argument("node")
     fill = verbs.add_parser("mirror", help="build a Kubernetes and fill the mirror with it")
     _add_kubernetes(fill)
+    fill.add_argument(
+        "--containerd", choices=(CONTAINERD, CONTAINERD_BEFORE), default=CONTAINERD, help="which containerd to add"
+    )
     verbs.add_parser("controller", help="run a command with the Ansible of today: controller -- ansible --version")
     verbs.add_parser("status", help="list the mirror, clusters, nodes and addresses")
     return top
@@ -84,7 +87,7 @@ def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
         cluster.become(command(*controller.run_arguments(controller.ensure(), passed_on)))
     elif options.verb == "mirror":
         system.ensure()
-        mirror.ensure(release_of(options.kubernetes))
+        mirror.ensure(release_of(options.kubernetes), options.containerd)
     elif options.verb == "up":
         if not options.topology:
             raise LabError("which machines?", f"Give --topology, one of {' '.join(TOPOLOGIES)}")

@@ -18,7 +18,7 @@ from lab.mirror import Mirror
 from lab.nodeimage import PASSWORD, USER
 from lab.nodes import ssh_options
 from lab.repository import CONTAINERD_PATH, KEY_FILE, kubernetes_path
-from lab.sources import CONTAINERD, FLANNEL, Release
+from lab.sources import FLANNEL, Release
 from lab.topology import GATEWAY_HOST, GROUPS, VIRTUAL_IP_HOST, Node, Topology, address, ipv6_network
 
 _DUAL_STACK = {
@@ -114,7 +114,6 @@ def _mirror(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]
         "kube_package_repository": f"{files}/{kubernetes_path('{minor}')}/",
         "kube_package_key_url": f"{files}/{kubernetes_path(release.minor)}/{KEY_FILE}",
         "kube_package_key_fingerprint": mirror.kubernetes_key,
-        "kube_containerd_version": f"{CONTAINERD.rpartition('.')[0]}.*",
         "kube_containerd_repository": {
             "url": f"{files}/{CONTAINERD_PATH}",
             "suite": "{codename}",

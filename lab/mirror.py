@@ -13,7 +13,7 @@ from lab.debian import DEBIANS, architecture
 from lab.oci import Registry
 from lab.progress import step
 from lab.servers import FILE_SERVER, REGISTRY
-from lab.sources import Release, components
+from lab.sources import CONTAINERD, Release, components, containerd
 
 #: In the folder of a cluster: what it is made of, as long as it is there.
 CONTAINERS_FILE, MACHINES_FILE = "cluster.json", "machines.json"
@@ -38,17 +38,17 @@ def rest_if_unused() -> None:
             FILE_SERVER.stop()
 
 
-def ensure(release: Release) -> Mirror:
-    """Fill the mirror with a release and see that it is served."""
+def ensure(release: Release, containerd_version: str = CONTAINERD) -> Mirror:
+    """Add a release and a version of containerd to the mirror, and see that it is served."""
     check_go()
     # Outside the lock: a long build for one cluster is no reason for another to wait.
-    for component in components(release):
+    for component in (*components(release), containerd(containerd_version)):
         programs(component)
     with locked("mirror"), step(f"Mirror with Kubernetes {release.name}"):
         registry_port, files_port = REGISTRY.ensure(), FILE_SERVER.ensure()
         repository.publish_kubernetes(release, architecture())
         for debian in DEBIANS:
-            repository.publish_containerd(debian, architecture())
+            repository.publish_containerd(debian, architecture(), containerd_version)
         images.publish(images.recipes(release), Registry("127.0.0.1", registry_port), architecture())
         return Mirror(
             registry_port=registry_port,

@@ -177,13 +177,13 @@ def kubernetes_packages(release: Release) -> tuple[Package, ...]:
     )
 
 
-def containerd_package(debian: Debian) -> Package:
+def containerd_package(debian: Debian, version: str = sources.CONTAINERD) -> Package:
     """Return containerd as Docker packages it for a release of Debian, except that runc comes from Debian."""
     return Package(
         "containerd.io",
-        f"{sources.CONTAINERD}-1~debian.{debian.number}~{debian.codename}",
+        f"{version}-1~debian.{debian.number}~{debian.codename}",
         "An open and reliable container runtime",
-        lambda: {f"usr/bin/{path.name}": path for path in _all(build.programs(sources.containerd()))},
+        lambda: {f"usr/bin/{path.name}": path for path in _all(build.programs(sources.containerd(version)))},
         depends="runc",
         relations={"Provides": "containerd", "Conflicts": "containerd", "Replaces": "containerd"},
         files={

@@ -73,9 +73,9 @@ def publish_kubernetes(release: Release, architecture: str) -> None:
     _publish(target, target, debs, fields, KUBERNETES_KEY, pool=architecture)
 
 
-def publish_containerd(debian: Debian, architecture: str) -> None:
-    """Put the suite of containerd's repository in place that is for a release of Debian."""
-    debs = [build_package(containerd_package(debian), architecture)]
+def publish_containerd(debian: Debian, architecture: str, version: str) -> None:
+    """Add a version to the suite of containerd's repository that is for a release of Debian."""
+    debs = [build_package(containerd_package(debian, version), architecture)]
     fields = {
         "Origin": "quorum.kubernetes lab",
         "Label": "containerd",
@@ -103,10 +103,14 @@ def _publish(
     """Put a suite in place: `target` is its folder, `root` the one that names of packages count from.
 
     Pool and indexes are below `target`, so that one suite is replaced without the others; the key is at the root.
+    Other versions that the suite has stay in it, as in the real repositories: another cluster may be using them.
     """
-    stamp = fingerprint(repr(fields), key.fingerprint(), pool, *(str(deb) for deb in debs))
     recipe, public_key = target / ".recipe", root / KEY_FILE
-    if public_key.is_file() and recipe.is_file() and recipe.read_text(encoding="utf-8") == stamp:
+    published = recipe.read_text(encoding="utf-8") if recipe.is_file() else ""
+    earlier = [Path(line) for line in published.splitlines()[1:] if Path(line).is_file()]
+    debs = sorted({deb.name: deb for deb in (*earlier, *debs)}.values())
+    stamp = "\n".join([fingerprint(repr(fields), key.fingerprint(), pool), *map(str, debs)])
+    if public_key.is_file() and published == stamp:
         return
     with new_directory(target) as work:
         (work / pool).mkdir(parents=True)

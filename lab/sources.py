@@ -23,6 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
 MODULES = Path(__file__).resolve().parent / "modules"
 
 CONTAINERD = "2.4.3"
+CONTAINERD_BEFORE = "2.3.7"  # of the line before, which earlier releases of the collection install; built on demand
 CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.28.10"
 FLANNEL_CNI_PLUGIN = "0.9.1"
@@ -166,15 +167,15 @@ def crictl() -> Component:
     return Component("crictl", CRICTL, ("sigs.k8s.io/cri-tools/cmd/crictl",), values)
 
 
-def containerd() -> Component:
+def containerd(version: str = CONTAINERD) -> Component:
     """Return containerd, its shim and ctr."""
     package = "github.com/containerd/containerd/v2"
     programs = ("containerd", "containerd-shim-runc-v2", "ctr")
     return Component(
         "containerd",
-        CONTAINERD,
+        version,
         tuple(f"{package}/cmd/{program}" for program in programs),
-        {f"{package}/version.Version": f"v{CONTAINERD}"},
+        {f"{package}/version.Version": f"v{version}"},
         tags="no_btrfs no_devmapper no_zfs no_aufs netgo osusergo static_build",
     )
 

@@ -6,7 +6,7 @@ import re
 import sys
 from pathlib import Path
 
-from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
+from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
@@ -29,7 +29,10 @@ def places() -> dict[str, dict[str, str]]:
         "inventory/sample/group_vars/all/cluster.yml": {r"(?<=^kube_version: ).*": DEFAULT_KUBERNETES},
         "Vagrantfile": {r'(?<="QUORUM_KUBERNETES", ")[^"]+': DEFAULT_KUBERNETES},
         "docs/vagrant.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
-        "README.md": {r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}"},
+        "README.md": {
+            r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}",
+            r"(?<=^\| containerd \| )\d[^|]*(?= \|)": f"{CONTAINERD}, upgrades from {CONTAINERD_BEFORE}",
+        },
     }
 
 

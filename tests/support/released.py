@@ -6,10 +6,12 @@ from __future__ import annotations
 
 import os
 import subprocess
+import sys
 from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
 
+from lab.sources import CONTAINERD_BEFORE
 from tests.support.inventory import Inventory
 from tests.support.nodes import ROOT
 from tests.support.playbook import PlaybookRun
@@ -28,6 +30,8 @@ class ReleasedSite(RestoreSite):
         self._tree.mkdir(parents=True)
         files = subprocess.run(["git", "archive", COMMIT], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
         subprocess.run(["tar", "--extract", "--directory", str(self._tree)], input=files, check=True)
+        # That commit installs containerd 2.3 by default.
+        subprocess.run([sys.executable, "-m", "lab", "mirror", "--containerd", CONTAINERD_BEFORE], cwd=ROOT, check=True)
 
     def playbook(self, name: str) -> str:
         """The path of a playbook of that commit, which anybody may have copied, for a run with today's roles."""

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from lab.sources import CONTAINERD, CONTAINERD_BEFORE
 from tests.support import remote
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
@@ -24,6 +25,12 @@ MAY_FAIL = 1  # request of each kind while cluster.yml protects three control pl
 ETCD_STARTED = """
 crictl inspect "$(crictl ps --name '^etcd$' --quiet)" | sed -n 's/^ *"startedAt": "\\(.*\\)",$/\\1/p'
 """
+
+
+def containerd_versions(site: RestoreSite) -> set[str]:
+    """The versions of the containerd daemons that run on the nodes."""
+    printed = remote.on_all(site.inventory.kubernetes_hosts, "crictl version | sed -n 's/^RuntimeVersion: *v//p'")
+    return {text.strip() for text in printed.values()}
 
 
 @pytest.fixture(scope="module")
@@ -62,6 +69,10 @@ def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, figure:
     assert site.succeed("cluster.yml").changed == {}
 
 
+def test_the_new_default_does_not_replace_its_containerd(site: RestoreSite) -> None:
+    assert containerd_versions(site) == {CONTAINERD_BEFORE}
+
+
 def test_a_playbook_of_that_release_runs_with_todays_roles(site: RestoreSite, released: ReleasedSite) -> None:
     assert site.succeed(released.playbook("cluster.yml")).changed == {}
 
@@ -77,3 +88,11 @@ def test_its_backup_is_restored(site: RestoreSite, old_backup: Path, figure: Fig
     later = site.write_since()
     outcome = site.restore(old_backup)
     figure(f"backup of the first release restored in {outcome.seconds:.0f} s, {later} later writes are gone")
+
+
+def test_containerd_is_upgraded_on_request_and_never_downgraded(site: RestoreSite, figure: Figure) -> None:
+    outcome = site.succeed("cluster.yml", f"--extra-vars=kube_containerd_version={CONTAINERD}*")
+    figure(f"containerd {CONTAINERD_BEFORE} upgraded to {CONTAINERD} in {outcome.seconds:.0f} s")
+    assert containerd_versions(site) == {CONTAINERD}
+    refused, _errors = site.run("cluster.yml", f"--extra-vars=kube_containerd_version={CONTAINERD_BEFORE}*")
+    assert (refused.rc != 0, refused.changed, "E0517 " in site.last_log()) == (True, {}, True)

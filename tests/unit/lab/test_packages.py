@@ -5,12 +5,17 @@
 from __future__ import annotations
 
 import hashlib
+from pathlib import Path
+from unittest import mock
 
+import pytest
+
+from lab import repository
 from lab.debian import DEBIANS
 from lab.openpgp import parse_fingerprint
 from lab.packages import KUBELET_DROP_IN, REVISION, Package, containerd_package, control, kubernetes_packages
 from lab.repository import Entry, kubernetes_path, packages_index, release_file
-from lab.sources import RELEASES
+from lab.sources import CONTAINERD, CONTAINERD_BEFORE, RELEASES
 
 
 def packages(version: str) -> dict[str, Package]:
@@ -51,8 +56,8 @@ def test_kubelet_reads_what_kubeadm_and_the_administrator_write() -> None:
 def test_containerd_has_dockers_name_and_version_scheme() -> None:
     names = [containerd_package(debian).filename("amd64") for debian in DEBIANS]
     assert names == [
-        "containerd.io_2.3.7-1~debian.12~bookworm_amd64.deb",
-        "containerd.io_2.3.7-1~debian.13~trixie_amd64.deb",
+        "containerd.io_2.4.3-1~debian.12~bookworm_amd64.deb",
+        "containerd.io_2.4.3-1~debian.13~trixie_amd64.deb",
     ]
 
 
@@ -83,3 +88,21 @@ def test_fingerprint_is_the_primary_keys() -> None:
     colons = "sec:u:3072:1:16E5816B776AEF52:1:::u:::scESC:::+:::23::0:\nfpr:::::::::2A0CF433556C:\ngrp:::::::::FFFF:\n"
     assert parse_fingerprint(colons) == "2A0CF433556C"
     assert parse_fingerprint("") == ""
+
+
+def test_a_published_version_stays_when_another_one_is_added(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    def build(package: Package, architecture: str) -> Path:
+        path = tmp_path / package.filename(architecture)
+        path.write_bytes(b"deb")
+        return path
+
+    key = mock.Mock(**{"fingerprint.return_value": "AB", "armored.return_value": "key"})
+    monkeypatch.setattr(repository, "FILES", tmp_path / "files")
+    monkeypatch.setattr(repository, "CONTAINERD_KEY", key)
+    monkeypatch.setattr(repository, "build_package", build)
+    monkeypatch.setattr(repository, "run", lambda _argv: "Package: containerd.io")
+    for version in (CONTAINERD, CONTAINERD_BEFORE, CONTAINERD, CONTAINERD_BEFORE):
+        repository.publish_containerd(DEBIANS[0], "amd64", version)
+    [index] = tmp_path.glob("files/**/Packages")
+    assert [index.read_text().count(f"containerd.io_{one}-") for one in (CONTAINERD, CONTAINERD_BEFORE)] == [1, 1]
+    assert key.sign_inline.call_count == 2  # clusters may be reading it, so it is replaced only for a change

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from fnmatch import fnmatchcase
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
@@ -23,6 +24,7 @@ COMPONENTS = [
         if component.packages != (".",)
     ),
     sources.etcd(replace(RELEASE, etcd=sources.ETCD_BEFORE)),
+    sources.containerd(sources.CONTAINERD_BEFORE),
     sources.cilium(),
     sources.helm(),
     *(component for component in map(addons.component, addons.ORIGINS) if component.packages != (".",)),
@@ -78,6 +80,10 @@ def test_the_pod_network_that_users_get_is_the_one_that_runs_here() -> None:
     assert default_of("kube_cilium_version") == sources.CILIUM
     assert default_of("kube_helm_version") == sources.HELM
     assert str(default_of("kube_flannel_cni_plugin_image")).endswith(f":{sources.FLANNEL_CNI_PLUGIN_TAG}")
+
+
+def test_the_containerd_that_users_get_is_the_one_that_runs_here() -> None:
+    assert fnmatchcase(sources.CONTAINERD, str(default_of("kube_containerd_version")))
 
 
 def test_all_add_ons_that_users_get_run_here() -> None:
