@@ -25,6 +25,7 @@ from bench.builds import (
     by_script,
     changed_settings,
     images_of_a_cluster,
+    pair_lines,
     summary,
 )
 from tests.support.inventory import read_inventory
@@ -76,7 +77,7 @@ def compare(pairs: int, folder: Path) -> list[str]:
         for build in (playbook, script) if number % 2 else (script, playbook):
             build(number)
     lab("down")
-    return [*summary(builds, second, scripts, alone, looks), *settings]
+    return [*pair_lines(builds, scripts), *summary(builds, second, scripts, alone, looks), *settings]
 
 
 def main() -> int:

@@ -11,11 +11,12 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from statistics import median
 from typing import Any
 
+from lab.sources import CONTAINERD
 from tests.support.inventory import Inventory, node_ip, tool
 from tests.support.nodes import ROOT
 from tests.support.pace import empty_plays
@@ -23,6 +24,7 @@ from tests.support.pace import empty_plays
 BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"
 FLANNEL = ROOT / "bench" / "kube-flannel.yml"
+PROC_STAT = Path("/proc/stat")
 LOOKING = ("inventory", "hosts", "unlock")
 SETTINGS: dict[str, dict[str, object]] = {
     "etcd": {
@@ -34,10 +36,11 @@ SETTINGS: dict[str, dict[str, object]] = {
 
 @dataclass(frozen=True)
 class Cost:
-    """What one build took: seconds of the clock; of a playbook also what its callback counted."""
+    """What one build took: wall time, CPU-seconds of the whole machine, and what a playbook's callback counted."""
 
     seconds: float
     counted: dict[str, Any] = field(default_factory=dict)
+    cpu_seconds: float = 0.0
 
     @property
     def round_trips(self) -> float:
@@ -69,8 +72,8 @@ def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playb
         QUORUM_COST_FILE=str(counts),
     )
     command = [tool("ansible-playbook"), "-i", str(inventory), str(playbook), *arguments]
-    seconds = _timed(command, environment, folder / f"{name}.log")
-    return Cost(seconds, json.loads(counts.read_text(encoding="utf-8")))
+    cost = _timed(command, environment, folder / f"{name}.log")
+    return replace(cost, counted=json.loads(counts.read_text(encoding="utf-8")))
 
 
 def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
@@ -102,21 +105,30 @@ def by_script(inventory: Inventory, folder: Path, name: str, images: dict[str, l
     """Build with the administrator's script."""
     settings = write_settings(inventory, folder, images)
     command = ["bash", str(ROOT / "bench" / "administrator.sh"), str(settings)]
-    return Cost(_timed(command, dict(os.environ), folder / f"{name}.log"))
+    return _timed(command, dict(os.environ), folder / f"{name}.log")
 
 
-def _timed(command: list[str], environment: dict[str, str], log: Path) -> float:
-    begin = time.monotonic()
+def machine_cpu_seconds() -> float:
+    """How long all CPUs have worked since boot (proc_stat(5)): for the controller, the nodes and everything else.
+
+    Idle time, I/O wait and what the hypervisor stole are not work. Guest time is already part of user time.
+    """
+    user, nice, system, _idle, _iowait, irq, softirq = map(int, PROC_STAT.read_text(encoding="utf-8").split()[1:8])
+    return (user + nice + system + irq + softirq) / os.sysconf("SC_CLK_TCK")
+
+
+def _timed(command: list[str], environment: dict[str, str], log: Path) -> Cost:
+    begin, cpu_before = time.monotonic(), machine_cpu_seconds()
     with log.open("w", encoding="utf-8") as output:
         done = subprocess.run(
             command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT,
             timeout=BUILD_TIMEOUT, check=False,
         )  # fmt: skip
-    seconds = time.monotonic() - begin
+    cost = Cost(time.monotonic() - begin, cpu_seconds=machine_cpu_seconds() - cpu_before)
     if done.returncode:
         tail = log.read_text(encoding="utf-8", errors="replace")[-2000:]
         raise BuildError(f"{' '.join(command[:3])}: exit status {done.returncode}: {tail}")
-    return seconds
+    return cost
 
 
 def write_settings(inventory: Inventory, folder: Path, images: dict[str, list[str]]) -> Path:
@@ -139,7 +151,7 @@ def write_settings(inventory: Inventory, folder: Path, images: dict[str, list[st
         "PACKAGE_KEY_URL": variable("kube_package_key_url"),
         "CONTAINERD_REPOSITORY": f"{containerd['url']} {suite} {' '.join(containerd['components'])}",
         "CONTAINERD_KEY_URL": variable("kube_containerd_key_url"),
-        "CONTAINERD_VERSION": variable("kube_containerd_version"),
+        "CONTAINERD_VERSION": variable("kube_containerd_version", f"{CONTAINERD}-*"),
         "RESTRICT_OOM_SCORE_ADJ": json.dumps(runtime.get("restrict_oom_score_adj", False)),
         "SANDBOX_IMAGE": next(image for image in images["worker"] if "/pause:" in image),
         "CONTROL_PLANE_IMAGES": " ".join(images["control_plane"]),
@@ -216,6 +228,23 @@ def summary(
         f"Ansible alone, with as many round trips that do nothing: {median(cost.seconds for cost in alone):.1f} s",
         f"only the checks, the facts, the plan and the lock: {median(cost.seconds for cost in looks):.1f} s",
     ]
+
+
+def pair_lines(builds: list[Cost], scripts: list[Cost]) -> list[str]:
+    """Both ratios of each pair, then the medians of CPU time, which varies less than wall time on a shared machine."""
+    pairs = list(zip(builds, scripts, strict=True))
+    lines = [
+        f"pair {number}: cluster.yml {ours.seconds:.0f} s, plain script {script.seconds:.0f} s, "
+        f"ratio {ours.seconds / script.seconds:.2f}; {_cpu_comparison(ours.cpu_seconds, script.cpu_seconds)}"
+        for number, (ours, script) in enumerate(pairs, 1)
+    ]
+    medians = (median(cost.cpu_seconds for cost in side) for side in (builds, scripts))
+    return [*lines, f"build: {_cpu_comparison(*medians)} (medians of {len(pairs)} pairs)"]
+
+
+def _cpu_comparison(playbook: float, script: float) -> str:
+    both = f"cluster.yml {playbook:.0f}, plain script {script:.0f}"
+    return f"CPU-seconds of the whole machine: {both}, ratio {playbook / script:.2f}"
 
 
 def images_of_a_cluster(inventory: Path) -> dict[str, list[str]]:

@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import json
+import os
+import re
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -121,3 +123,22 @@ def test_a_setting_that_changed_nothing_gives_no_figure(monkeypatch, tmp_path):
     monkeypatch.setattr(builds, "by_playbook", lambda *_all: Cost(11, {"changed": {"cp1": 1, "cp2": 0}}))
     with pytest.raises(BuildError, match="did not change every control plane"):
         list(changed_settings(_inventory(), tmp_path, Cost(10)))
+
+
+def test_each_pair_has_its_own_ratios() -> None:
+    playbooks = [Cost(94, cpu_seconds=150), Cost(162, cpu_seconds=160), Cost(104, cpu_seconds=170)]
+    lines = builds.pair_lines(playbooks, [Cost(100, cpu_seconds=cpu) for cpu in (100, 200, 125)])
+    ratios = [re.findall(r"ratio ([\d.]+)", line) for line in lines]
+    assert ratios == [["0.94", "1.50"], ["1.62", "0.80"], ["1.04", "1.36"], ["1.28"]]
+    assert "cluster.yml 160, plain script 125" in lines[-1]
+
+
+def test_cpu_seconds_are_the_machines_work_during_the_run_without_idle_and_stolen_time(monkeypatch, tmp_path):
+    stat = tmp_path / "stat"
+    stat.write_text("cpu  100 0 100 5000 10 0 0 7 50 0\ncpu0 1 2 3 4 5 6 7 8 9 10\n")
+    monkeypatch.setattr(builds, "PROC_STAT", stat)
+    monkeypatch.setattr(builds, "write_settings", lambda *_all: stat)
+    monkeypatch.setattr(builds, "ROOT", tmp_path)
+    (tmp_path / "bench").mkdir()
+    (tmp_path / "bench" / "administrator.sh").write_text('echo "cpu  500 100 300 9000 900 40 60 700 250 0" >"$1"')
+    assert builds.by_script(_inventory(), tmp_path, "script", {}).cpu_seconds == 800 / os.sysconf("SC_CLK_TCK")
