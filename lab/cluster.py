@@ -90,11 +90,10 @@ def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clust
 
 def _isolate(cluster: Cluster) -> None:
     """Let the nodes reach nothing outside of the lab but Debian's packages and name servers."""
-    allowed = isolation.destinations()
+    containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
+    allowed = isolation.destinations(containers[cluster.topology.nodes[0]])
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
-    nodes.on_each(
-        cluster.topology.nodes, lambda node: isolation.pin_names(nodes.container_name(cluster.name, node.name), allowed)
-    )
+    nodes.on_each(cluster.topology.nodes, lambda node: isolation.pin_names(containers[node], allowed))
 
 
 def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:

@@ -14,7 +14,6 @@ import socket
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address
-from pathlib import Path
 from urllib.parse import urlsplit
 
 from lab.debian import apt_settings, mirror_url
@@ -25,8 +24,6 @@ from lab.process import attempt, run
 _ALLOW, _PROHIBIT, _CONTINUE = "77", "78", "79"
 _PROXY = re.compile(r'^Acquire::https?::Proxy\S* "(\w+://[^"]+)";$', re.MULTILINE)
 _DEFAULT_PORTS = {"http": 80, "https": 443, "socks5h": 1080}
-# podman gives a node the name servers of the second file if the first one names only systemd-resolved's stub.
-_RESOLVER_FILES = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
 _DNS_PORT = 53
 _MARK = "# quorum-lab"
 # /etc/hosts is rewritten in place, since it may be a mount point. apt would prefer the names in SRV records to it.
@@ -48,10 +45,10 @@ class Destination:
     name: str = ""
 
 
-def destinations() -> list[Destination]:
-    """Return what nodes need on this machine's network."""
-    files = [path.read_text(encoding="utf-8") for path in _RESOLVER_FILES if path.is_file()]
-    return [*package_sources(mirror_url(), apt_settings()), *name_servers("\n".join(files))]
+def destinations(container: str) -> list[Destination]:
+    """Return what nodes need outside. One of them tells the name servers, which podman chooses."""
+    resolv_conf = podman("exec", container, "cat", "/etc/resolv.conf")
+    return [*package_sources(mirror_url(), apt_settings()), *name_servers(resolv_conf)]
 
 
 def package_sources(mirror: str, settings: str) -> list[Destination]:
