@@ -21,7 +21,8 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Additional packages of the distribution, each with a C(name) and an optional C(version). They may pin a required package.
+        description: >-
+          Additional packages of the distribution, each with a C(name) and an optional C(version). They may pin a required package.
       kube_packages_only:
         type: list
         elements: str
@@ -53,7 +54,8 @@ argument_specs:
         description: OpenPGP fingerprint that this key must have.
       kube_packages_containerd_version:
         type: str
-        description: Version of containerd.io. C(*) stands for any ending. Without C(kube_containerd_version) the playbooks keep a supported one.
+        description: >-
+          Version of containerd.io. C(*) stands for any ending. Without C(kube_containerd_version) the playbooks keep a supported one.
       kube_packages_containerd_repository:
         type: dict
         description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are filled in.
