@@ -14,6 +14,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.host import registry_mirrors
+from ..module_utils.host.images import Image
 from ..module_utils.inventory import reading
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import downloads, images
@@ -66,7 +67,7 @@ def manifests(inventory: Inventory) -> list[str]:
     return found
 
 
-def with_digests(inventory: Inventory, found: list[downloads.Image]) -> dict[downloads.Image, str]:
+def with_digests(inventory: Inventory, found: list[Image]) -> dict[Image, str]:
     """The digest of each image, from the registry that the nodes will ask; "" if it does not say it."""
     mirrors: dict[str, list[str]] = {}
     for host in inventory.nodes:

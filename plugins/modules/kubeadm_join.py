@@ -126,6 +126,7 @@ from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import lost_data
 from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_facts, host_state, kubelet, turns
+from ..module_utils.kubeadm.discovery import explained
 
 TITLE = "kubeadm join"
 
@@ -241,7 +242,7 @@ def run(
         outcome = attempt()
     while not outcome.ok:
         if PREDECESSOR not in outcome.log or clock() > deadline:
-            raise failure(TITLE, outcome, long_command.log_path, "E2111")
+            raise explained(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
         sleep(PAUSE_SECONDS)
         cleanup.reset(runner, disk, long_command, cleanup.find(runner, disk), params["timeout"])
         outcome = attempt()
@@ -253,7 +254,7 @@ def await_turn(params: Json, long_command: LongCommand, configuration: str) -> N
         argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]
         outcome = long_command.run(TITLE, argv, params["timeout"], configuration)
         if not outcome.ok:
-            raise failure(TITLE, outcome, long_command.log_path, "E2111")
+            raise explained(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
     turns.wait_for(params["after"], etcd_client.HttpGateway(etcd_client.Credentials()))
 
 

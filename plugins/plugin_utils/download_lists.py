@@ -13,7 +13,8 @@ from typing import NamedTuple
 
 import yaml
 
-from ..module_utils.plan.downloads import File, Image
+from ..module_utils.host.images import Image
+from ..module_utils.plan.downloads import File
 from .packages import Packages
 
 UNKNOWN = "unknown"

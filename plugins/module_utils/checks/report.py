@@ -29,6 +29,7 @@ from . import (
     names,
     other_tools,
     ownership,
+    packages,
     pod_network,
     ranges,
     releases,
@@ -67,6 +68,7 @@ RULES: tuple[Rule[Inventory], ...] = (
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
+    *packages.RULES,
     *addresses.RULES,
     *name_servers.RULES,
     *firewalls.RULES,

@@ -9,10 +9,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import last_words
-from . import api, containers, control_plane, machines, network, nodes, settings
+from . import api, apparmor, containers, control_plane, machines, network, nodes, settings
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_ALL = [one for room in (control_plane, api, machines, containers, network, nodes, settings) for one in room.CONDITIONS]
+_SUBJECTS = (control_plane, api, machines, apparmor, containers, network, nodes, settings)
+_ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
 #: From the worst for the cluster to what can wait.
 ORDER = (
     "ServiceAnswers",
@@ -49,6 +50,7 @@ ORDER = (
     "SystemPodsRun",
     "MemoryIsLeft",
     "SwapIsOff",
+    "ContainersCanSignal",
     "NameServersAnswer",
     "KubeletsAnswer",
     "ApisAreServed",

@@ -12,7 +12,11 @@ ENTRIES = {"type": "list", "elements": "dict", "default": []}
 _TEXT = {"type": "str", "required": True}
 _PATH = {"type": "path", "required": True}
 
-_PACKAGE = {"name": _TEXT, "version": {"type": "str", "default": ""}}
+_PACKAGE = {
+    "name": _TEXT,
+    "version": {"type": "str", "default": ""},
+    "allow_downgrade": {"type": "bool", "default": False},
+}
 _REPOSITORY = {
     "name": _TEXT,
     "uris": {"type": "list", "elements": "str", "required": True},

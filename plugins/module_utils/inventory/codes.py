@@ -176,6 +176,8 @@ CATALOGUE: dict[str, Entry] = {
     "0514": _warning("This version of containerd gets no more fixes."),
     "0515": _error("A value that must be a version is not one."),
     "0516": _warning("When an upgrade of etcd fails, this version of kubeadm does not put etcd's data back."),
+    "0517": _error("A node has a newer package than the run would install. Packages are not downgraded on nodes."),
+    "0518": _warning("The package repository belongs to another minor version of Kubernetes."),
     "0530": _error("Cilium is upgraded one minor version at a time."),
     "0531": _warning("The makers of the pod network do not test it with the new version of Kubernetes."),
     # Settings of etcd
@@ -252,6 +254,7 @@ CATALOGUE: dict[str, Entry] = {
     "0848": _error("Pods would get no name server from their host.", "kube_allow_local_resolver"),
     "0849": _error("The address of a proxy is not a URL."),
     "0850": _error("The firewall of a new host is closed to other hosts or to pods.", "kube_allow_closed_ports"),
+    "0890": _warning("The run disables an AppArmor restriction under which containerd denies signals in containers."),
     # Variables and their values
     "0901": _error("A kube_* variable does not exist, and one with almost the same name does."),
     "0902": _error("A value that is not one of the choices."),
@@ -318,7 +321,7 @@ CATALOGUE: dict[str, Entry] = {
     "1051": _warning("The only control plane restarts its API server or etcd."),
     "1052": _error("haproxy or keepalived of a load balancer serves others too."),
     "1053": _error("The cluster has another pod network than the inventory."),
-    "1054": _error("containerd was installed from another package than the one that this collection installs."),
+    "1054": _error("containerd or runc was installed from a package that conflicts with containerd.io."),
     "1055": _error("The host runs a Kubernetes that was not built with kubeadm."),
     "1056": _warning("The cluster uses external etcd that this collection did not set up."),
     "1057": _warning("The kubelet of a node is older than the cluster."),

@@ -167,7 +167,8 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_containerd_version",
             "str",
             "2.4.*",
-            "Version of the package containerd.io. `*` stands for any ending.",
+            "Version of the package containerd.io. `*` stands for any ending. If it is not set, an installed version "
+            "that Kubernetes supports is kept, and new nodes get the release line of the control planes.",
             scope=HOST,
         ),
         Variable(

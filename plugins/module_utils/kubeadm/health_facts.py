@@ -25,7 +25,7 @@ from ..core.module import Json
 from ..core.runner import Runner
 from ..core.threads import parallel
 from ..etcd import upkeep
-from ..host import dns, haproxy, network, overlay, pod_probe, registry_mirrors, services, system, x509
+from ..host import apparmor, dns, haproxy, network, overlay, pod_probe, registry_mirrors, services, system, x509
 from . import (
     certificates,
     cluster_facts,
@@ -106,6 +106,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
     if disk.filled(paths.KUBELET_CONFIG):
         jobs["containers"] = lambda: containers(runner, disk)
         jobs["forwarding"] = lambda: forwarding(disk)
+        jobs["apparmor"] = lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))
         jobs["kubelet"] = lambda: kubelet.unhealthy(disk)
         jobs["manifests"] = lambda: refused_manifests(runner) if disk.names(paths.MANIFESTS) else []
         jobs["connections"] = lambda: {name: int(disk.read(f"{CONNECTIONS}_{name}")) for name in ("count", "max")}

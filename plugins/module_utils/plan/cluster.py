@@ -284,6 +284,7 @@ class Cluster:
             "os": {"id": own.os_id, "codename": own.os_codename} if own else {},
             "router_interfaces": list(own.router_interfaces) if own else [],
             "packages": packages.wanted(inventory, self.balancers, host),
+            **packages.of_host(inventory, self.facts, host),
             "images": images,
             "missing_images": missing_images(images, own.images if own else ()),
             "documents": self._documents(host, addresses, action),

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from ..core.paths import API_SERVER
+from ..host.apt import Installed
 from ..inventory.model import IPAddress, parse_address
 from ..kubeadm.drift import KUBEADM_MAP
 from ..kubeadm.host_state import CONTROL_PLANE, NONE, WORKER
@@ -36,6 +37,7 @@ class Facts:
     `epoch` is the host's clock when it answered, `asked` the controller's clock when it began to ask (0 if unknown).
     `waited`: a running kubeadm was waited for, so these facts are newer than those of other hosts.
     `containerd_package`: version of the distribution's own package. `theirs`: see host/theirs.py.
+    `packages`: versions of the packages that are installed, completely or not. `apparmor`: see host/apparmor.py.
     """
 
     hostname: str = ""
@@ -79,6 +81,8 @@ class Facts:
     tools: bool = False
     load_balancer: Mapping[str, object] = field(default_factory=dict)
     containerd_package: str = ""
+    packages: Mapping[str, str] = field(default_factory=dict)
+    apparmor: str = ""
     theirs: Mapping[str, object] = field(default_factory=dict)
     configuration: Mapping[str, object] = field(default_factory=dict)
     cluster: Mapping[str, object] | None = None
@@ -230,6 +234,12 @@ def read(info: Mapping[str, object]) -> Facts:
         kubelet_certificates=info.get("kubelet_certificates") is True,
         load_balancer=mapping(info, "load_balancer"),
         containerd_package=text(containerd, "version") if text(containerd, "status").startswith("ii") else "",
+        packages={
+            name: text(one, "version")
+            for name, one in _nested(info, "packages").items()
+            if Installed(text(one, "status"), "").unpacked
+        },
+        apparmor=text(info, "apparmor"),
         theirs=mapping(info, "theirs"),
         configuration=mapping(info, "configuration"),
         cluster=cluster if isinstance(cluster, Mapping) else None,

@@ -21,7 +21,8 @@ __node_kubelet_sysctls:
   vm.panic_on_oom: 0
 __node_all_sysctls: >-
   {{ __node_ipv4_sysctls | combine(__node_ipv6_sysctls if ':' in node_pod_subnet else {},
-                                   __node_kubelet_sysctls if node_kernel_defaults | bool else {}, node_sysctls) }}
+                                   __node_kubelet_sysctls if node_kernel_defaults | bool else {},
+                                   quorum_host.sysctls | default({}), node_sysctls) }}
 __node_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
 # Texts, since the lookup of a template copies all variables, and so the plans of all hosts.
 __node_files:

@@ -5,6 +5,7 @@
   vars:
     kube_packages_version: "{{ upgrade_version }}"
     kube_packages_os: "{{ upgrade_os }}"
+    kube_packages_required: []
     kube_packages_more: []
     kube_packages_only: [kubeadm]
     kube_packages_fetch: true

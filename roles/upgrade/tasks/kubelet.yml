@@ -5,6 +5,7 @@
   vars:
     kube_packages_version: "{{ upgrade_version }}"
     kube_packages_os: "{{ upgrade_os }}"
+    kube_packages_required: []
     kube_packages_more: []
 
 # The new version may need another pause image. containerd restarts for that, while the node is drained.

@@ -33,7 +33,7 @@ lb1 ansible_host=192.0.2.5
 """
 TABLE = """\
 Packages, with what they depend on
-  containerd.io   2.3.*
+  containerd.io   2.4.*
   kubeadm         1.37.1-*
   kubelet         1.37.1-*
   kubectl         1.37.1-*

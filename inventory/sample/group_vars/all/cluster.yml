@@ -2,12 +2,12 @@
 # The decisions of a cluster. Everything else has a default: see docs/variables.md.
 
 # What is built
-kube_version: 1.37.1
+kube_version: 1.37.3
 kube_cluster_name: kubernetes
 
 # How the API is reached: an address that moves between the load balancer hosts,
 kube_api_vip: 192.0.2.10
-# or a load balancer of your own (host:port).
+# or a load balancer of your own (host:port). Use that in a cloud: most do not deliver a virtual IP that moves by ARP.
 # kube_api_endpoint: api.example.com:6443
 # More names for the API server's certificate
 kube_cert_extra_sans: []

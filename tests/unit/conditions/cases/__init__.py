@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     api,
+    apparmor,
     containers,
     control_plane,
     machines,
@@ -13,5 +14,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
 )
 
 CASES = tuple(
-    case for file in (control_plane, api, machines, containers, network, nodes, settings) for case in file.CASES
+    case
+    for file in (control_plane, api, machines, apparmor, containers, network, nodes, settings)
+    for case in file.CASES
 )
