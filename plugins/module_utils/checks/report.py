@@ -35,6 +35,7 @@ from . import (
     network_settings,
     other_tools,
     ownership,
+    packages,
     pod_network,
     ranges,
     reachability,
@@ -79,6 +80,7 @@ RULES: tuple[Rule[Inventory], ...] = (
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
+    *packages.RULES,
     *addresses.RULES,
     *name_servers.RULES,
     *constraints.HOST_RULES,

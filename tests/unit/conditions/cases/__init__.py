@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     api,
+    apparmor,
     cni,
     containers,
     control_plane,
@@ -14,5 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
 )
 
 CASES = tuple(
-    case for file in (control_plane, api, machines, containers, network, cni, nodes, settings) for case in file.CASES
+    case
+    for file in (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings)
+    for case in file.CASES
 )
