@@ -16,7 +16,7 @@ description:
     kubeadm. On control planes it also asks the host's own API server and etcd about the cluster.
   - The state of a host is C(none), C(partial) or C(complete). It comes from the files of kubeadm and from the cluster,
     not from a marker file.
-  - Changes nothing. Facts that cannot be found out are empty.
+  - Changes nothing. Facts that cannot be gathered are empty, and C(failed) has the reason of each.
 options:
   node_name:
     description: The name of the host's Node object. It is used if the host's own files do not have it.
@@ -213,6 +213,9 @@ host:
         each static pod, C(sans) the names in the API server's certificate, C(kubelet) the kubelet's configuration,
         C(kubelet_flags) the flags in C(kubeadm-flags.env), and C(servers) the API servers that kubeconfigs name.
       type: dict
+    failed:
+      description: The reason for each fact whose probe failed or timed out.
+      type: dict
     cluster:
       description: >-
         Null except on control planes. C(api_ready) of the host's own API server, C(nodes), C(cluster_configuration),
@@ -222,7 +225,9 @@ host:
         NetworkPolicy without effect, C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
         cluster, the public ids of this collection's C(tokens), and C(admin), which identifies the administrator's
         kubeconfig for M(quorum.kubernetes.admin_kubeconfig). If C(api_ready) is false, C(nodes) is empty, and the
-        configurations and C(tokens) are null.
+        configurations and C(tokens) are null. C(failed) has the reason for each query that failed or timed out,
+        C(missing) the objects of C(kubeadm init) that do not exist, and C(running_configuration) what the host's
+        manifests tell of the ClusterConfiguration.
       type: dict
 """
 

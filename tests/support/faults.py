@@ -29,6 +29,8 @@ SPOIL_SCHEDULER = f"cp {SCHEDULER} /root/good; "
 MEND_SCHEDULER = f"cp /root/good {SCHEDULER}; systemctl restart kubelet"
 KUBECTL = "export KUBECONFIG=/etc/kubernetes/admin.conf; "
 DNS = "-n kube-system deployment/coredns"
+SUPER_ADMIN = "export KUBECONFIG=/etc/kubernetes/super-admin.conf; "
+DELETE = "kubectl get {0} -o yaml | grep -vE '^ *(resourceVersion|uid):' >/root/good; kubectl delete {0}"
 RESTART_DNS = f"kubectl rollout restart {DNS}; kubectl rollout status --timeout=60s {DNS}"
 CHANGE_DNS = """kubectl -n kube-system get configmap coredns -o json | sed 's#forward \\. [^ ]*#forward . {}#' |
 kubectl replace -f -; """
@@ -314,6 +316,20 @@ FAULTS = {
         KUBECTL + f"kubectl scale --replicas=0 {DNS}",
         KUBECTL + f"kubectl scale --replicas=2 {DNS}; kubectl rollout status --timeout=60s {DNS}",
         5,
+    ),
+    "CoreDNS and kube-proxy are deleted": Fault(
+        "KubeadmObjectsExist",
+        "DaemonSet kube-system/kube-proxy, Deployment kube-system/coredns",
+        "cp1",
+        KUBECTL + DELETE.format(f"{DNS} daemonset/kube-proxy"),
+        KUBECTL + f"kubectl create -f /root/good; kubectl rollout status --timeout=60s {DNS}",
+    ),
+    "the administrator's binding is deleted": Fault(
+        "ProbesSucceed",
+        "Forbidden",
+        "cp1",
+        SUPER_ADMIN + DELETE.format("clusterrolebinding kubeadm:cluster-admins"),
+        SUPER_ADMIN + "kubectl create -f /root/good",
     ),
     "CoreDNS asks a wrong server": Fault(
         "NameServersAnswer",

@@ -33,7 +33,10 @@ PATHS = {
     "configmap": "/api/v1/namespaces/{}/configmaps",
     "daemonset": "/apis/apps/v1/namespaces/{}/daemonsets",
     "deployments.apps": "/apis/apps/v1/namespaces/{}/deployments",
+    "leases": "/apis/coordination.k8s.io/v1/namespaces/{}/leases",
 }
+#: Kinds whose resource is their name in lower case with an s.
+_REGULAR = "Pod Service ServiceAccount ConfigMap Deployment DaemonSet Role RoleBinding ClusterRole ClusterRoleBinding"
 #: KeyError is for another resource, ValueError for another kubeconfig or answer, AttributeError for a Python
 #: without memfd_create.
 _NO_SHORTCUT = (AttributeError, KeyError, ValueError, OSError, http.client.HTTPException)
@@ -74,6 +77,13 @@ class DirectKubectl(Kubectl):
             return {name: found for name in names if (found := self._object(resource, name, namespace))}
         return super().get_each(resource, names, namespace)
 
+    def get_all(self, objects: Sequence[Json], managed: bool = False) -> builtins.list[Json]:
+        """See Kubectl.get_all."""
+        with contextlib.suppress(*_NO_SHORTCUT):
+            texts = self._read_each([_path_of(one) for one in objects], http.client.NOT_FOUND)
+            return [found for found in map(json.loads, texts) if found["kind"] != "Status"]
+        return super().get_all(objects, managed)
+
     def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
         """See Kubectl.list."""
         if not (selector or fields):
@@ -98,14 +108,30 @@ class DirectKubectl(Kubectl):
         return None if found["kind"] == "Status" else found
 
     def _read(self, path: str, *also_good: int) -> str:
+        return self._read_each([path], *also_good)[0]
+
+    def _read_each(self, paths: Sequence[str], *also_good: int) -> builtins.list[str]:
+        """All on one connection, because the TLS handshake costs more than a request."""
         server, context = self._login
         url = urlsplit(self._server or server)
+        texts = []
         with contextlib.closing(http.client.HTTPSConnection(url.netloc, timeout=SECONDS, context=context)) as api:
-            api.request("GET", url.path.rstrip("/") + path)
-            answer = api.getresponse()
-            if answer.status not in (http.client.OK, *also_good):
-                raise ValueError(f"status {answer.status}")
-            return answer.read().decode()
+            for path in paths:
+                api.request("GET", url.path.rstrip("/") + path)
+                answer = api.getresponse()
+                if answer.status not in (http.client.OK, *also_good):
+                    raise ValueError(f"status {answer.status}")
+                texts.append(answer.read().decode())
+        return texts
+
+
+def _path_of(one: Json) -> str:
+    if one["kind"] not in _REGULAR.split():
+        raise KeyError(one["kind"])
+    version, metadata = one["apiVersion"], one["metadata"]
+    namespace = "" if one["kind"].startswith("Cluster") else f"/namespaces/{quote(metadata['namespace'], safe='')}"
+    resource = f"{one['kind'].lower()}s/{quote(metadata['name'], safe='')}"
+    return f"/{'apis' if '/' in version else 'api'}/{version}{namespace}/{resource}"
 
 
 def _path(resource: str, namespace: str) -> str:

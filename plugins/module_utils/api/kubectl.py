@@ -179,16 +179,20 @@ class Kubectl:
         arguments = ["patch", resource, name, f"--type={kind}", f"--field-manager={FIELD_MANAGER}"]
         self.checked([*arguments, "--patch-file=/dev/stdin", *_namespace(namespace)], stdin=json.dumps(patch))
 
-    def delete(self, resource: str, names: Sequence[str], namespace: str = "") -> None:
-        """Delete objects by name without waiting for finalizers. A missing object is no error."""
+    def delete(self, resource: str, names: Sequence[str], namespace: str = "", now: bool = False) -> None:
+        """Delete objects by name without waiting for finalizers. A missing object is no error.
+
+        With `now`, pods get a grace period of one second.
+        """
+        options = ["--ignore-not-found", "--wait=false", *_namespace(namespace), *(["--now"] if now else [])]
         if names:
-            self.checked(["delete", resource, *names, "--ignore-not-found", "--wait=false", *_namespace(namespace)])
+            self.checked(["delete", resource, *names, *options])
 
 
 def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     """The error for a failed kubectl call, with a fix that fits the cause."""
     what = " ".join(word for word in arguments[:3] if not word.startswith("-"))
-    if is_connection_error(result):
+    if is_connection_error(result) and "(Forbidden)" not in result.stderr:
         return QuorumError(
             "E2011",
             f"the API server does not answer kubectl {what}: {result.reason()}",

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from ..core import last_words, versions
 from ..core.module import Json
 from . import health, nodes, pods, service_path
-from .kubectl import Kubectl
+from .kubectl import Kubectl, is_connection_error, kubectl_error
 
 KINDS = (
     "nodes,namespaces,configmaps,deployments.apps,daemonsets.apps,leases.coordination.k8s.io,apiservices.apiregistration.k8s.io,"
@@ -52,7 +52,7 @@ def objects(kubectl: Kubectl, found: Mapping[str, Sequence[Json]], version: str)
     wanted, summaries = versions.parse(version), [nodes.summary(node) for node in known]
     older = wanted and any((versions.parse(node["version"]) or wanted) < wanted for node in summaries)
     return {
-        "leaving": leaving(kubectl.raw("/metrics").stdout, wanted) if wanted and older else [],
+        "leaving": leaving(kubectl.checked(["get", "--raw", "/metrics"]).stdout, wanted) if wanted and older else [],
         "older": bool(older),
         "nodes": [{**one, "pressure": nodes.pressure(node)} for one, node in zip(summaries, known)],
         "coredns": health.coredns_missing(found.get("Deployment", [])),
@@ -155,6 +155,10 @@ def silent_webhooks(kubectl: Kubectl, configurations: Sequence[Json]) -> list[Js
 
 def refused(kubectl: Kubectl) -> Json:
     """The webhook without whose answer the API server takes no pod, and what it says; {} if it takes one."""
-    answer = kubectl.run_once(["create", "--raw", _DRY_RUN, "-f", "-"], stdin=json.dumps(_POD))
+    arguments = ["create", "--raw", _DRY_RUN, "-f", "-"]
+    answer = kubectl.run_once(arguments, stdin=json.dumps(_POD))
     match = _WEBHOOK.search(answer.stderr)
+    # A quota or a policy that denies this pod has worked. A request that never reached admission shows nothing.
+    if not match and (is_connection_error(answer) or "(Unauthorized)" in answer.stderr):
+        raise kubectl_error(arguments, answer)
     return {"name": match[1], "said": last_words.plain(match[2])} if match else {}

@@ -16,8 +16,8 @@ from .kubectl import Kubectl
 #: A pod may need this long to start. If it has said why it cannot, this is enough.
 WAITING_SECONDS, REFUSED_SECONDS = 120, 20
 WAITING_NAMED = 20
-#: Events of a probe that fails for ever are this far apart. Pods of so many namespaces are looked at.
-PROBE_SECONDS, PROBED = 330, 3
+#: Events of a probe that fails for ever are this far apart. At most so many of the pods that they name are read.
+PROBE_SECONDS, PROBED = 330, 100
 #: A controller whose pods are refused tries again after at most this time.
 RETRY_SECONDS = 1000
 #: Events of a claim that has no volume.
@@ -80,16 +80,24 @@ def _time(event: Json) -> str:
 
 def not_ready(kubectl: Kubectl, warnings: Sequence[Json], now: float) -> list[Json]:
     """Pods whose containers run, and whose probe has said for minutes that they do not work."""
-    said: dict[str, dict[str, str]] = {}  # by namespace and name
+    said: dict[tuple[str, str], str] = {}  # by namespace and name
     for event in sorted(filter(_time, warnings), key=_time):
         if event.get("reason") == "Unhealthy" and now - moment(_time(event)) < PROBE_SECONDS:
             about = event["involvedObject"]
-            said.setdefault(str(about.get("namespace")), {})[str(about.get("name"))] = str(event.get("message"))
-    pods = [pod for namespace in [*said][:PROBED] for pod in kubectl.list("pods", namespace)]
+            place = str(about.get("namespace")), str(about.get("name"))
+            said.pop(place, None)
+            said[place] = str(event.get("message"))
+    # System pods first, then the newest events: older ones may be of pods that are gone.
+    newest_first = list(reversed(said))
+    places = sorted(newest_first, key=lambda place: not place[0].startswith("kube-"))[:PROBED]
+    named = [
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": namespace, "name": name}}
+        for namespace, name in places
+    ]
     return [
         {**_named(pod), "runs": True, "said": last_words.plain(words)}
-        for pod in pods
-        if (words := said[pod["metadata"]["namespace"]].get(pod["metadata"]["name"])) and _runs_in_vain(pod, now)
+        for pod in (kubectl.get_all(named) if named else ())
+        if (words := said.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))) and _runs_in_vain(pod, now)
     ][:WAITING_NAMED]
 
 

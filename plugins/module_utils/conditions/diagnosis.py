@@ -9,10 +9,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import last_words
-from . import api, containers, control_plane, machines, network, nodes, settings
+from . import api, containers, control_plane, machines, network, nodes, settings, unknown
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_ALL = [one for room in (control_plane, api, machines, containers, network, nodes, settings) for one in room.CONDITIONS]
+_SUBJECTS = (control_plane, api, machines, containers, network, nodes, settings, unknown)
+_ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
 #: From the worst for the cluster to what can wait.
 ORDER = (
     "ServiceAnswers",
@@ -22,6 +23,7 @@ ORDER = (
     "EndpointAnswers",
     "WebhooksAnswer",
     "ControllersWork",
+    "KubeadmObjectsExist",
     "DnsHasNoLoop",
     "DnsAnswers",
     "PodRoutesExist",
@@ -47,6 +49,7 @@ ORDER = (
     "HostsAreNodes",
     "NodesAreReady",
     "SystemPodsRun",
+    "ProbesSucceed",
     "MemoryIsLeft",
     "SwapIsOff",
     "NameServersAnswer",

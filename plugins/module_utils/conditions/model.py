@@ -12,6 +12,7 @@ from typing import Any, Callable
 from ..core.module import Json
 from ..inventory.model import Inventory
 from ..kubeadm.drift import Configuration
+from ..plan import repair
 
 ERROR = "error"
 WARNING = "warning"
@@ -25,6 +26,7 @@ class Cluster:
     `late` too: they may be well. `names` are the names of nodes.
     `vip` is the virtual address of the API, if there is one. `now` is the controller's clock in epoch seconds.
     `kept` is the configuration that the cluster has stored, and `wanted` that of the inventory.
+    `disabled` and `unmanaged_network` say which of kubeadm's add-ons may be absent (see `cluster_objects.to_restore`).
     """
 
     facts: Mapping[str, Json]
@@ -39,6 +41,8 @@ class Cluster:
     now: float = 0.0
     kept: Configuration = field(default_factory=Configuration)
     wanted: Configuration = field(default_factory=Configuration)
+    disabled: tuple[str, ...] = ()
+    unmanaged_network: bool = False
 
     @property
     def hosts(self) -> tuple[str, ...]:
@@ -113,4 +117,6 @@ def cluster_of(inventory: Inventory, told: Mapping[str, Json], now: float) -> Cl
         names={host: inventory.node_name(host) for host in inventory.nodes},
         vip=inventory.text("kube_api_vip") if inventory.load_balancers else "",
         now=now,
+        disabled=tuple(repair.disabled(inventory)),
+        unmanaged_network=repair.has_unmanaged_network(inventory),
     )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..core.module import Json
+from ..kubeadm.cluster_objects import COREDNS
 from .machines import BROKEN_NODE, NODE_SERVICES
 from .model import WARNING, Cluster, Condition, Fault, common_ends
 from .nodes import api_view
@@ -69,7 +70,7 @@ def silent_dns(cluster: Cluster) -> Iterator[Fault]:
     for host, reason in cluster.asked(cluster.nodes, "dns"):
         if reason:
             yield Fault("the cluster's DNS does not answer", (host,), detail=reason, suspects=cluster.hosts)
-    for reason in api_view(cluster).get("coredns", ()):
+    for reason in api_view(cluster).get("coredns", ()) if COREDNS not in cluster.disabled else ():
         yield Fault(reason, state=WARNING, suspects=cluster.hosts)
 
 
@@ -87,8 +88,8 @@ def silent_name_servers(cluster: Cluster) -> Iterator[Fault]:
         if found["silent"]:
             seen = f"the host's name server {', '.join(found['silent'])} does not answer"
             yield Fault(seen, (host,), WARNING)
-        elif found["pods"] and found["answered"]:
-            seen = "CoreDNS answers for the cluster's own names alone: the name servers that it asks do not answer"
+        elif found["pods"] and found["answered"] and cluster.facts[host].get("dns") == "":
+            seen = "CoreDNS resolves the cluster's own names, but no external names"
             yield Fault(seen, detail=found["pods"], suspects=cluster.nodes)
 
 
@@ -107,7 +108,8 @@ def missed_service(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(f"{found['name']}: {found['wrong']}", suspects=suspects, fix=found["fix"])
 
 
-_WAYS = ("KernelForwards", "PodRoutesExist", "PodNetworkConnects")
+#: What keeps clients from Services, also from that of the cluster's DNS.
+_SERVICES = ("KernelForwards", "PodRoutesExist", "PodNetworkConnects", "KubeadmObjectsExist")
 
 CONDITIONS = (
     Condition(
@@ -129,21 +131,21 @@ CONDITIONS = (
         "Applications on this node fail, although the node itself seems to be well.",
         "look what drops packets that the node passes on (iptables -S FORWARD, nft list ruleset)",
         confined_pods,
-        (*BROKEN_NODE, *NODE_SERVICES, *_WAYS),
+        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES),
     ),
     Condition(
         "DnsAnswers",
         "Pods that find no names do not reach services, and most applications fail.",
         "look at the pods of CoreDNS (kubectl -n kube-system get pods -l k8s-app=kube-dns) and at kube-proxy",
         silent_dns,
-        (*BROKEN_NODE, *NODE_SERVICES, *_WAYS, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
     ),
     Condition(
         "NameServersAnswer",
         "Pods find no other host by its name, and images may not be found either.",
         "correct forward in the ConfigMap coredns of kube-system, or the name servers of the host in /etc/resolv.conf",
         silent_name_servers,
-        (*BROKEN_NODE, *NODE_SERVICES, *_WAYS, "DnsHasNoLoop", "DnsAnswers"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "DnsHasNoLoop", "DnsAnswers"),
     ),
     Condition(
         "PoliciesHold",
@@ -156,6 +158,6 @@ CONDITIONS = (
         "You asked for this service with kube_check_service.",
         "follow the way from its name to its pods",
         missed_service,
-        (*BROKEN_NODE, *NODE_SERVICES, *_WAYS, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
     ),
 )

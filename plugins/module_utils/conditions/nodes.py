@@ -23,8 +23,9 @@ NEEDED = ("kube-system/coredns", "kube-system/kube-proxy")
 
 def api_view(cluster: Cluster) -> Json:
     """The cluster's objects as the first API server knows them that answers; empty if none does."""
-    views = (found for _host, found in cluster.asked(cluster.control_planes, "cluster") if found["objects"])
-    return next(({**view["objects"], "waiting": view.get("waiting") or ()} for view in views), {})
+    views = [found for _host, found in cluster.asked(cluster.control_planes, "cluster")]
+    waiting = next((view["waiting"] for view in views if view.get("waiting")), ())
+    return next(({**view["objects"], "waiting": waiting} for view in views if view["objects"]), {})
 
 
 def sick_nodes(cluster: Cluster) -> Iterator[Fault]:

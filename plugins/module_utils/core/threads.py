@@ -1,30 +1,36 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Asks independent questions at the same time."""
+"""Runs independent probes at the same time. A probe that fails or times out has a reason, which callers report."""
 
 from __future__ import annotations
 
 import threading
 import time
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import Any, NamedTuple
+
+from . import last_words
+from .errors import QuorumError
 
 
-def parallel(
-    jobs: Mapping[str, Callable[[], Any]], timeout: float, otherwise: Any = None, late: Any = None
-) -> dict[str, Any]:
-    """Run jobs in threads. One that fails gives `otherwise`, and so does one that takes longer than `timeout` seconds.
+class Probed(NamedTuple):
+    """`results` has every probe, with None for those in `failed`, which has their reasons. `late` ones timed out."""
 
-    If `late` is given, the second kind gives that, so that they can be told apart.
-    """
-    results: dict[str, Any] = {}
+    results: dict[str, Any]
+    failed: dict[str, str]
+    late: list[str]
+
+
+def parallel(jobs: Mapping[str, Callable[[], Any]], timeout: float) -> Probed:
+    """Run jobs in threads, for at most `timeout` seconds. Never raises: hosts may be in any condition."""
+    outcomes: dict[str, tuple[Any, str]] = {}
 
     def run(name: str, job: Callable[[], Any]) -> None:
         try:
-            results[name] = job()
-        except Exception:
-            results[name] = otherwise  # hosts may be in any condition, so a missing fact is no error
+            outcomes[name] = job(), ""
+        except Exception as error:
+            outcomes[name] = None, reason_of(error)
 
     threads = [threading.Thread(target=run, args=item, daemon=True) for item in jobs.items()]
     for thread in threads:
@@ -32,4 +38,15 @@ def parallel(
     deadline = time.monotonic() + timeout
     for thread in threads:
         thread.join(max(0.0, deadline - time.monotonic()))
-    return {name: results.get(name, otherwise if late is None else late) for name in jobs}
+    finished = dict(outcomes)  # a late thread may still write
+    every = {name: finished.get(name, (None, f"timed out after {timeout:.0f} s")) for name in jobs}
+    return Probed(
+        {name: result for name, (result, _reason) in every.items()},
+        {name: reason for name, (_result, reason) in every.items() if reason},
+        sorted(name for name in jobs if name not in finished),
+    )
+
+
+def reason_of(error: Exception) -> str:
+    """Why a probe failed, in one line and without secrets."""
+    return last_words.plain(error.seen if isinstance(error, QuorumError) else f"{type(error).__name__}: {error}")

@@ -69,12 +69,9 @@ def await_api(
     return True
 
 
-def node_list(kubectl: Kubectl) -> list[Json] | None:
-    """The summaries of all nodes; None if the API server does not answer."""
-    try:
-        return [nodes.summary(node) for node in kubectl.list("nodes")]
-    except QuorumError:
-        return None
+def node_list(kubectl: Kubectl) -> list[Json]:
+    """The summaries of all nodes; QuorumError if the query fails."""
+    return [nodes.summary(node) for node in kubectl.list("nodes")]
 
 
 def flannel(kubectl: Kubectl) -> Json:

@@ -10,8 +10,9 @@ from collections.abc import Iterator, Sequence
 
 from ..core import last_words
 from ..core.disk import Disk
+from ..core.errors import QuorumError
 from ..core.module import Json
-from ..core.runner import Runner, run_checked
+from ..core.runner import RC_TIMEOUT, Runner, run_checked
 from . import static_pods
 
 # A container that ended this often and runs for so short a time will end again. In a new cluster some end once or twice
@@ -82,6 +83,8 @@ def _statuses(runner: Runner, ids: Sequence[str]) -> list[Json]:
     if not ids:
         return []
     answer = runner.run([*static_pods.CRICTL, "inspect", "--output", "json", *ids], timeout=10)
+    if answer.rc == RC_TIMEOUT:
+        raise QuorumError("E2541", f"crictl inspect failed: {answer.reason()}", static_pods.FIX)
     if not answer.ok:
         return [status for one in ids for status in _statuses(runner, [one])] if len(ids) > 1 else []
     found = json.loads(answer.stdout)

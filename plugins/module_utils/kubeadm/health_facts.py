@@ -11,24 +11,26 @@ import os
 import re
 import time
 from collections.abc import Sequence
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any, Callable, NamedTuple
 from urllib.parse import urlsplit
 
 from ..api import nodes, overview, pods, service_path
+from ..api.direct import DirectKubectl
 from ..api.kubectl import Kubectl
 from ..core import last_words, paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.module import Json
-from ..core.runner import Runner
+from ..core.runner import Runner, run_checked
 from ..core.threads import parallel
 from ..etcd import upkeep
 from ..host import dns, haproxy, network, overlay, pod_probe, registry_mirrors, services, system, x509
 from . import (
     certificates,
     cluster_facts,
+    cluster_objects,
     config_facts,
     crashes,
     disk_facts,
@@ -49,7 +51,7 @@ LEAST_SECONDS = 6.0
 PROBE_SECONDS = 8.0
 SPEAKER_SECONDS = 2.0
 NO_ANSWER = "no answer in time"
-_LATE = object()
+PROBE_FAILED = "E2710"
 #: Without these settings of the kernel, no packet gets from one pod to another.
 FORWARDING = ("ipv4/ip_forward", "bridge/bridge-nf-call-iptables")
 FORWARDING_IPV6 = "ipv6/conf/all/forwarding"
@@ -59,7 +61,7 @@ CONNECTIONS = "/proc/sys/net/netfilter/nf_conntrack"
 OUTSIDE = "registry.k8s.io"
 ANSWERS = ("", dns.REFUSALS[3], dns.NO_ADDRESS)
 #: What control planes tell of the cluster.
-OF_CLUSTER = ("api", "etcd", "static", "objects", "waiting", "refused", "unenforced", "service")
+OF_CLUSTER = ("api", "etcd", "static", "objects", "missing", "waiting", "refused", "unenforced", "service")
 
 _REFUSED_MANIFEST = re.compile(r'"Could not process manifest file" err="(.*)" path=')
 _CLUSTER_DNS = re.compile(r"^clusterDNS:\n- [\"']?([\w.:]+)", re.MULTILINE)
@@ -91,11 +93,11 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
     started = time.time()
     configuration = disk.read(paths.KUBELET_CONFIG)
     on_disk = disk_facts.read(disk)
-    addresses = network.addresses(runner)
+    addresses = lru_cache(partial(own_addresses, runner))
     jobs: Jobs = {
         "machine": lambda: system.machine(disk),
         "memory": lambda: memory(disk.read("/proc/meminfo")),
-        "addresses": lambda: [one["address"] for one in addresses],
+        "addresses": lambda: [one["address"] for one in addresses()],
         "disk": lambda: system.disk_space(asked.paths, disk),
         "unmounted": lambda: system.unmounted(disk),
         "services": lambda: units(runner),
@@ -108,12 +110,12 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         jobs["forwarding"] = lambda: forwarding(disk)
         jobs["kubelet"] = lambda: kubelet.unhealthy(disk)
         jobs["manifests"] = lambda: refused_manifests(runner) if disk.names(paths.MANIFESTS) else []
-        jobs["connections"] = lambda: {name: int(disk.read(f"{CONNECTIONS}_{name}")) for name in ("count", "max")}
-        jobs["overlay"] = lambda: pod_network(runner, overlay.state(addresses, disk))
+        jobs["connections"] = lambda: connections(disk)
+        jobs["overlay"] = lambda: pod_network(runner, overlay.state(addresses(), disk))
         jobs["dns"] = lambda: name_service(configuration)
         jobs["outside"] = lambda: outside(configuration, network.resolvers(disk), registry_mirrors.source(disk))
         if asked.probe and pod_probe.possible(disk):
-            jobs["pod"] = lambda: from_pod(runner, disk, configuration, overlay.state(addresses, disk))
+            jobs["pod"] = lambda: from_pod(runner, disk, configuration, overlay.state(addresses(), disk))
     # kubeadm lets the kubelet of a control plane use its own API server.
     if on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))):
         jobs["endpoint"] = lambda: endpoint(on_disk.server, disk)
@@ -123,9 +125,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         jobs["backup"] = lambda: upkeep.newest_backup(disk, asked.backups)
     if disk.filled(f"{paths.ETCD_DATA}/member/snap/db"):
         jobs["slow_writes"] = upkeep.slow_writes
-    found = parallel(jobs, seconds_left(), late=_LATE)
-    late = sorted(name for name, answer in found.items() if answer is _LATE)
-    found.update(dict.fromkeys(late))
+    found, failed, late = parallel(jobs, seconds_left())
     if on_disk.api:
         found["cluster"] = {name: found.pop(name) for name in OF_CLUSTER if name in found}
     current = host_state.classify(on_disk.seen)
@@ -137,6 +137,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         "disk_limits": disk_limits.configured(configuration),
         **found,
         "late": late,
+        "failed": failed,
     }
 
 
@@ -145,6 +146,19 @@ def seconds_left() -> float:
     ticks = Disk().read("/proc/self/stat").rpartition(")")[2].split()[19]  # starttime of proc(5)
     age = time.clock_gettime(time.CLOCK_BOOTTIME) - int(ticks) / os.sysconf("SC_CLK_TCK")
     return max(LEAST_SECONDS, SECONDS - age)
+
+
+def own_addresses(runner: Runner) -> list[Json]:
+    """The addresses of this host. It has at least one, so an empty list must not be read as "the VIP is not here"."""
+    found = network.addresses(runner)
+    if not found:
+        raise QuorumError(PROBE_FAILED, "ip -json address show listed no address")
+    return found
+
+
+def connections(disk: Disk) -> dict[str, int]:
+    """Entries and size of the conntrack table; 0 each while its kernel module is not loaded."""
+    return {name: int(disk.read(f"{CONNECTIONS}_{name}") or 0) for name in ("count", "max")}
 
 
 def memory(meminfo: str) -> Json:
@@ -156,7 +170,8 @@ def memory(meminfo: str) -> Json:
 def units(runner: Runner) -> Json:
     """The services that exist of UNITS, and the last words of those that ended by themselves."""
     names = [f"{name}.service" for name in UNITS]
-    shown = runner.run(["systemctl", *services.SHOW, "--property=Result", *names], timeout=10).stdout
+    argv = ["systemctl", *services.SHOW, "--property=Result", *names]
+    shown = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout
     found: Json = {}
     for name, text in zip(UNITS, shown.split("\n\n")):
         unit = services.parse_show(text, services.boot_time())
@@ -187,10 +202,7 @@ def containers(runner: Runner, disk: Disk) -> Json:
 
 def balancer(path: str) -> Json:
     """Whether haproxy gives connections to each API server."""
-    try:
-        return {state.name: state.serves for state in haproxy.parse(haproxy.ask(path)("show servers state kube_api"))}
-    except QuorumError:
-        return {}
+    return {state.name: state.serves for state in haproxy.parse(haproxy.ask(path)("show servers state kube_api"))}
 
 
 def forwarding(disk: Disk) -> dict[str, str]:
@@ -203,7 +215,7 @@ def forwarding(disk: Disk) -> dict[str, str]:
 def refused_manifests(runner: Runner) -> list[str]:
     """What the kubelet says about manifests that it cannot read. It tries every 20 seconds."""
     argv = ["journalctl", "_SYSTEMD_UNIT=kubelet.service", "--since=-25s", "--output=cat", "--quiet"]
-    lines = runner.run(argv, timeout=10).stdout.splitlines()
+    lines = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout.splitlines()
     return sorted({last_words.plain(match[1]) for match in map(_REFUSED_MANIFEST.search, lines) if match})
 
 
@@ -225,14 +237,19 @@ def outside(configuration: str, resolvers: Sequence[str], name: str) -> Json:
     If the host needs none (""), its name servers may refuse all, and `answered` says how many do not.
     """
     server, _domain = cluster_dns(configuration)
-    asked = parallel(
-        {one: partial(dns.unanswered, one, name or OUTSIDE) for one in (server, *resolvers) if one},
-        PROBE_SECONDS,
-        "no answer",
-    )
+    asked = reach({one: partial(dns.unanswered, one, name or OUTSIDE) for one in (server, *resolvers) if one})
     wrong = {one: said for one, said in asked.items() if said not in ANSWERS}
     pods = wrong.pop(server, "")
     return {"pods": pods, "silent": sorted(wrong) if name else [], "answered": len(resolvers) - len(wrong)}
+
+
+def reach(jobs: Jobs, timed_out: str = "no answer") -> dict[str, str]:
+    """What each of several peers replies. A probe that raises says nothing about its peer, so it fails them all."""
+    found, failed, late = parallel(jobs, PROBE_SECONDS)
+    for name, reason in failed.items():
+        if name not in late:
+            raise QuorumError(PROBE_FAILED, f"{name}: {reason}")
+    return {**found, **dict.fromkeys(late, timed_out)}
 
 
 def pod_network(runner: Runner, found: Json) -> Json:
@@ -244,7 +261,7 @@ def pod_network(runner: Runner, found: Json) -> Json:
             return "nothing"
         return "" if overlay.takes_large(runner, address, found["mtu"]) else "small"
 
-    answers = parallel({address: partial(ask, address) for address in others}, PROBE_SECONDS, "nothing")
+    answers = reach({address: partial(ask, address) for address in others}, "nothing")
     return {
         **found,
         "unreached": [address for address, gets in answers.items() if gets == "nothing"],
@@ -283,6 +300,7 @@ def cluster(runner: Runner, disk: Disk, api: tuple[str, str], asked: Asked) -> J
     patient = cluster_facts.local_kubectl(runner, api, overview.REFUSAL_SECONDS)
     questions: Jobs = {
         "objects": lambda: objects(kubectl, asked.version),
+        "missing": lambda: cluster_objects.missing(cluster_facts.local_kubectl(runner, api, kind=DirectKubectl)),
     }
     if not has_speaker(asked.speaker, api, disk):
         questions["waiting"] = lambda: overview.waiting(kubectl)
@@ -295,7 +313,10 @@ def cluster(runner: Runner, disk: Disk, api: tuple[str, str], asked: Asked) -> J
 
     def ask(question: Callable[[], Any]) -> Any:
         """An API server that is not ready would only keep kubectl waiting."""
-        return None if ready() else question()
+        reason = ready()
+        if reason:
+            raise QuorumError(PROBE_FAILED, f"the API server is not ready: {reason}")
+        return question()
 
     return {
         "api": ready,
@@ -332,7 +353,7 @@ def unheard(known: Sequence[Json]) -> list[str]:
         one, port = nodes.summary(node), (ends.get("kubeletEndpoint") or {}).get("Port")
         if one["ready"] and one["internal_ip"] and port:
             asked[one["name"]] = partial(service_path.unreached, one["internal_ip"], port)
-    return [name for name, said in parallel(asked, PROBE_SECONDS).items() if said]
+    return [name for name, said in reach(asked).items() if said]
 
 
 def static_pods(disk: Disk) -> Json:

@@ -23,12 +23,14 @@ from ..etcd import lost_data
 from ..host import balancer_files, haproxy, images, network, packet_filter, system, theirs
 from . import (
     cluster_facts,
+    cluster_objects,
     config_facts,
     disk_facts,
     host_state,
     kubeconfigs,
     kubelet_certificates,
     network_facts,
+    running_cluster,
     tokens,
 )
 from .disk_facts import OnDisk
@@ -36,6 +38,8 @@ from .disk_facts import OnDisk
 # Short, so that a silent name server does not delay the other facts.
 RESOLVE_SECONDS = 6.0
 COMMAND_SECONDS = 60.0
+# Shorter, so that a query that hangs is reported by name before the facts as a whole time out.
+QUERY_SECONDS = 50.0
 
 
 def host(runner: Runner, disk: Disk, params: Json) -> Json:
@@ -65,16 +69,16 @@ def host(runner: Runner, disk: Disk, params: Json) -> Json:
         "load_balancer": lambda: {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(haproxy.SOCKET))},
         "theirs": lambda: theirs.read(disk),
     }
-    found = parallel(jobs, COMMAND_SECONDS + params["api_timeout"])
-    if found["kubernetes"] is None:  # must not be taken for a new host
+    found, failed, _late = parallel(jobs, COMMAND_SECONDS + params["api_timeout"])
+    if "kubernetes" in failed:  # must not be taken for a new host
         raise QuorumError(
             "E2103",
-            "the state of kubeadm on this host could not be determined in time",
+            f"the state of kubeadm on this host could not be determined: {failed['kubernetes']}",
             "check that its disk and systemd work, and run again",
         )
     facts: Json = {"hostname": socket.gethostname(), "epoch": time.time(), **(found.pop("machine") or {})}
     facts.update(found.pop("kubernetes"))
-    facts.update(found)
+    facts.update(found, failed=failed)
     return facts
 
 
@@ -84,7 +88,8 @@ def resolved(names: Sequence[str]) -> dict[str, list[str]]:
     def job(name: str) -> Callable[[], list[str]]:
         return lambda: network.resolve(name)
 
-    return parallel({name: job(name) for name in names}, RESOLVE_SECONDS, [])
+    found = parallel({name: job(name) for name in names}, RESOLVE_SECONDS).results
+    return {name: addresses or [] for name, addresses in found.items()}
 
 
 def running(runner: Runner) -> list[str]:
@@ -153,17 +158,22 @@ def ask_cluster(runner: Runner, disk: Disk, on_disk: OnDisk, patience: float) ->
         "uid": lambda: cluster_facts.uid(manifest),
     }
     # etcd may start together with the API server. Without patience nobody waits for either, so both are asked at once.
-    answers = parallel(ready if patience else {**ready, **jobs}, COMMAND_SECONDS + patience)
+    answers, failed, _late = parallel(ready if patience else {**ready, **jobs}, COMMAND_SECONDS + patience)
     if answers["ready"]:
         jobs["nodes"] = lambda: cluster_facts.node_list(kubectl)
-        jobs["kept"] = lambda: config_facts.kept(kubectl)
+        jobs["configuration"] = lambda: config_facts.kept(kubectl)
+        jobs["objects"] = lambda: cluster_objects.missing(kubectl)
         jobs["network"] = lambda: network_facts.read(kubectl)
         jobs["flannel"] = lambda: cluster_facts.flannel(kubectl)
         jobs["tokens"] = lambda: tokens.ours(kubectl)
-    answers |= parallel({name: job for name, job in jobs.items() if name not in answers}, COMMAND_SECONDS)
-    kept = answers.get("kept")
+    rest = parallel({name: job for name, job in jobs.items() if name not in answers}, QUERY_SECONDS)
+    answers |= rest.results
+    kept = answers.get("configuration")
     return {
         "api_ready": bool(answers["ready"]),
+        "failed": failed | rest.failed,
+        "missing": answers.get("objects"),
+        "running_configuration": running_cluster.read(disk) if answers["ready"] else None,
         "nodes": answers.get("nodes") or [],
         "cluster_configuration": (kept.cluster or None) if kept else None,
         "kubelet_configuration": (kept.kubelet or None) if kept else None,

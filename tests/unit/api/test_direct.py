@@ -120,3 +120,13 @@ def test_a_server_of_another_authority_is_not_believed(tmp_path, api):
 def test_a_python_without_files_in_memory_uses_kubectl(tmp_path, api, monkeypatch):
     monkeypatch.delattr("os.memfd_create")
     assert kubectl(tmp_path, *api).get("configmap", "a", "shop") == OF_KUBECTL
+
+
+def test_several_objects_of_known_kinds_are_read_without_kubectl(tmp_path, api):
+    def named(name, kind="ConfigMap"):
+        return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": "shop"}}
+
+    direct = kubectl(tmp_path, *api)
+    assert direct.get_all([named("missing"), named("a")]) == [MAP]
+    assert direct.get_all([named("a"), named("forbidden")]) == OF_KUBECTL["items"]
+    assert direct.get_all([named("a", "Endpoints")]) == OF_KUBECTL["items"]

@@ -8,6 +8,7 @@ import json
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import overview
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import Version
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -121,3 +122,9 @@ def test_a_webhook_without_whose_answer_no_pod_is_taken() -> None:
     denied = Result(1, "", 'admission webhook "a.b.c" denied the request: no label')
     assert overview.refused(Kubectl(FakeRunner().on("kubectl create", denied))) == {}, "it answers, and has its reason"
     assert overview.refused(Kubectl(FakeRunner().on("kubectl create", Result(0, "{}")))) == {}
+
+
+def test_a_request_that_never_reached_admission_is_not_a_working_webhook() -> None:
+    runner = FakeRunner().on("create --raw", Result(1, "", "Unable to connect to the server: i/o timeout"))
+    with pytest.raises(QuorumError, match="E2011"):
+        overview.refused(Kubectl(runner))

@@ -114,7 +114,19 @@ def test_a_pod_that_runs_and_is_not_ready_has_the_words_of_its_probe() -> None:
         running("ends-0", "10:40:00", **PULLING),
         running("old-0", "10:40:00"),
     ]
-    runner = FakeRunner().on("kubectl get pods -o json -n shop", Result(0, json.dumps({"items": there})))
+    runner = FakeRunner().on("kubectl get -f -", Result(0, json.dumps({"items": there})))
     assert pods.not_ready(Kubectl(runner), events, NOW) == [
         {"pod": "shop/db", "owned": True, "node": "w1", "runs": True, "said": "status 500"}
     ]
+
+
+def test_only_the_pods_that_events_name_are_read_and_system_pods_first() -> None:
+    def event(namespace: str) -> dict[str, object]:
+        about = {"namespace": namespace, "name": "a"}
+        return {"reason": "Unhealthy", "involvedObject": about, "lastTimestamp": "2026-12-23T10:59:00Z"}
+
+    runner = FakeRunner().on("kubectl get", Result(0, '{"items": []}'))
+    pods.not_ready(Kubectl(runner), [event("kube-system"), *(event(f"n{number}") for number in range(200))], NOW)
+    (call,) = runner.calls
+    named = [one["metadata"]["namespace"] for one in json.loads(call.stdin or "")["items"]]
+    assert (named[:2], len(named)) == (["kube-system", "n199"], pods.PROBED)

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import diagnosis, report
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.cluster_objects import COREDNS, KUBE_PROXY
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum, save
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.settings import WORDY, want
+from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.unknown import ADDONS
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
     DAY,
     NODES,
@@ -243,3 +247,21 @@ def test_a_host_that_could_not_say_everything_is_named() -> None:
     assert report.sentence(only).startswith(
         "w1: the host was too busy to say everything: these facts are missing: containers"
     )
+
+
+def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond() -> None:
+    world = World()
+    world.facts["w1"].update(dns="refused", outside={"pods": "refused", "silent": [], "answered": 1})
+    assert [one.condition.name for found in world.look() for one in (found, *found.effects)] == ["DnsAnswers"]
+
+
+def test_addons_that_the_inventory_turns_off_are_not_missed() -> None:
+    world = World().on_control_planes("missing", ADDONS)
+    world.facts["cp1"]["cluster"]["objects"]["coredns"] = ["there is no Deployment coredns"]
+    assert diagnosis.look(replace(world.cluster, disabled=(COREDNS, KUBE_PROXY))) == []
+
+
+def test_a_query_that_timed_out_on_all_control_planes_is_an_error() -> None:
+    world = World()
+    world.facts["cp1"].update(late=["waiting"], failed={"waiting": "timed out after 20 s"})
+    assert report.state(world.look()) == "error"

@@ -5,9 +5,20 @@
 
 import time
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.threads import parallel
 
 
-def test_a_question_that_raises_or_hangs_is_an_empty_answer() -> None:
-    answers = parallel({"a": lambda: 1 / 0, "b": lambda: time.sleep(3), "c": lambda: 3}, 0.1)
-    assert answers == {"a": None, "b": None, "c": 3}
+def test_a_probe_that_raises_or_hangs_has_its_reason() -> None:
+    jobs = {"a": lambda: 1 / 0, "b": lambda: time.sleep(5), "c": lambda: 3, "d": lambda: None}
+    results, failed, late = parallel(jobs, 1)
+    assert results == {"a": None, "b": None, "c": 3, "d": None}
+    assert failed == {"a": "ZeroDivisionError: division by zero", "b": "timed out after 1 s"}
+    assert late == ["b"]
+
+
+def test_a_reason_has_no_secret() -> None:
+    def refused() -> None:
+        raise QuorumError("E2012", "https://me:hunter2@proxy refused", "a fix")
+
+    assert parallel({"a": refused}, 5).failed == {"a": "https://me:…@proxy refused"}

@@ -9,6 +9,7 @@ import time
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import health_facts
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.health_facts import Asked
@@ -55,7 +56,8 @@ def test_services_that_ended_by_themselves_have_their_last_words() -> None:
 
 def test_a_host_without_anything_answers_too(tmp_path: Path) -> None:
     facts = health_facts.gather(FakeRunner(), Host(tmp_path).disk, Asked(["/"]))
-    assert (facts["services"], facts["certificates"], facts["late"]) == ({}, [], [])
+    assert (facts["services"], facts["addresses"], facts["certificates"], facts["late"]) == (None, None, [], [])
+    assert set(facts["failed"]) == {"services", "addresses"}, "a missing systemctl is not a missing kubelet"
     assert {"containers", "kubelet", "dns", "endpoint", "cluster"}.isdisjoint(facts)
     assert facts["disk"]["/"]["inodes"] >= facts["disk"]["/"]["free_inodes"]
     json.dumps(facts)
@@ -71,6 +73,7 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         "api": "connection refused",
         "etcd": {"members": []},
         "objects": None,
+        "missing": None,
         "refused": None,
         "static": None,
         "waiting": None,
@@ -106,6 +109,7 @@ def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest
     facts = health_facts.gather(FakeRunner(), Host(tmp_path).disk, Asked([]))
     end.set()
     assert (facts["late"], facts["services"], facts["memory"]) == (["services"], None, None)
+    assert facts["failed"]["memory"].startswith("ZeroDivisionError")
 
 
 def test_the_start_of_a_slow_program_takes_from_the_time_for_questions(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -189,3 +193,17 @@ def test_the_kubelet_says_why_it_does_not_start_a_component(monkeypatch: pytest.
         "a": {"said": "ErrImagePull: not found", "settings": ["--v=3"]},
         "b": {"said": "", "settings": ["--v=3"]},
     }
+
+
+def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(health_facts.cluster_facts, "readyz", lambda *_unused: "")
+    monkeypatch.setattr(health_facts.cluster_facts, "etcd", lambda _manifest: {"members": []})
+    runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
+    failed = health_facts.gather(runner, Host(tmp_path).control_plane().disk, Asked([]))["failed"]
+    assert {name for name in failed if "Unauthorized" in failed[name]} == {"objects", "missing", "waiting", "refused"}
+
+
+def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(health_facts.overlay, "reaches", lambda *_unused: 1 / 0)
+    with pytest.raises(QuorumError, match="E2710"):
+        health_facts.pod_network(FakeRunner(), {"own": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})

@@ -73,6 +73,9 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
     assert found["kubeadm"]["state"] == host_state.COMPLETE
     assert found["cluster"] == {
         "api_ready": False,
+        "failed": {},
+        "missing": None,
+        "running_configuration": None,
         "nodes": [],
         "cluster_configuration": None,
         "kubelet_configuration": None,
@@ -137,3 +140,19 @@ def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:
     )
     cluster["nodes"].append({"name": "cp1"})
     assert host_state.classify(host_facts.with_cluster(on_disk, cluster, "cp1")).state == host_state.COMPLETE
+
+
+def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cluster_facts, "readyz", lambda *_unused: "")
+    runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
+    disk = Host(tmp_path).control_plane().disk
+    failed = host_facts.ask_cluster(runner, disk, disk_facts.read(disk), 0)["failed"]
+    assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "tokens"}
+    assert all("Unauthorized" in reason for reason in failed.values())
+
+
+def test_a_probe_of_the_host_that_fails_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(host_facts, "configuration", lambda *_unused: 1 / 0)
+    assert list(host_facts.host(FakeRunner(), Host(tmp_path).disk, PARAMS)["failed"]) == ["configuration"]

@@ -10,8 +10,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     network,
     nodes,
     settings,
+    unknown,
 )
 
 CASES = tuple(
-    case for file in (control_plane, api, machines, containers, network, nodes, settings) for case in file.CASES
+    case
+    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown)
+    for case in file.CASES
 )

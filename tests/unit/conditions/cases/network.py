@@ -86,7 +86,7 @@ CASES = (
         fact("w1", "pod", {"wrong": "no range", "dns": "", "unreached": []}),
     ),
     Case("DnsAnswers", "w1", "DNS does not answer: no answer", fact("w1", "dns", "no answer")),
-    Case("NameServersAnswer", "", "the name servers that it asks do not answer", fact("w1", "outside", NAMES)),
+    Case("NameServersAnswer", "", "but no external names", fact("w1", "outside", NAMES)),
     Case(
         "NameServersAnswer",
         "w1",

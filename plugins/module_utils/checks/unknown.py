@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Facts that could not be gathered, and kubeadm's objects that are missing. Neither may pass for "nothing to do"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from ..kubeadm.cluster_objects import ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP
+from ..plan import repair
+from .common import Rule
+from .context import BUILD, UPGRADE, Context
+from .findings import Finding
+
+#: Without these the plan would skip changes and refusals. Tokens that cannot be listed are deleted anyway.
+_NEEDED = ("nodes", "configuration", "objects", "network", "flannel")
+_TRY = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
+_RESTORE = "run cluster.yml with the cluster's current kube_version first, which restores it"
+
+
+def failed_queries(context: Context) -> Iterator[Finding]:
+    """The API server from which the plan is made returns the cluster's nodes and stored configuration."""
+    for host in context.existing()[:1]:
+        own = context.facts[host]
+        failed = repair.failed_queries(own)
+        if not context.maintains and repair.is_locked_out(own):
+            continue  # see deleted_objects
+        needed = {} if context.maintains else {name: failed[name] for name in _NEEDED if name in failed}
+        if needed:
+            wrong = f"is ready, but the cluster's state is unknown: {_listed(needed)}"
+            fix = f"run '{_TRY}' on this host, correct what it reports, and run again; check.yml says more"
+            yield Finding("1080", "API server", "", wrong, fix, host)
+        yield from _unknown(host, {name: reason for name, reason in failed.items() if name not in needed})
+
+
+def failed_probes(context: Context) -> Iterator[Finding]:
+    """Every fact of a host was gathered."""
+    for host, own in context.found(context.inventory.hosts):
+        yield from _unknown(host, own.failed)
+
+
+def _unknown(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
+    if failed:
+        wrong = f"are unknown, so checks and changes that depend on them are skipped: {_listed(failed)}"
+        yield Finding("1082", "facts", "", wrong, "correct the cause, and run again", host)
+
+
+def _listed(failed: Mapping[str, str]) -> str:
+    """The names with the first reason. Probes that fail together mostly have the same cause."""
+    return f"{', '.join(failed)} ({next(iter(failed.values())).rstrip('.')})"
+
+
+def deleted_objects(context: Context) -> Iterator[Finding]:
+    """What kubeadm installed still exists. cluster.yml restores it, and an upgrade cannot be planned without some."""
+    existing = context.existing()
+    found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
+    if not found or context.maintains:
+        return
+    wrong = f"lacks {', '.join(map(str, found))}"
+    if ADMIN_BINDING in found:
+        reason = repair.failed_queries(context.facts[existing[0]])["nodes"].rstrip(".")
+        wrong = f"refuses admin.conf, as it does without the {ADMIN_BINDING} ({reason})"
+    blind = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
+    if context.purpose == UPGRADE and blind:
+        yield Finding("1081", "cluster", "", wrong, _RESTORE)
+    elif context.purpose == BUILD:
+        later = "; until then --check cannot show changed settings" if blind else ""
+        yield Finding("1083", "cluster", "", wrong, f"let cluster.yml restore it{later}")
+    else:
+        yield Finding("1083", "cluster", "", wrong, _RESTORE)
+
+
+RULES = (
+    Rule("1080", failed_queries),
+    Rule("1082", failed_probes),
+    Rule("1083", deleted_objects),
+)

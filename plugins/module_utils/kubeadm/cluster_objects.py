@@ -1,0 +1,141 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The API objects that kubeadm init creates, which of them are missing, and which of those have to be restored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from typing import NamedTuple
+
+from ..api.kubectl import Kubectl
+from ..core.module import Json
+from .drift import KEPT, KUBEADM_MAP, KUBELET_MAP
+
+#: The phases of kubeadm init that create them.
+KUBEADM_CONFIG, KUBELET_CONFIG = "upload-config kubeadm", "upload-config kubelet"
+BOOTSTRAP_TOKEN = "bootstrap-token"  # noqa: S105 - the name of a phase
+COREDNS, KUBE_PROXY = "addon coredns", "addon kube-proxy"
+#: The key of each add-on in ClusterConfiguration.
+ADDONS = {COREDNS: "dns", KUBE_PROXY: "proxy"}
+
+#: Both the group of admin.conf and the ClusterRoleBinding that authorizes it.
+ADMINS = "kubeadm:cluster-admins"
+SYSTEM, PUBLIC = "kube-system", "kube-public"
+_RBAC = "rbac.authorization.k8s.io/v1"
+_WORKLOADS = ("Deployment", "DaemonSet")
+_FORBIDDEN = re.compile(r"\(Forbidden\)| cannot \w+ resource ")
+_MANAGED_BY = "app.kubernetes.io/managed-by"
+
+
+class ClusterObject(NamedTuple):
+    """One object. kubeadm's documentation says how to delete an `optional` one for hardening; only joins need it."""
+
+    phase: str
+    kind: str
+    name: str
+    namespace: str = ""
+    optional: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    @property
+    def is_workload(self) -> bool:
+        """Whether it runs the pods of an add-on."""
+        return self.kind in _WORKLOADS
+
+    @property
+    def reference(self) -> Json:
+        """The least manifest with which kubectl finds it."""
+        version = "apps/v1" if self.is_workload else _RBAC if "Role" in self.kind else "v1"
+        metadata = {"name": self.name, **({"namespace": self.namespace} if self.namespace else {})}
+        return {"apiVersion": version, "kind": self.kind, "metadata": metadata}
+
+
+ADMIN_BINDING = ClusterObject("", "ClusterRoleBinding", ADMINS)
+KUBEADM_CONFIG_MAP = ClusterObject(KUBEADM_CONFIG, "ConfigMap", KUBEADM_MAP, SYSTEM)
+KUBELET_CONFIG_MAP = ClusterObject(KUBELET_CONFIG, "ConfigMap", KUBELET_MAP, SYSTEM)
+CLUSTER_INFO = ClusterObject(BOOTSTRAP_TOKEN, "ConfigMap", "cluster-info", PUBLIC)
+_PROXY_MAP = ClusterObject(KUBE_PROXY, "ConfigMap", "kube-proxy", SYSTEM)
+_PROXY_PODS = ClusterObject(KUBE_PROXY, "DaemonSet", "kube-proxy", SYSTEM)
+
+#: In the order of creation: a workload comes after what its pods need.
+OBJECTS = (
+    KUBEADM_CONFIG_MAP,
+    ClusterObject(KUBEADM_CONFIG, "Role", "kubeadm:nodes-kubeadm-config", SYSTEM),
+    ClusterObject(KUBEADM_CONFIG, "RoleBinding", "kubeadm:nodes-kubeadm-config", SYSTEM),
+    KUBELET_CONFIG_MAP,
+    ClusterObject(KUBELET_CONFIG, "Role", "kubeadm:kubelet-config", SYSTEM),
+    ClusterObject(KUBELET_CONFIG, "RoleBinding", "kubeadm:kubelet-config", SYSTEM),
+    CLUSTER_INFO,
+    ClusterObject(BOOTSTRAP_TOKEN, "Role", "kubeadm:bootstrap-signer-clusterinfo", PUBLIC),
+    ClusterObject(BOOTSTRAP_TOKEN, "RoleBinding", "kubeadm:bootstrap-signer-clusterinfo", PUBLIC, optional=True),
+    ClusterObject(BOOTSTRAP_TOKEN, "ClusterRole", "kubeadm:get-nodes"),
+    ClusterObject(BOOTSTRAP_TOKEN, "ClusterRoleBinding", "kubeadm:get-nodes"),
+    ClusterObject(BOOTSTRAP_TOKEN, "ClusterRoleBinding", "kubeadm:kubelet-bootstrap"),
+    ClusterObject(BOOTSTRAP_TOKEN, "ClusterRoleBinding", "kubeadm:node-autoapprove-bootstrap", optional=True),
+    ClusterObject(BOOTSTRAP_TOKEN, "ClusterRoleBinding", "kubeadm:node-autoapprove-certificate-rotation"),
+    ClusterObject(KUBE_PROXY, "ServiceAccount", "kube-proxy", SYSTEM),
+    ClusterObject(KUBE_PROXY, "ClusterRoleBinding", "kubeadm:node-proxier"),
+    ClusterObject(KUBE_PROXY, "Role", "kube-proxy", SYSTEM),
+    ClusterObject(KUBE_PROXY, "RoleBinding", "kube-proxy", SYSTEM),
+    _PROXY_MAP,
+    _PROXY_PODS,
+    ClusterObject(COREDNS, "ServiceAccount", "coredns", SYSTEM),
+    ClusterObject(COREDNS, "ClusterRole", "system:coredns"),
+    ClusterObject(COREDNS, "ClusterRoleBinding", "system:coredns"),
+    ClusterObject(COREDNS, "ConfigMap", "coredns", SYSTEM),
+    ClusterObject(COREDNS, "Service", "kube-dns", SYSTEM),
+    ClusterObject(COREDNS, "Deployment", "coredns", SYSTEM),
+)
+
+
+def missing(kubectl: Kubectl) -> list[str]:
+    """The objects that do not exist; QuorumError if the query fails.
+
+    An add-on whose workload another tool manages, such as Helm, has other objects than kubeadm's and lacks none.
+    """
+    listed = {(found["kind"], *_place(found)): found for found in kubectl.get_all([one.reference for one in OBJECTS])}
+    present = {one: listed.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
+    replaced = {
+        one.phase
+        for one, found in present.items()
+        if one.is_workload and found and _MANAGED_BY in (found["metadata"].get("labels") or {})
+    }
+    for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
+        if not ((present[one] or {}).get("data") or {}).get(KEPT[one.name]):
+            present[one] = None
+    return [str(one) for one, found in present.items() if found is None and one.phase not in replaced]
+
+
+def _place(found: Json) -> tuple[str, str]:
+    return found["metadata"].get("namespace", ""), found["metadata"]["name"]
+
+
+def disabled(configuration: Mapping[str, object]) -> list[str]:
+    """The phases of the add-ons that this ClusterConfiguration turns off."""
+    settings = {phase: configuration.get(key) for phase, key in ADDONS.items()}
+    return [phase for phase, one in settings.items() if isinstance(one, Mapping) and one.get("disabled") is True]
+
+
+def to_restore(
+    absent: Collection[str], turned_off: Collection[str], unmanaged_network: bool, joins: bool = False
+) -> list[ClusterObject]:
+    """Those of the `absent` objects that the cluster needs. `joins`: a node is about to join.
+
+    Deleting both the DaemonSet and the ConfigMap is how kube-proxy is removed for a CNI that replaces it. So with a CNI
+    that this collection does not manage, it stays removed.
+    """
+    removed = unmanaged_network and str(_PROXY_PODS) in absent and str(_PROXY_MAP) in absent
+    skipped = {*turned_off, *([KUBE_PROXY] if removed else [])}
+    found = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped]
+    # A phase creates all of its objects, also the optional ones.
+    phases = {one.phase for one in found if joins or not one.optional}
+    return [one for one in found if one.phase in phases]
+
+
+def is_forbidden(reasons: Iterable[str]) -> bool:
+    """Whether the API server authenticated admin.conf, and refused one of the queries that failed for these reasons."""
+    return any(map(_FORBIDDEN.search, reasons))
