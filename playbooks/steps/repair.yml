@@ -1,0 +1,17 @@
+---
+# Restore what kubeadm installed and somebody deleted. Both plays have hosts only if something is missing.
+
+# The group has all hosts of the run and the task is delegated, so that it also runs under --limit.
+- name: Restore kubeadm's objects
+  hosts: "{{ groups['quorum_repair'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: quorum.kubernetes.repair
+
+# Without access or kubeadm's ConfigMaps, the first plan could not see changed settings, nor run all checks.
+- name: Gather facts and plan again
+  ansible.builtin.import_playbook: hosts.yml
+  vars:
+    __looked_at: "{{ [] if ansible_check_mode else groups['quorum_repair'] | default([]) }}"

@@ -1,0 +1,5 @@
+---
+repair_control_plane: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
+repair_documents: "{{ quorum_plan.configuration | default([]) }}"
+repair_unmanaged_network: "{{ quorum_plan.repair.unmanaged_network | default(false) }}"
+repair_joins: "{{ quorum_plan.repair.joins | default(false) }}"

@@ -1,0 +1,21 @@
+---
+argument_specs:
+  main:
+    short_description: Restore API objects that kubeadm installed and that were deleted
+    options:
+      repair_control_plane:
+        type: str
+        description: Control plane on which kubeadm runs.
+      repair_documents:
+        type: list
+        elements: dict
+        default: []
+        description: kubeadm's ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration from the inventory.
+      repair_unmanaged_network:
+        type: bool
+        default: false
+        description: Whether the CNI is not managed by this collection, and may replace kube-proxy.
+      repair_joins:
+        type: bool
+        default: false
+        description: Whether a node is about to join, which needs all RBAC objects of bootstrap tokens.

@@ -1,0 +1,8 @@
+---
+- name: Restore kubeadm's missing objects
+  quorum.kubernetes.kubeadm_repair:
+    documents: "{{ repair_documents }}"
+    unmanaged_network: "{{ repair_unmanaged_network }}"
+    joins: "{{ repair_joins }}"
+  delegate_to: "{{ repair_control_plane }}"
+  run_once: true
