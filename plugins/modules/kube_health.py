@@ -27,7 +27,15 @@ options:
     elements: str
     default: []
   nodes_ready:
-    description: Names of the nodes that have to be Ready.
+    description:
+      - Names of the nodes that have to be Ready, with a recent heartbeat (15 seconds with the kubelet's defaults).
+      - If given, pods on other nodes are not waited for.
+    type: list
+    elements: str
+    default: []
+  nodes_changed:
+    description:
+      - Names of the nodes that have to send a heartbeat after the module has started. That takes up to 10 seconds.
     type: list
     elements: str
     default: []
@@ -36,7 +44,9 @@ options:
     type: dict
     default: {}
   coredns:
-    description: Whether CoreDNS has to be available with all its replicas.
+    description:
+      - Whether CoreDNS has to be available with all its replicas. The module fails at once without its Deployment.
+      - It is not waited for while all nodes wait for an external cloud provider.
     type: bool
     default: false
   spread_coredns:
@@ -51,6 +61,10 @@ options:
         that does not exist is not awaited.
     type: str
     default: ""
+  kube_proxy:
+    description: Whether the pods of kube-proxy have to be ready, as for O(daemon_set).
+    type: bool
+    default: false
   etcd:
     description: Whether all members of etcd have to be healthy and in agreement.
     type: bool
@@ -94,6 +108,11 @@ missing:
   returned: always
   type: list
   elements: str
+next:
+  description: What the administrator has to do for the things that were not waited for.
+  returned: when a condition needed the API
+  type: list
+  elements: str
 moved:
   description: The pod of CoreDNS that was deleted to spread its replicas, or would be.
   returned: when there was one
@@ -104,6 +123,7 @@ elapsed:
   type: float
 """
 
+import contextlib
 import http.client
 import os
 import time
@@ -113,7 +133,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import health, nodes
+from ..module_utils.api import health, heartbeats, nodes
 from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core import paths
@@ -131,7 +151,7 @@ from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, kubele
 DNS_SECONDS = 1.0  # for a pod that may not be reached from this host
 INTERVAL_SECONDS = 1.0
 LOOK_SECONDS = 60.0
-NO_ANSWER = "no answer in time"
+PROBE_ANNOTATION = "quorum.kubernetes/probe-requested"
 FIX = "look at what is missing (kubectl describe, journalctl -u kubelet on that host) and run again"
 
 
@@ -149,7 +169,8 @@ def wanted_conditions(params: Json, disk: Disk) -> health.Wanted:
         versions=tuple(params["node_versions"].items()),
         coredns=params["coredns"],
         spread=params["spread_coredns"],
-        daemon_set=params["daemon_set"],
+        daemon_sets=tuple(filter(None, (params["daemon_set"], params["kube_proxy"] and health.KUBE_PROXY))),
+        nodes_changed=tuple(params["nodes_changed"]),
         etcd=params["etcd"],
         static_pods=params["static_pods"],
     )
@@ -189,19 +210,33 @@ def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mod
         return [f"the kubelet does not say which pods it runs: {error}"]
 
 
-def objects(kubectl: Kubectl, wanted: health.Wanted) -> tuple[tuple[Json, ...] | None, str]:
-    """Nodes, the DaemonSet, for CoreDNS also Deployments and Pods; None and why if the API does not answer."""
+def objects(kubectl: Kubectl, monitor: heartbeats.Monitor, wanted: health.Wanted) -> health.Observed:
+    """Nodes with their heartbeats, the DaemonSets, and for CoreDNS also Deployments and Pods."""
     kinds = "nodes,deployments.apps,pods" if wanted.coredns or wanted.spread else "nodes"
-    namespace, _slash, name = wanted.daemon_set.partition("/")
-    try:
-        network = kubectl.get("daemonset", name, namespace) if name else None
-        return (*kubectl.list(kinds, "kube-system"), *([network] if network else [])), ""
-    except QuorumError as error:
-        return None, error.seen
+    places = (one.partition("/") for one in wanted.daemon_sets)
+    sets = [found for namespace, _slash, name in places if (found := kubectl.get("daemonset", name, namespace))]
+    seen = health.Observed({}, (*kubectl.list(kinds, "kube-system"), *sets))
+    stale, renewed = monitor.observe(seen.of_kind("Node"))
+    seen = replace(seen, stale=stale, renewed=renewed)
+    # The status of a DaemonSet does not say on which nodes its pods are not ready.
+    unfinished = [one for one in sets if health.rollout_missing(one, 0)] if health.ignored(wanted, seen) else []
+    return replace(seen, daemon_pods={one["metadata"]["name"]: pods_of(kubectl, one) for one in unfinished})
+
+
+def pods_of(kubectl: Kubectl, daemon_set: Json) -> list[Json]:
+    """The pods of a DaemonSet."""
+    labels = daemon_set["spec"]["selector"].get("matchLabels") or {}
+    selector = ",".join(f"{key}={value}" for key, value in labels.items())
+    return kubectl.list("pods", daemon_set["metadata"]["namespace"], selector)
 
 
 def look(
-    kubectl: Kubectl, disk: Disk, containers: static_pods.Containers, wanted: health.Wanted, check_mode: bool
+    kubectl: Kubectl,
+    monitor: heartbeats.Monitor,
+    disk: Disk,
+    containers: static_pods.Containers,
+    wanted: health.Wanted,
+    check_mode: bool,
 ) -> health.Observed:
     """Observe the cluster once. Independent questions are asked at the same time.
 
@@ -217,25 +252,15 @@ def look(
     if wanted.etcd:
         jobs["etcd"] = lambda: etcd_reasons(disk)
     if wanted.asks_api:
-        jobs["objects"] = lambda: objects(kubectl, wanted)
-    answers = parallel(jobs, LOOK_SECONDS)
-    found, reason = answers.get("objects") or (None, NO_ANSWER)
-    apis = {name: answers[f"api {name}"] for name in wanted.apis}
-    etcd = answers.get("etcd", [])
-    seen = health.Observed(
-        apis={name: NO_ANSWER if answer is None else answer for name, answer in apis.items()},
-        objects=found,
-        reason=reason,
-        etcd=tuple([f"etcd: {NO_ANSWER}"] if etcd is None else etcd),
+        jobs["objects"] = lambda: objects(kubectl, monitor, wanted)
+    answers, failed, _late = parallel(jobs, LOOK_SECONDS)
+    seen: health.Observed = answers.get("objects") or health.Observed({}, reason=failed.get("objects", ""))
+    return replace(
+        seen,
+        apis={name: failed.get(f"api {name}") or answers[f"api {name}"] for name in wanted.apis},
+        etcd=tuple([f"etcd: {failed['etcd']}"] if "etcd" in failed else answers.get("etcd", ())),
         static_pods=tuple(static),
     )
-    return replace(seen, dns=unnoticed(seen)) if wanted.coredns else seen
-
-
-def unnoticed(seen: health.Observed) -> int:
-    """How many pods of CoreDNS answer before their kubelets ask them again, which takes up to 10 s."""
-    starting = [pod for pod in health.dns_pods(seen) if not health.pod_ready(pod) and pod["status"].get("podIP")]
-    return sum(kubelet.answers(pod, health.COREDNS, pod["status"]["podIP"], DNS_SECONDS) for pod in starting)
 
 
 class Gate:
@@ -245,16 +270,37 @@ class Gate:
         self._kubectl = kubectl
         self._wanted = wanted
         self._observe = observe
+        self._probed: set[str] = set()
         self.moved: str | None = None
 
-    def look_and_move(self) -> health.Observed:
+    def look(self) -> health.Observed:
         """Observe once; delete a pod of CoreDNS if this spreads its replicas, but only once."""
         seen = self._observe()
-        pod = None if self.moved else health.pod_to_move(seen)
-        if pod:
-            self._kubectl.delete("pod", [pod], "kube-system")
-            self.moved = pod
+        if self._wanted.coredns and seen.objects is not None and not health.coredns(seen.of_kind("Deployment")):
+            fix = "run cluster.yml, which restores it, or set dns.disabled in kube_cluster_configuration"
+            raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
+        starting = {pod["metadata"]["name"]: pod for pod in health.dns_pods(seen) if not health.pod_ready(pod)}
+        name = health.pod_to_move(seen) if self._wanted.spread and not self.moved else None
+        if name:
+            # A pod that is not ready has no clients to wait for.
+            self._kubectl.delete("pod", [name], "kube-system", now=starting.pop(name, None) is not None)
+            self.moved = name
+        for pod in starting.values() if self._wanted.coredns else ():
+            if pod["spec"].get("nodeName") not in seen.down:
+                self._request_probe(pod)
         return seen
+
+    def _request_probe(self, pod: Json) -> None:
+        """Save up to 10 s until the next readiness probe: the kubelet runs it at once when an unready pod is updated.
+
+        A pod that responds is not an endpoint of kube-dns before that. If this fails, the wait is only longer.
+        """
+        name, address = pod["metadata"]["name"], pod["status"].get("podIP")
+        if address and name not in self._probed and kubelet.answers(pod, health.COREDNS, address, DNS_SECONDS):
+            self._probed.add(name)
+            patch = {"metadata": {"annotations": {PROBE_ANNOTATION: str(int(time.time()))}}}
+            with contextlib.suppress(QuorumError):
+                self._kubectl.patch("pod", name, patch, "kube-system", "merge")
 
     def missing(self, seen: health.Observed) -> list[str]:
         """What is missing. Right after a pod was deleted, the observation is out of date."""
@@ -274,9 +320,12 @@ def check(params: Json, check_mode: bool, kubectl: Kubectl, disk: Disk, containe
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
     wanted = wanted_conditions(params, disk)
+    if check_mode:  # nothing was changed
+        wanted = replace(wanted, nodes_changed=())
+    monitor = heartbeats.Monitor(kubectl)
 
     def observe() -> health.Observed:
-        return look(kubectl, disk, containers, wanted, check_mode)
+        return look(kubectl, monitor, disk, containers, wanted, check_mode)
 
     gate = Gate(kubectl, wanted, observe)
     result: Json = {"missing": []}
@@ -285,13 +334,13 @@ def check(params: Json, check_mode: bool, kubectl: Kubectl, disk: Disk, containe
         result["missing"] = health.missing(wanted, seen)
         moved = health.pod_to_move(seen) if params["spread_coredns"] else None
     else:
-        looking = gate.look_and_move if params["spread_coredns"] else observe
-        seen = wait_until(looking, gate.missing, params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+        seen = wait_until(gate.look, gate.missing, params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
         moved = gate.moved
     if moved:
         result["moved"] = moved
     if wanted.asks_api:
         result["nodes"] = [nodes.summary(node) for node in seen.of_kind("Node")]
+        result["next"] = health.next_steps(wanted, seen)
     return dict(result, changed=bool(moved), elapsed=round(time.monotonic() - begun, 1))
 
 
@@ -302,10 +351,12 @@ def main() -> None:
             "api_ready": {"type": "bool", "default": False},
             "api_servers": {"type": "list", "elements": "str", "default": []},
             "nodes_ready": {"type": "list", "elements": "str", "default": []},
+            "nodes_changed": {"type": "list", "elements": "str", "default": []},
             "node_versions": {"type": "dict", "default": {}},
             "coredns": {"type": "bool", "default": False},
             "spread_coredns": {"type": "bool", "default": False},
             "daemon_set": {"type": "str", "default": ""},
+            "kube_proxy": {"type": "bool", "default": False},
             "etcd": {"type": "bool", "default": False},
             "static_pods": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},

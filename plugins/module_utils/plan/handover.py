@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from ..api import node_changes
 from ..api.nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT
@@ -29,12 +29,18 @@ def nodes(inventory: Inventory, facts: Mapping[str, Facts]) -> list[dict[str, ob
 
 
 def left(
-    inventory: Inventory, facts: Mapping[str, Facts], first: str, administrators: str, is_new: bool
+    inventory: Inventory,
+    facts: Mapping[str, Facts],
+    first: str,
+    administrators: str,
+    is_new: bool,
+    changing: Collection[str] = (),
 ) -> dict[str, object]:
     """The steps of the handover that this run needs. The cluster's control planes know what is done already.
 
     `nodes`: those with other labels or taints than the inventory's. `tokens`: whether there may be some to delete.
-    `admin` identifies the administrator's kubeconfig, so that a right copy is not fetched again.
+    `admin` identifies the administrator's kubeconfig, so that a right copy is not fetched again. `changed` names the
+    nodes of the `changing` hosts, whose last heartbeat may be older than their change.
     """
     cluster = (facts[first].cluster if first in facts else None) or {}
     found = {text(node, "name"): _settings(node) for node in (facts[first].cluster_nodes if cluster else ())}
@@ -47,6 +53,7 @@ def left(
         # Where nodes join a new cluster, the last step of that deletes all tokens.
         "tokens": cluster.get("tokens") != [] and not (is_new and len(wanted) > 1),
         "admin": text(admin.cluster or {}, "admin") if admin.state == COMPLETE else "",
+        "changed": [inventory.node_name(host) for host in changing],
     }
 
 

@@ -1,5 +1,6 @@
 ---
 handover_nodes: "{{ quorum_plan.nodes | default([]) }}"
+handover_dns_disabled: "{{ kube_cluster_configuration.dns.disabled | default(false) }}"
 handover_endpoint: "{{ quorum_plan.endpoint | default('') }}"
 handover_former_endpoints: "{{ quorum_plan.former_endpoints | default([]) }}"
 handover_admin_endpoint: "{{ quorum_plan.admin_endpoint | default('') }}"

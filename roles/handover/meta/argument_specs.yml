@@ -7,7 +7,10 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: All nodes of the inventory, each with C(name), C(labels), C(taints) and C(control_plane_taint).
+        description: The nodes that this run reached, each with C(name), C(labels), C(taints) and C(control_plane_taint).
+      handover_dns_disabled:
+        type: bool
+        description: Whether the cluster is without kubeadm's CoreDNS. Then the role does not wait for it.
       handover_endpoint:
         type: str
         default: ""

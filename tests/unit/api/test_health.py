@@ -8,7 +8,14 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.health import Observed, Wanted, missing, pod_to_move
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.health import (
+    UNINITIALIZED,
+    Observed,
+    Wanted,
+    missing,
+    next_steps,
+    pod_to_move,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import node
 
 
@@ -37,6 +44,7 @@ def daemon_set(updated: int = 3, available: int = 3, observed: int = 2, **more: 
         "spec": more,
         "status": {
             "desiredNumberScheduled": 3,
+            "currentNumberScheduled": 3,
             "updatedNumberScheduled": updated,
             "numberAvailable": available,
             "observedGeneration": observed,
@@ -68,7 +76,7 @@ NETWORK = "container runtime network not ready:\n  cni plugin not initialized"
         (
             Wanted(nodes_ready=("w1",)),
             seen(node("w1", taints=[{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}])),
-            ["w1 is Ready, and the control plane has not opened it for pods yet"],
+            ["w1 is Ready, but still has a not-ready or unreachable taint"],
         ),
         (
             Wanted(nodes_ready=("w1",)),
@@ -91,24 +99,28 @@ NETWORK = "container runtime network not ready:\n  cni plugin not initialized"
         (Wanted(coredns=True), seen(coredns(updated=1)), ["CoreDNS has 1 of 2 replicas available"]),
         (Wanted(coredns=True), seen(coredns(observed=2)), ["CoreDNS is being changed"]),
         (Wanted(coredns=True), seen(), ["there is no Deployment coredns"]),
-        (Wanted(daemon_set="a/net"), seen(daemon_set()), []),
-        (Wanted(daemon_set="a/net"), seen(), []),
-        (Wanted(daemon_set="a/net"), seen(daemon_set(observed=1)), ["the pods of net are being changed"]),
-        (Wanted(daemon_set="a/net"), seen(daemon_set(updated=1)), ["net runs in its new form on 1 of 3 nodes"]),
-        (Wanted(daemon_set="a/net"), seen(daemon_set(available=2)), ["net runs in its new form on 2 of 3 nodes"]),
+        (Wanted(daemon_sets=("a/net",)), seen(daemon_set()), []),
+        (Wanted(daemon_sets=("a/net",)), seen(), []),
+        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(observed=1)), ["the pods of net are being changed"]),
+        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(updated=1)), ["net runs in its new form on 1 of 3 nodes"]),
+        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(available=2)), ["net runs in its new form on 2 of 3 nodes"]),
         # A node that is down and that nobody waits for keeps its pod.
-        (Wanted(daemon_set="a/net"), seen(node("old", "Unknown"), daemon_set(available=2)), []),
         (
-            Wanted(nodes_ready=("w1",), daemon_set="a/net"),
+            Wanted(daemon_sets=("a/net",)),
+            seen(node("old", "Unknown"), daemon_set(available=2), daemon_pods={"net": [pod("n", "old", False)]}),
+            [],
+        ),
+        (
+            Wanted(nodes_ready=("w1",), daemon_sets=("a/net",)),
             seen(node("w1", "Unknown"), daemon_set(available=2)),
             ["w1 is NotReady: no reason given", "net runs in its new form on 2 of 3 nodes"],
         ),
         # Its administrator replaces the pods.
-        (Wanted(daemon_set="a/net"), seen(daemon_set(updated=0, updateStrategy={"type": "OnDelete"})), []),
+        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(updated=0, updateStrategy={"type": "OnDelete"})), []),
         (
             Wanted(nodes_ready=("w1",)),
             Observed({}, None, "connection refused"),
-            ["the API server does not answer: connection refused"],
+            ["the API query failed: connection refused"],
         ),
         (
             Wanted(apis=("10.0.0.11:6443",)),
@@ -147,3 +159,51 @@ class TestSpread:
     )
     def test_there_is_no_need_or_no_way(self, objects: tuple[dict[str, Any], ...]) -> None:
         assert pod_to_move(seen(*objects)) is None
+
+    def test_nothing_is_moved_while_a_dead_node_may_get_it(self) -> None:
+        objects = node("w1"), node("w2"), node("w3"), pod("a", "w1"), pod("b", "w1")
+        assert pod_to_move(seen(*objects, stale={"w3"})) is None
+        assert pod_to_move(seen(*objects, stale={"w1"})) == "b", "but away from one"
+
+
+class TestNodesThatAreDownOrWereNotReached:
+    WANTED = Wanted(nodes_ready=("w1",), coredns=True, daemon_sets=("a/net",))
+
+    def test_their_coredns_pods_are_not_waited_for(self) -> None:
+        objects = node("w1"), node("w2", "Unknown"), coredns(1), pod("a", "w1"), pod("b", "w2", ready=False)
+        assert missing(self.WANTED, seen(*objects)) == []
+
+    def test_their_coredns_pods_do_not_stand_in_for_others(self) -> None:
+        objects = node("w1"), node("w2"), coredns(1), pod("a", "w1", ready=False), pod("b", "w2")
+        assert missing(self.WANTED, seen(*objects)) == ["CoreDNS has 0 of 1 replicas available"]
+
+    def test_dns_has_to_work_on_some_node_that_is_up(self) -> None:
+        objects = node("w1"), node("w2"), coredns(), pod("a", "w2"), pod("b", "w2")
+        assert missing(self.WANTED, seen(*objects)) == []
+        assert len(missing(self.WANTED, seen(*objects, stale={"w2"}))) == 1
+
+    @pytest.mark.parametrize(("broken", "lacking"), [("w1", 1), ("w2", 0)])
+    def test_a_daemon_set_is_judged_by_its_pods_on_the_other_nodes(self, broken: str, lacking: int) -> None:
+        pods = {"net": [pod(name, name, ready=name != broken) for name in ("w1", "w2", "w3")]}
+        found = seen(node("w1"), node("w2"), node("w3"), coredns(), daemon_set(available=2), daemon_pods=pods)
+        assert len(missing(self.WANTED, found)) == lacking
+
+    def test_a_rollout_that_they_block_is_named_and_not_waited_for(self) -> None:
+        objects = node("w1"), node("w2"), coredns(), daemon_set(updated=0)
+        pods = {"net": [pod("n", "w1")]}
+        assert len(missing(self.WANTED, seen(*objects, daemon_pods=pods))) == 1
+        blocked = seen(*objects, daemon_pods=pods, stale={"w2"})
+        assert (missing(self.WANTED, blocked), len(next_steps(self.WANTED, blocked))) == ([], 1)
+
+
+@pytest.mark.parametrize(("host", "lacking"), [("w1", 1), ("w2", 0)])
+def test_a_terminating_coredns_pod_is_waited_for_unless_its_node_is_down(host: str, lacking: int) -> None:
+    pods = pod("a", "w1"), pod("b", "w1"), pod("c", host, deletionTimestamp="2026-11-29T00:00:00Z")
+    assert len(missing(Wanted(coredns=True), seen(node("w1"), node("w2", "Unknown"), coredns(), *pods))) == lacking
+
+
+def test_coredns_is_not_waited_for_until_a_cloud_provider_has_initialized_a_node() -> None:
+    wanted = Wanted(nodes_ready=("w1",), coredns=True)
+    objects = node("w1", taints=[{"key": UNINITIALIZED, "effect": "NoSchedule"}]), coredns(0)
+    assert (missing(wanted, seen(*objects)), len(next_steps(wanted, seen(*objects)))) == ([], 1)
+    assert len(missing(wanted, seen(*objects, node("w2")))) == 1

@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import json
+import time
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import heartbeats
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items, node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 RENEWED_EVERY = 10.0
@@ -67,3 +69,31 @@ def test_nothing_is_said_of_a_node_without_a_lease_and_nobody_is_asked_for_none(
     asked = len(kubelets.runner.calls)
     assert kubelets.silent() == set()
     assert (len(kubelets.runner.calls), kubelets.waited) == (asked, 0)
+
+
+def stamp(epoch: float) -> str:
+    """A time as the API writes it."""
+    return time.strftime("%Y-%m-%dT%H:%M:%S.000000Z", time.gmtime(epoch))
+
+
+def lease(name: str, renewed: float, seconds: int = 40) -> dict[str, object]:
+    """The Lease of a node."""
+    return {"metadata": {"name": name}, "spec": {"leaseDurationSeconds": seconds, "renewTime": stamp(renewed)}}
+
+
+def test_a_heartbeat_is_recent_until_the_next_one_is_overdue() -> None:
+    new = node("new")
+    new["status"]["conditions"][-1]["lastHeartbeatTime"] = stamp(998)
+    runner = FakeRunner().on("get leases", items(lease("up", 989), lease("dead", 980), lease("slow", 980, 120)))
+    nodes = [new, *map(node, ("up", "dead", "slow", "none"))]
+    assert heartbeats.Monitor(Kubectl(runner), FakeClock()).observe(nodes) == ({"dead", "none"}, set())
+
+
+def test_a_node_whose_clock_is_behind_counts_once_it_is_seen_to_renew() -> None:
+    clock = FakeClock()
+    runner = FakeRunner().on("get leases", items(lease("w1", 500)), items(lease("w1", 510)))
+    monitor = heartbeats.Monitor(Kubectl(runner), clock)
+    assert monitor.observe([node("w1")]) == ({"w1"}, set())
+    assert monitor.observe([node("w1")]) == (set(), {"w1"})
+    clock.sleep(20)
+    assert monitor.observe([node("w1")])[0] == {"w1"}, "and only for a while"

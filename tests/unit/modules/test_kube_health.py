@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import time
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet, static_pods
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_health
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_health import coredns, daemon_set, pod
+from ansible_collections.quorum.kubernetes.tests.unit.api.test_heartbeats import lease
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, stop
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
@@ -30,6 +32,8 @@ PARAMS: dict[str, Any] = {
     "api_ready": False,
     "api_servers": [],
     "nodes_ready": ["a"],
+    "nodes_changed": [],
+    "kube_proxy": False,
     "node_versions": {},
     "coredns": True,
     "spread_coredns": True,
@@ -42,6 +46,7 @@ PARAMS: dict[str, Any] = {
 
 
 def check_health(root: Path, runner: FakeRunner, check: bool = False, **more: Any) -> dict[str, Any]:
+    runner.on("get leases", items(lease("a", time.time()), lease("b", time.time())))
     containers = static_pods.Containers(runner)
     return kube_health.check({**PARAMS, **more}, check, kubectl_of(runner), Host(root).disk, containers)
 
@@ -54,7 +59,7 @@ def test_all_is_well(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("answers", [True, False])
-def test_a_moved_pod_of_coredns_counts_as_soon_as_it_answers(
+def test_a_coredns_pod_counts_only_when_it_is_an_endpoint_and_is_probed_as_soon_as_it_responds(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, answers: bool
 ) -> None:
     new = pod("q", "b", ready=False)
@@ -63,12 +68,39 @@ def test_a_moved_pod_of_coredns_counts_as_soon_as_it_answers(
     monkeypatch.setattr(kubelet, "answers", lambda _pod, _name, address, _seconds: asked.append(address) or answers)
     objects = items(node("a"), node("b"), coredns(1), pod("p", "a"), new)
     runner = FakeRunner().on("get nodes,deployments.apps,pods", objects)
-    if answers:
-        assert check_health(tmp_path, runner)["missing"] == []
-    else:
-        with pytest.raises(QuorumError, match="CoreDNS has 1 of 2 replicas"):
-            check_health(tmp_path, runner)
+    with pytest.raises(QuorumError, match="CoreDNS has 1 of 2 replicas"):
+        check_health(tmp_path, runner, nodes_ready=["a", "b"])
     assert set(asked) == {"10.244.1.2"}
+    assert sum("patch pod q" in line for line in runner.lines()) == answers
+
+
+def test_a_node_that_has_just_died_is_not_ready(tmp_path: Path) -> None:
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns()))
+    runner.on("get leases -n kube-node-lease", items(lease("a", time.time() - 30)))
+    with pytest.raises(QuorumError, match=r"E2211 .*Lease"):
+        check_health(tmp_path, runner)
+
+
+def test_a_changed_node_has_to_send_a_new_heartbeat(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kube_health, "INTERVAL_SECONDS", 0.01)
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns()))
+    old, new = (items(lease("a", time.time() - age)) for age in (2, 0))
+    runner.on("get leases -n kube-node-lease", old, old, old, new)
+    assert check_health(tmp_path, runner, check=True, nodes_changed=["a"])["missing"] == []
+    check_health(tmp_path, runner, nodes_changed=["a"], timeout=30)
+    assert sum("get leases" in line for line in runner.lines()) == 4
+
+
+def test_a_deleted_coredns_is_not_waited_for(tmp_path: Path) -> None:
+    with pytest.raises(QuorumError, match="E2212"):
+        check_health(tmp_path, FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"))), timeout=3)
+
+
+def test_a_probe_that_raises_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kube_health, "etcd_reasons", lambda _disk: 1 / 0)
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", Result(1, "", "Error from server (Forbidden): no"))
+    with pytest.raises(QuorumError, match=r"E2211 .*ZeroDivisionError.*Forbidden"):
+        check_health(tmp_path, runner, etcd=True)
 
 
 def test_the_timeout_says_what_is_missing(tmp_path: Path) -> None:
@@ -100,9 +132,9 @@ def test_a_replica_is_moved_once_and_awaited() -> None:
         health.Observed({}, (*together[:3], pod("p", "a"), pod("r", "a"))),
     ]
     runner = FakeRunner().on("delete pod")
-    gate = kube_health.Gate(kubectl_of(runner), health.Wanted(coredns=True), lambda: looks.pop(0))
-    assert gate.missing(gate.look_and_move()) == ["a replica of CoreDNS is moving to another node"]
-    assert gate.missing(gate.look_and_move()) == []
+    gate = kube_health.Gate(kubectl_of(runner), health.Wanted(coredns=True, spread=True), lambda: looks.pop(0))
+    assert gate.missing(gate.look()) == ["a replica of CoreDNS is moving to another node"]
+    assert gate.missing(gate.look()) == []
     assert gate.moved == "q" and len(runner.calls) == 1
 
 

@@ -18,11 +18,11 @@ def left(made: World) -> dict[str, Any]:
 
 
 def test_nothing_is_left_of_a_finished_cluster_but_to_compare_the_kubeconfig() -> None:
-    assert left(living()) == {"nodes": [], "tokens": False, "admin": "6f"}
+    assert left(living()) == {"nodes": [], "tokens": False, "admin": "6f", "changed": []}
 
 
 def test_kubeadm_does_most_of_it_for_a_new_one_and_joins_delete_all_tokens() -> None:
-    assert left(world()) == {"nodes": [], "tokens": False, "admin": ""}
+    assert left(world()) == {"nodes": [], "tokens": False, "admin": "", "changed": []}
     assert left(one_node())["tokens"] is True
     assert left(world().set("kube_node_labels", {"disk": "ssd"}, "w1"))["nodes"] == ["w1"]
 
@@ -37,7 +37,7 @@ def test_nodes_that_differ_or_join() -> None:
 def test_a_restored_cluster_may_have_old_nodes_and_another_kubeconfig() -> None:
     made = world()
     made.facts["cp1"]["kubeadm"].update(state="partial", role="control_plane")
-    assert left(made) == {"nodes": ["cp1", "cp2", "cp3", "w1", "w2"], "tokens": True, "admin": ""}
+    assert left(made) == {"nodes": ["cp1", "cp2", "cp3", "w1", "w2"], "tokens": True, "admin": "", "changed": []}
 
 
 def test_tokens_that_a_killed_run_left_or_that_nobody_could_list() -> None:
@@ -46,3 +46,8 @@ def test_tokens_that_a_killed_run_left_or_that_nobody_could_list() -> None:
         for cluster in clusters(made):
             cluster["tokens"] = found
         assert left(made)["tokens"] is True
+
+
+def test_only_changed_nodes_have_to_send_a_new_heartbeat() -> None:
+    made = living().set("kube_kubelet_extra_args", [{"name": "v", "value": "3"}], "w1")
+    assert left(made)["changed"] == ["w1"]
