@@ -19,8 +19,8 @@
     etcd: true
     nodes_ready: "{{ __handover_names if __handover_has_network else [] }}"
     nodes_changed: "{{ __handover_changed if __handover_has_network else [] }}"
-    coredns: "{{ __handover_has_network and not handover_dns_disabled }}"
-    spread_coredns: "{{ __handover_has_network and not handover_dns_disabled }}"
+    coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
+    spread_coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
     kube_proxy: "{{ __handover_has_network }}"
     daemon_set: "{{ __handover_network_pods[handover_network_plugin] | default('') }}"
     timeout: "{{ handover_timeout }}"

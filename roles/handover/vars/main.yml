@@ -10,7 +10,7 @@ __handover_names: "{{ handover_nodes | map(attribute='name') }}"
 # The plan knows what is done already. Without it everything is done again.
 __handover_left: "{{ quorum_plan.left_to_hand_over | default({}) }}"
 # Their last heartbeat may be older than their change.
-__handover_changed: "{{ __handover_names | intersect(__handover_left.changed | default(__handover_names)) }}"
+__handover_changed: "{{ __handover_names | select('in', __handover_left.changed | default(__handover_names)) }}"
 __handover_relabelled: >-
   {{ __handover_left.nodes | default(handover_nodes) if handover_nodes == quorum_plan.nodes | default([]) else handover_nodes }}
 # Nodes with an old version, because an upgrade could not drain them.
@@ -27,7 +27,7 @@ __handover_summary:
     {{ (['run upgrade.yml: ' ~ __handover_behind | join(', ') ~ ' not at ' ~ handover_version ~ ' yet'] if __handover_behind else [])
        + (['give the new kubeconfig to all who have a copy that names ' ~ handover_former_endpoints | join(' or ')]
           if handover_former_endpoints else [])
-       + (['install a cluster DNS unless you have one: dns.disabled is set'] if handover_dns_disabled else [])
+       + (['install a cluster DNS unless you have one: dns.disabled is set'] if handover_dns_disabled | bool else [])
        + __handover_health.next | default([])
        + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path ~ ' get nodes'] }}
 __handover_lines: >-
