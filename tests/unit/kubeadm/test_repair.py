@@ -81,7 +81,7 @@ class Cluster:
         self.configs[phase] = list(yaml.safe_load_all(Path(argv[-1].partition("=")[2]).read_text()))
         own = [one for one in OBJECTS if one.phase == phase]
         if phase in ADDONS and "--print-manifest" in argv:
-            return Result(0, "[patches] Reading\n" + "".join(f"---\n{yaml.safe_dump(one.reference)}" for one in own))
+            return Result(0, "[patches] Reading\n" + "".join(f"---{yaml.safe_dump(one.reference)}" for one in own))
         self.deleted -= set(map(str, own))
         return Result(0, "client-key-data: secret")
 
