@@ -152,7 +152,7 @@ def own_addresses(runner: Runner) -> list[Json]:
     """The addresses of this host. It has at least one, so an empty list must not be read as "the VIP is not here"."""
     found = network.addresses(runner)
     if not found:
-        raise QuorumError(PROBE_FAILED, "ip -json address show listed no address")
+        raise QuorumError(PROBE_FAILED, "ip address show failed, or listed no address")
     return found
 
 
