@@ -11,6 +11,9 @@
 - name: Look at the hosts
   ansible.builtin.import_playbook: steps/hosts.yml
 
+- name: Restore deleted objects of kubeadm
+  ansible.builtin.import_playbook: steps/repair.yml
+
 - name: Prepare packages, kernel, container runtime and load balancers
   ansible.builtin.import_playbook: steps/prepare.yml
 

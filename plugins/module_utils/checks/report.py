@@ -36,6 +36,7 @@ from . import (
     secrets,
     sources,
     taken_over,
+    unknown,
 )
 from . import variables as checks_variables
 from .common import Rule
@@ -75,6 +76,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *addons.HOST_RULES,
     *endpoint_move.RULES,
     *taken_over.RULES,
+    *unknown.RULES,
 )
 
 Subject = TypeVar("Subject")

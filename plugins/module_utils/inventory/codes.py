@@ -323,6 +323,10 @@ CATALOGUE: dict[str, Entry] = {
     "1056": _warning("The cluster uses external etcd that this collection did not set up."),
     "1057": _warning("The kubelet of a node is older than the cluster."),
     "1060": _warning("The cluster has NetworkPolicies, and nothing enforces them."),
+    "1080": _error("An API server is ready, but the cluster's nodes or stored configuration cannot be read."),
+    "1081": _error("An upgrade needs kubeadm's ConfigMaps and the administrator's ClusterRoleBinding."),
+    "1082": _warning("A fact could not be gathered, so checks and changes that depend on it are skipped."),
+    "1083": _warning("Objects that kubeadm installed are missing; cluster.yml restores them."),
 }
 """Entries by code."""
 

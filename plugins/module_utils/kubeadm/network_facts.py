@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Sequence
 
-from ..api.kubectl import Kubectl
+from ..api.kubectl import Kubectl, is_not_found, kubectl_error
 from ..core.module import Json
 
 # DaemonSets that enforce NetworkPolicies, by what their names have in them.
@@ -47,4 +47,6 @@ def unenforced(kubectl: Kubectl, sets: Sequence[str] | None = None) -> str:
 
 def _items(kubectl: Kubectl, path: str) -> list[Json]:
     answer = kubectl.raw(path)
+    if not (answer.ok or is_not_found(answer)):
+        raise kubectl_error(["get", path], answer)
     return list(json.loads(answer.stdout).get("items") or []) if answer.ok and answer.stdout else []

@@ -15,7 +15,7 @@ from ..host.images import missing_images
 from ..inventory.model import Inventory, IPNetwork, parse_address
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, endpoint_move, flannel, handover, load_balancer, packages, proxy
+from . import addons, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
@@ -318,6 +318,7 @@ class Cluster:
             more.update(move_control_plane=host in self.moving, old_endpoint=host in self.outdated)
             more["replaced"] = host in replaced_control_planes(self.inventory, self.facts)
             more["join_together"] = self._joins_together(action)
+            more["repair"] = host in self.facts and bool(repair.objects(self.inventory, self.facts, self.first))
         actions = [action] if self.builds else []
         return [f"quorum_{name}" for name in (*actions, *(name for name, is_in in more.items() if is_in))]
 
@@ -380,7 +381,11 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         "initialized": bool(existing),
         "is_new": cluster.is_new,
         # In check mode there is no cluster to ask while the first control plane is unfinished.
-        "can_check_cluster": builds and first in facts and facts[first].state != PARTIAL,
+        "can_check_cluster": builds
+        and first in facts
+        and facts[first].state != PARTIAL
+        and not repair.is_locked_out(facts[first]),
+        "repair": repair.options(inventory, facts),
         "endpoint": str(endpoint),
         "endpoint_kind": endpoint.kind,
         "former_endpoints": former,
@@ -400,7 +405,9 @@ def make(inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True) 
         "etcd": {**etcd, "snapshot_hosts": savers},
         "versions": plan_images.version_data(inventory),
         "nodes": wanted,
-        "left_to_hand_over": handover.left(inventory, facts, first, administrators, cluster.is_new) if builds else {},
+        "left_to_hand_over": handover.left(inventory, facts, first, administrators, cluster.is_new, changing)
+        if builds
+        else {},
         "kubelets": addons.kubelets(
             inventory, facts.get(first), lambda host: node_addresses(inventory, host, facts.get(host))
         ),

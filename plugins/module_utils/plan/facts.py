@@ -82,6 +82,7 @@ class Facts:
     theirs: Mapping[str, object] = field(default_factory=dict)
     configuration: Mapping[str, object] = field(default_factory=dict)
     cluster: Mapping[str, object] | None = None
+    failed: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def managed(self) -> bool:
@@ -100,8 +101,9 @@ class Facts:
 
     @property
     def cluster_configuration(self) -> dict[str, object]:
-        """The stored ClusterConfiguration, empty if the cluster did not answer."""
-        return mapping(self.cluster or {}, "cluster_configuration")
+        """The stored ClusterConfiguration, or else what the manifests tell of it; empty if the API server is down."""
+        cluster = self.cluster or {}
+        return mapping(cluster, "cluster_configuration") or mapping(cluster, "running_configuration")
 
     @property
     def endpoints(self) -> dict[str, str]:
@@ -233,4 +235,5 @@ def read(info: Mapping[str, object]) -> Facts:
         theirs=mapping(info, "theirs"),
         configuration=mapping(info, "configuration"),
         cluster=cluster if isinstance(cluster, Mapping) else None,
+        failed={name: str(reason) for name, reason in mapping(info, "failed").items()},
     )

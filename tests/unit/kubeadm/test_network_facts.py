@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import network_facts
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
@@ -39,8 +40,9 @@ def test_a_policy_without_effect_is_named(sets: list[str], policies: list[dict[s
     assert network_facts.read(kubectl_of(runner)) == expected
 
 
-def test_an_api_that_does_not_answer_says_nothing() -> None:
-    assert network_facts.read(kubectl_of(FakeRunner())) == NOTHING
+def test_a_query_that_fails_is_not_an_empty_list() -> None:
+    with pytest.raises(QuorumError, match="E2012"):
+        network_facts.read(kubectl_of(FakeRunner()))
 
 
 @pytest.mark.parametrize(
@@ -50,4 +52,5 @@ def test_calico_is_found_with_the_encapsulation_of_its_pool(spec: dict[str, str]
     daemons: list[dict[str, object]] = [{"metadata": {"name": "calico-node", "namespace": "calico-system"}, "spec": {}}]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/crd.projectcalico.org/v1/ippools", items([{"spec": spec}]))
+    runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items([]))
     assert network_facts.read(kubectl_of(runner)) == {**NOTHING, "calico": "calico-system", "vxlan": mode}

@@ -52,7 +52,6 @@ def test_a_role_has_a_readme(role: Path) -> None:
 
 
 @roles
-@roles
 def test_a_role_reads_only_its_own_variables(role: Path) -> None:
     """Decisions about the cluster are forwarded by the defaults, groups are given as lists of hosts."""
     foreign = []

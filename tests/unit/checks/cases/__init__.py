@@ -28,6 +28,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     secrets,
     sources,
     taken_over,
+    unknown,
     variables,
 )
 
@@ -45,6 +46,7 @@ FILES = (
     pod_network,
     endpoint_move,
     taken_over,
+    unknown,
     flags,
     etcd,
     machines,
