@@ -9,10 +9,10 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import last_words
-from . import api, apparmor, cni, containers, control_plane, machines, network, nodes, settings
+from . import api, apparmor, cni, containers, control_plane, machines, network, nodes, settings, unknown
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_SUBJECTS = (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings)
+_SUBJECTS = (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings, unknown)
 _ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
 #: From the worst for the cluster to what can wait.
 ORDER = (
@@ -23,6 +23,7 @@ ORDER = (
     "EndpointAnswers",
     "WebhooksAnswer",
     "ControllersWork",
+    "KubeadmObjectsExist",
     "DnsHasNoLoop",
     "DnsAnswers",
     "PodRoutesExist",
@@ -48,6 +49,7 @@ ORDER = (
     "HostsAreNodes",
     "NodesAreReady",
     "SystemPodsRun",
+    "ProbesSucceed",
     "MemoryIsLeft",
     "SwapIsOff",
     "ContainersCanSignal",

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from ..core import last_words, versions
+from ..host import containerd_edits
 from ..inventory.model import Inventory
 from ..kubeadm import drift, kubeconfigs, manual_changes
 from ..kubeadm.drift import Configuration, Running
@@ -41,10 +42,7 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
     if asked and found and min(found) > asked:
         fix = f"write kube_version: {min(found)}, because no version goes back"
         yield Fault(f"the inventory wants Kubernetes {asked}, and {min(found)} runs", state=WARNING, fix=fix)
-    lost = [name for name, text in api_view(cluster).get("kept", {}).items() if not text and name != drift.PROXY_MAP]
-    if lost:
-        seen = f"the ConfigMap {', '.join(lost)} of kube-system is lost, without which no node joins or is upgraded"
-        yield Fault(seen, state=WARNING, fix="write it again (kubeadm init phase upload-config)")
+    yield from _containerd(cluster)
     if not (cluster.kept.cluster and cluster.kept.kubelet):
         return
     running = {host: plan_changes.running_of(found) for host, found in cluster.asked(cluster.nodes, "configuration")}
@@ -63,6 +61,16 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
             yield Fault(
                 f"{', '.join(own)} does not run with the settings of the inventory", (host,), WARNING, _some(own)
             )
+
+
+def _containerd(cluster: Cluster) -> Iterator[Fault]:
+    """Runtimes and imports that somebody added to containerd's configuration, and that the inventory lacks."""
+    for host, edits in cluster.asked(cluster.nodes, "containerd_edits"):
+        config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
+        names = containerd_edits.names(containerd_edits.dropped(edits, config))
+        if names:
+            seen = f"containerd's configuration has manual changes: {last_words.plain(', '.join(names))}"
+            yield Fault(seen, (host,), WARNING, fix=_MANUAL, harmless=True)
 
 
 def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]:

@@ -374,6 +374,10 @@ CATALOGUE: dict[str, Entry] = {
     "1073": _warning("An etcd member's data was moved by a manual change of its manifest."),
     "1074": _warning("kubeadm's configuration has another etcd data directory than /var/lib/etcd."),
     "1075": _warning("systemd-logind does not delay a shutdown for as long as the kubelet's shutdownGracePeriod."),
+    "1080": _error("An API server is ready, but the cluster's nodes or stored configuration cannot be read."),
+    "1081": _error("An upgrade needs kubeadm's ConfigMaps and the administrator's ClusterRoleBinding."),
+    "1082": _warning("A fact could not be gathered, so checks and changes that depend on it are skipped."),
+    "1083": _warning("Objects that kubeadm installed are missing; cluster.yml restores them."),
     "1090": _error(
         "containerd's configuration has manual changes that this run would remove.", "kube_overwrite_manual_changes"
     ),

@@ -60,6 +60,7 @@ FILES = (
     lost_data.LINK,
     lost_data.DISK_FIRST,
     charts.STORE,
+    core_paths.HOST_CHECKPOINT,
     SAVED_PKI,
 )
 CNI_DIRECTORY = "/etc/cni/net.d"

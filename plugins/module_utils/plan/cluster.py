@@ -16,12 +16,12 @@ from ..inventory.model import Inventory, IPNetwork, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy
+from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
 from . import images as plan_images
-from .facts import Facts, mapping, sequence, strings, text
+from .facts import Facts, mapping, strings, text
 from .rollout import Rollout
 
 INIT = "init"
@@ -330,6 +330,7 @@ class Cluster:
             more.update(move_control_plane=host in self.moving, old_endpoint=host in self.outdated)
             more["replaced"] = host in replaced_control_planes(self.inventory, self.facts)
             more["join_together"] = self._joins_together(action)
+            more["repair"] = host in self.facts and bool(repair.objects(self.inventory, self.facts, self.first))
         actions = [action] if self.builds else []
         return [f"quorum_{name}" for name in (*actions, *(name for name, is_in in more.items() if is_in))]
 
@@ -400,16 +401,17 @@ def make(
         () if replaced or not existing else endpoint_move.kubeconfigs(inventory, facts, configuration),
         () if replaced or keeps_old else {*unneeded, *before},
     )
-    left = handover.left(inventory, facts, first, administrators, cluster.is_new) if builds else {}
-    if left and delegates:
-        names = {node["name"] for node in wanted}
-        left["nodes"] = [node for node in sequence(left["nodes"]) if mapping({"": node}, "")["name"] in names]
+    left = handover.left(inventory, facts, first, administrators, cluster.is_new, cluster.changing, delegates)
     return {
         "first_control_plane": first,
         "initialized": bool(existing),
         "is_new": cluster.is_new,
         # In check mode there is no cluster to ask while the first control plane is unfinished.
-        "can_check_cluster": builds and first in facts and facts[first].state != PARTIAL,
+        "can_check_cluster": builds
+        and first in facts
+        and facts[first].state != PARTIAL
+        and not repair.is_locked_out(facts[first]),
+        "repair": repair.options(inventory, facts),
         "endpoint": str(endpoint),
         "endpoint_kind": endpoint.kind,
         "former_endpoints": former,
@@ -430,7 +432,7 @@ def make(
         "etcd": {**etcd, "snapshot_hosts": savers},
         "versions": plan_images.version_data(inventory),
         "nodes": wanted,
-        "left_to_hand_over": left,
+        "left_to_hand_over": left if builds else {},
         "kubelets": addons.kubelets(
             inventory, facts.get(first), lambda host: node_addresses(inventory, host, facts.get(host))
         ),

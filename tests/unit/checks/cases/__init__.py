@@ -36,6 +36,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     secrets,
     sources,
     taken_over,
+    unknown,
     variables,
 )
 
@@ -55,6 +56,7 @@ FILES = (
     pod_network,
     endpoint_move,
     taken_over,
+    unknown,
     flags,
     etcd,
     machines,

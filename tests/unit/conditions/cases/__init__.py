@@ -12,10 +12,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     network,
     nodes,
     settings,
+    unknown,
 )
 
 CASES = tuple(
     case
-    for file in (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings)
+    for file in (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings, unknown)
     for case in file.CASES
 )

@@ -7,6 +7,7 @@ from typing import Any
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import GPU
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NODES, Case, World, node
 
 
@@ -28,12 +29,6 @@ def want(wanted: Configuration, kept: Configuration | None = None) -> Callable[[
 def join(world: World) -> None:
     """Somebody adds a node by hand."""
     world.on_control_planes("objects", {"nodes": [node(name) for name in (*NODES, "w9")]})
-
-
-def lose(world: World) -> None:
-    """Somebody deletes a ConfigMap of kubeadm. A cluster may be without kube-proxy."""
-    kept = {"kubeadm-config": "", "kubelet-config": "maxPods: 110", "kube-proxy": ""}
-    world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "kept": kept})
 
 
 def runs_with(**found: Any) -> Callable[[World], object]:
@@ -59,8 +54,10 @@ CASES = (
     Case("InventoryAgrees", "cp2", "kube-apiserver was interrupted", runs_with(unverified=["kube-apiserver"]), WARNING),
     Case("InventoryAgrees", "", "the cluster does not have: + maxPods: 60", want(configuration(60)), WARNING),
     Case("InventoryAgrees", "cp2", "kube-scheduler does not run with the settings", want(WORDY, WORDY), WARNING),
+    Case(
+        "InventoryAgrees", "w1", "runtime nvidia", lambda world: world.facts["w1"].update(containerd_edits=GPU), WARNING
+    ),
     Case("InventoryAgrees", "", "does not have the node w9", join, WARNING),
-    Case("InventoryAgrees", "", "the ConfigMap kubeadm-config of kube-system is lost", lose, WARNING),
     Case(
         "InventoryAgrees",
         "",
