@@ -40,8 +40,8 @@ _ANYWHERE = frozenset(
         "kube_confirm_restore",
         "kube_maintenance_hosts",
         "kube_remove_hosts",
+        *OVERRIDES,
     ]
-    + list(OVERRIDES)
 )
 _CONTROL_PLANE_ONLY = frozenset(
     (

@@ -41,7 +41,7 @@ def left(
 
     `nodes`: those with other labels or taints than the inventory's. `tokens`: whether there may be some to delete.
     `admin` identifies the administrator's kubeconfig, so that a right copy is not fetched again. `changed` names the
-    nodes of the `changing` hosts, whose last heartbeat may be older than their change. `delegates` are left as they are.
+    nodes of the `changing` hosts, whose last heartbeat may be older than their change. `delegates` are left out.
     """
     cluster = (facts[first].cluster if first in facts else None) or {}
     found = {text(node, "name"): _settings(node) for node in (facts[first].cluster_nodes if cluster else ())}

@@ -17,6 +17,7 @@ kube_flannel_cni_plugin_image: ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flan
 kube_flannel_interface: ''
 kube_calico_version: 3.32.1
 kube_calico_vxlan: Always
+kube_calico_ip_autodetection: ''
 kube_calico_manifest_url: https://raw.githubusercontent.com/projectcalico/calico/v{version}/manifests/calico-vxlan.yaml
 kube_calico_manifest_checksum: ''
 kube_cilium_version: 1.20.5
@@ -40,6 +41,7 @@ kube_api_vip_router_id: 51
 kube_load_balancer_port: 6443
 kube_local_load_balancer_port: 8443
 kube_confirm_endpoint: ''
+kube_confirm_rejoin: ''
 kube_cert_extra_sans: []
 kube_image_repository: registry.k8s.io
 kube_sandbox_image: ''
@@ -108,6 +110,7 @@ kube_restore_keep_etcd: false
 kube_confirm_restore: ''
 kube_own_variables: []
 kube_own_groups: []
+kube_overwrite_manual_changes: false
 kube_allow_many_control_planes: false
 kube_allow_single_endpoint: false
 kube_allow_resolver_in_ranges: false
