@@ -25,6 +25,7 @@ from ..core.runner import Runner
 from . import balancer_files, images, pod_probe, services
 
 REQUEST_SECONDS = 3.0
+RELOAD_SECONDS = 0.5
 SANDBOX = "quorum-probe"
 API_SERVER, HAPROXY = "API server", "haproxy"
 # A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without that.
@@ -156,11 +157,10 @@ def _local(address: str) -> str:
 
 
 def keepalived(runner: Runner) -> str:
-    """keepalived runs and accepts its configuration. A reload succeeds even if it does not."""
-    if not runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok:
-        return f"it is not running: {services.last_said(runner, 'keepalived')}"
-    tested = runner.run(["keepalived", "--config-test"], timeout=30)
-    return "" if tested.ok else tested.reason()
+    """keepalived still runs after it has read its configuration: a reload only sends it a signal."""
+    time.sleep(RELOAD_SECONDS)
+    is_active = runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok
+    return "" if is_active else f"it is not running: {services.last_said(runner, 'keepalived')}"
 
 
 def api_ready(address: str) -> str:
