@@ -94,7 +94,10 @@ def run(
             *(f"{one}: {reasons[one]}" for one in others),
         ]
 
-    observe = partial(parallel, probes, PROBE_SECONDS, "timed out")
+    def observe() -> Json:
+        probed = parallel(probes, PROBE_SECONDS)
+        return {**probed.results, **probed.failed}
+
     reasons = wait_until(observe, lacks, 0 if check_mode else params["timeout"], "E2580", FIX, 1.0, clock, sleep)
     return {"changed": False, "ready": not reasons[own], "etcd_endpoints": list(map(etcd_client_url, probes))}
 

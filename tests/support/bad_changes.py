@@ -57,9 +57,13 @@ done; true
 
 @dataclass(frozen=True)
 class BadChange:
-    """`variables` are merged over the inventory's. With `kill`, a host and a shell condition, one run is killed."""
+    """`variables` are merged over the inventory's. With `kill`, a host and a shell condition, one run is killed first.
+
+    `code` is the error that has to stop the run, so that a run which fails for another reason proves nothing.
+    """
 
     name: str
+    code: str
     variables: Mapping[str, Any]
     kill: tuple[str, str] | None = None
 
@@ -70,6 +74,7 @@ class Damage:
 
     hosts: tuple[str, ...]
     exit_status: int
+    errors: str
     failed: int
     sent: int
     differences: str
@@ -82,9 +87,10 @@ class Damage:
             f"{self.seconds:.0f} s"
         )
 
-    def assert_contained(self) -> None:
-        """The run failed, on one host at most, and left nothing behind."""
+    def assert_contained(self, code: str) -> None:
+        """The run failed with this error, on one host at most, and left nothing behind."""
         assert self.exit_status != 0
+        assert code in self.errors
         assert len(self.hosts) <= 1
         assert self.differences == ""
 
@@ -95,6 +101,7 @@ class Damage:
 
 MISSING_RUNTIME = BadChange(
     "containerd-default-runtime-does-not-exist",
+    "E2440",
     {"container_runtime_config": {"plugins": {CRI: {"containerd": {"default_runtime_name": "nvidia"}}}}},
 )
 
@@ -124,13 +131,13 @@ def apply(site: Site, change: BadChange) -> Damage:
         begin = time.monotonic()
         if change.kill:
             _run_and_kill(site, change, *change.kill)
-        outcome, _errors = site.run("cluster.yml", *arguments(site, change.variables))
+        outcome, errors = site.run("cluster.yml", *arguments(site, change.variables))
         differences = _settle(site, state)
         end = time.monotonic()
         reports = [client.report(begin, end) for client in clients]
     affected = tuple(name for name, now in remote.on_all(hosts, _TOUCHED).items() if now != touched[name])
     failed, sent = sum(one.failed for one in reports), sum(one.sent for one in reports)
-    return Damage(affected, outcome.rc, failed, sent, differences, end - begin)
+    return Damage(affected, outcome.rc, errors, failed, sent, differences, end - begin)
 
 
 def _run_and_kill(site: Site, change: BadChange, name: str, condition: str) -> None:

@@ -72,7 +72,7 @@ def test_a_dead_worker_stops_nothing(site: Site, lab: Lab) -> None:
     lab.node("kill", "w2")
     try:
         outcome, _errors = site.run("cluster.yml", *arguments(site, change), minutes=4)
-        assert (outcome.rc, parse_codes(site.last_log()) & {"W1011"}) == (UNREACHABLE, {"W1011"})
+        assert (outcome.rc, "W1011" in parse_codes(site.last_log())) == (UNREACHABLE, True)
         others = [host for host in site.inventory.kubernetes_hosts if host.name != "w2"]
         assert {value.strip() for value in remote.on_all(others, KEEPALIVE).values()} == {"602"}
         assert all("example.com/dead" in labels(site, host.name) for host in others)

@@ -17,23 +17,33 @@ from tests.support.site import Site
 
 MISSING_FILE = "/etc/kubernetes/pki/no-such-policy.yaml"
 API_SERVER = BadChange(
-    "api-server-lacks-a-file", {"kube_apiserver_extra_args": [{"name": "audit-policy-file", "value": MISSING_FILE}]}
+    "api-server-lacks-a-file",
+    "E2574",
+    {"kube_apiserver_extra_args": [{"name": "audit-policy-file", "value": MISSING_FILE}]},
 )
 NO_RUNC = {"containerd": {"runtimes": {"runc": {"options": {"BinaryName": "/opt/no-such-runc"}}}}}
 NO_CIPHER = [{"name": "cipher-suites", "value": "TLS_NO_SUCH_CIPHER"}]
 CHANGES = (
     MISSING_RUNTIME,
-    BadChange("containerd-cannot-parse-its-file", {"container_runtime_config": {"oom_score": "high"}}),
-    BadChange("runc-does-not-exist", {"kube_containerd_config": {"plugins": {CRI: NO_RUNC}}}),
-    BadChange("sandbox-image-cannot-be-pulled", {"container_runtime_sandbox_image": "localhost:9/pause:1"}),
-    BadChange("kernel-refuses-a-sysctl", {"node_sysctls": {"net.ipv4.tcp_keepalive_time": "never"}}),
-    BadChange("kernel-module-does-not-exist", {"node_kernel_modules": ["overlay", "br_netfilter", "no_such_module"]}),
-    BadChange("haproxy-cannot-parse-its-file", {"load_balancer_stats_port": 70000}),
+    BadChange("containerd-cannot-parse-its-file", "E2404", {"container_runtime_config": {"oom_score": "high"}}),
+    BadChange("runc-does-not-exist", "E2440", {"kube_containerd_config": {"plugins": {CRI: NO_RUNC}}}),
+    BadChange("sandbox-image-cannot-be-pulled", "E2440", {"container_runtime_sandbox_image": "localhost:9/pause:1"}),
+    BadChange("kernel-refuses-a-sysctl", "E2405", {"node_sysctls": {"net.ipv4.tcp_keepalive_time": "never"}}),
+    BadChange(
+        "kernel-module-does-not-exist", "E2403", {"node_kernel_modules": ["overlay", "br_netfilter", "no_such_module"]}
+    ),
+    BadChange("haproxy-cannot-parse-its-file", "E2404", {"load_balancer_stats_port": 70000}),
     API_SERVER,
-    BadChange("etcd-has-no-such-cipher", {"kube_cluster_configuration": {"etcd": {"local": {"extraArgs": NO_CIPHER}}}}),
-    BadChange("kubelet-reserves-more-than-exists", {"kube_kubelet_config": {"kubeReserved": {"cpu": "1000"}}}),
-    BadChange("kube-proxy-cannot-start", {"kube_proxy_config": {"conntrack": {"maxPerCore": 1000000}}}),
-    BadChange("flannel-has-the-wrong-image", {"kube_flannel_image": "registry.k8s.io/e2e-test-images/agnhost:2.59"}),
+    BadChange(
+        "etcd-has-no-such-cipher",
+        "E2574",
+        {"kube_cluster_configuration": {"etcd": {"local": {"extraArgs": NO_CIPHER}}}},
+    ),
+    BadChange("kubelet-reserves-more-than-exists", "E2574", {"kube_kubelet_config": {"kubeReserved": {"cpu": "1000"}}}),
+    BadChange("kube-proxy-cannot-start", "E2761", {"kube_proxy_config": {"conntrack": {"maxPerCore": 1000000}}}),
+    BadChange(
+        "flannel-has-the-wrong-image", "E2763", {"kube_flannel_image": "registry.k8s.io/e2e-test-images/agnhost:2.59"}
+    ),
     replace(MISSING_RUNTIME, name="killed-containerd", kill=("w1", "grep -q nvidia /etc/containerd/config.toml")),
     replace(API_SERVER, name="killed-api-server", kill=("cp1", f"grep -rq {MISSING_FILE} /etc/kubernetes/manifests")),
 )
@@ -48,7 +58,7 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
 def test_it_costs_one_host_at_most(change: BadChange, site: Site, figure: Figure) -> None:
     damage = apply(site, change)
     figure(f"{change.name}: {damage}")
-    damage.assert_contained()
+    damage.assert_contained(change.code)
     damage.assert_unnoticed()
 
 
@@ -56,19 +66,18 @@ def test_wrong_backends_only_reach_the_standby_load_balancer(site: Site, figure:
     backends: list[dict[str, Any]] = [
         {"name": host.name, "address": node_ip(host), "port": 9} for host in site.inventory.control_planes
     ]
-    damage = apply(site, BadChange("haproxy-has-wrong-backends", {"load_balancer_backends": backends}))
+    damage = apply(site, BadChange("haproxy-has-wrong-backends", "E2440", {"load_balancer_backends": backends}))
     figure(f"haproxy-has-wrong-backends: {damage}")
-    damage.assert_contained()
+    damage.assert_contained("E2440")
     damage.assert_unnoticed()
     assert len(damage.hosts) == 1
 
 
 def test_a_sysctl_that_cuts_pods_off_is_rolled_back(site: Site, figure: Figure) -> None:
     """The canary is not drained, so its pods are cut off until the rollback. Their clients do notice."""
-    damage = apply(site, BadChange("no-forwarding", {"node_sysctls": {"net.ipv4.ip_forward": 0}}))
+    damage = apply(site, BadChange("no-forwarding", "E2440", {"node_sysctls": {"net.ipv4.ip_forward": 0}}))
     figure(f"no-forwarding: {damage}")
-    damage.assert_contained()
-    assert "E2440" in site.last_log()
+    damage.assert_contained("E2440")
 
 
 def test_a_right_run_then_changes_nothing(site: Site) -> None:

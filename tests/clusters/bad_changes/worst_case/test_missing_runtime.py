@@ -16,8 +16,7 @@ def test_one_worker_is_tried_and_rolled_back(inventory: Inventory, scenario_fold
     site = Site("missing-runtime", inventory, scenario_folder)
     damage = apply(site, MISSING_RUNTIME)
     figure(f"{MISSING_RUNTIME.name}: {damage}")
-    damage.assert_contained()
+    damage.assert_contained(MISSING_RUNTIME.code)
     damage.assert_unnoticed()
     assert damage.hosts == (inventory.group("kube_node")[0].name,)
-    (error,) = (line for line in site.last_log().splitlines() if line.startswith("[ERROR]") and "E2440" in line)
-    assert "nvidia" in error, "containerd's own reason"
+    assert "nvidia" in damage.errors, "containerd's own reason"

@@ -13,7 +13,7 @@ FLAG = [{"name": "event-ttl", "value": "2h"}]
 
 def unreachable(host: str) -> Change:
     """The host is part of the run, and its facts could not be gathered."""
-    return lambda made: (made.facts.pop(host), made.unreachable.add(host))
+    return both(lambda made: made.facts.pop(host), lambda made: made.unreachable.add(host))
 
 
 def limited_to_workers(made: World) -> None:
