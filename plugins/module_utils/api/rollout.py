@@ -88,6 +88,25 @@ def is_down(node: Json) -> bool:
     return ready.get("status") != "True" and not lacks_network
 
 
+def selects(pod_spec: Json, node: Json) -> bool:
+    """Whether a pod's nodeSelector and required node affinity match a node. Gt, Lt and matchFields always match."""
+    labels = node["metadata"].get("labels") or {}
+
+    def matches(expression: Json) -> bool:
+        exists, listed = expression["key"] in labels, labels.get(expression["key"]) in expression.get("values", ())
+        outcomes = {"In": listed, "NotIn": not listed, "Exists": exists, "DoesNotExist": not exists}
+        return outcomes.get(expression["operator"], True)
+
+    terms = _required_terms(pod_spec) or [{}]
+    has_affinity = any(all(map(matches, term.get("matchExpressions") or ())) for term in terms)
+    return has_affinity and (pod_spec.get("nodeSelector") or {}).items() <= labels.items()
+
+
+def _required_terms(pod_spec: Json) -> list[Json]:
+    affinity = (pod_spec.get("affinity") or {}).get("nodeAffinity") or {}
+    return (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []
+
+
 def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     """The workload with its pods. `kind` is DaemonSet or Deployment, in any case."""
     workload = kubectl.get(kind.lower(), name, namespace)
@@ -132,8 +151,7 @@ def _revision(item: Json) -> int:
 
 def _node(pod: Json) -> str:
     """Until it is scheduled, a DaemonSet's pod names its node only in its affinity."""
-    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
-    terms = (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []
+    terms = _required_terms(pod["spec"])
     named = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
     return str(pod["spec"].get("nodeName") or next(iter(named), ""))
 

@@ -104,9 +104,24 @@ class Transaction:
         if workload in record.workloads or result["spec"]["template"] == live["spec"]["template"]:
             return
         pods = rollout.observe(self.kubectl, workload.kind, workload.namespace, workload.name).pods
+        if workload.kind == rollout.DAEMON_SET:
+            self._refuse_eviction(result, {pod.node for pod in pods if pod.ready})
         if any(pod.ready for pod in pods):
             record.workloads.append(workload)
             record.unready[str(workload)] = [pod.node for pod in pods if not pod.ready]
+
+    def _refuse_eviction(self, daemon_set: Json, serving: set[str]) -> None:
+        """The controller deletes all pods on nodes that no longer match at once, whatever maxUnavailable says."""
+        spec, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"]["name"]
+        excluded = {node["metadata"]["name"] for node in self.kubectl.list("nodes") if not rollout.selects(spec, node)}
+        lost = sorted(serving & excluded)
+        if len(lost) > 1:
+            raise QuorumError(
+                "E2761",
+                f"the new nodeSelector or node affinity of DaemonSet {name} would delete its pods on {len(lost)} nodes "
+                f"at once ({', '.join(lost[:5])}), so nothing was changed",
+                "correct it, or label the nodes first; if this is intended, patch the DaemonSet with kubectl first",
+            )
 
     def _roll_out(self, desired: list[Json], results: list[Json], workloads: list[Reference]) -> list[str]:
         """DaemonSets go one after the other, or each would pick its own canary node.

@@ -19,20 +19,24 @@ from ..core.runner import Runner
 from . import apt, files
 from .configuration import HostConfig
 from .files import SeenFile, WantedFile
-from .kernel import KernelView
+from .kernel import KernelView, sysctl_path
 from .packages import Apt
 from .services import WantedService
 
 
 @dataclass(frozen=True)
 class Checkpoint:
-    """`modules` are kernel modules that were not loaded. `services` have to read the restored files."""
+    """`modules` are kernel modules that were not loaded. `services` have to read the restored files.
+
+    `probes` passed before the change. They have to pass again, however many runs that takes.
+    """
 
     files: Sequence[SeenFile] = ()
     sysctls: dict[str, str] = field(default_factory=dict)
     modules: Sequence[str] = ()
     packages: dict[str, str] = field(default_factory=dict)
     services: Sequence[WantedService] = ()
+    probes: Sequence[str] = ()
 
 
 def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
@@ -40,7 +44,7 @@ def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iter
     installed = apt.installed(runner, list(packages))
     return Checkpoint(
         [files.read(path) for path in planned.touched_paths],
-        {name: value for name in planned.touched_sysctls if (value := kernel.sysctl(name))},
+        {name: kernel.sysctl(name) for name in planned.touched_sysctls if kernel.disk.exists(sysctl_path(name))},
         planned.touched_modules,
         {name: package.version for name, package in installed.items() if package.whole},
         planned.known_services,
@@ -65,6 +69,7 @@ def load(disk: Disk) -> Checkpoint | None:
             stored["modules"],
             stored["packages"],
             [WantedService(**entry) for entry in stored["services"]],
+            stored["probes"],
         )
     except (ValueError, KeyError, TypeError) as error:
         fix = "delete it; the next run then applies the inventory without a rollback"
@@ -96,6 +101,8 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
             step()
         except QuorumError as error:
             errors.append(error)
+        except OSError as error:
+            errors.append(QuorumError("E2440", str(error)))
     if errors:
         raise errors[0]
 

@@ -9,9 +9,10 @@ cluster without DNS, or a site without a registry, needs no exception, and a bro
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
+from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.waiter import wait_until
@@ -40,6 +41,13 @@ def is_broken(probes: Sequence[Probe]) -> bool:
     return bool(failures([probe for probe in probes if probe.vital]))
 
 
+class Baseline(NamedTuple):
+    """The probes that pass before a change, and those that have to pass after it."""
+
+    passing: Sequence[Probe]
+    required: Sequence[Probe]
+
+
 @dataclass(frozen=True)
 class Change:
     """What a step does to the host. `commit` discards the checkpoint that `apply` has saved."""
@@ -60,18 +68,26 @@ class Rollout:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
-    def run(self, change: Change) -> list[str]:
-        """Make the change and return warnings. After a QuorumError the host is as before, unless it says otherwise."""
+    def baseline(self, owed: Collection[str] = ()) -> Baseline:
+        """Run the probes before a change. `owed` are those that passed before an earlier, unfinished change."""
         failed = failures(self.probes)
-        required = [probe for probe in self.probes if probe.name not in failed]
-        self._require_peers(required)
+        passing = [probe for probe in self.probes if probe.name not in failed]
+        return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in owed])
+
+    def run(self, change: Change, baseline: Baseline | None = None) -> list[str]:
+        """Make the change and return warnings. After a QuorumError the host is as before, unless it says otherwise."""
+        passing, required = baseline or self.baseline()
+        self._require_peers(passing)
         try:
             change.apply()
             self._verify(required, self.timeout)
         except QuorumError as error:
             raise self._roll_back(change, required, error) from error
+        except OSError as error:  # a full disk, or a read-only or immutable file
+            cause = QuorumError("E2440", str(error), "make the file writable or free some space, and run again")
+            raise self._roll_back(change, required, cause) from error
         change.commit()
-        return self.await_recovery([probe for probe in self.probes if probe.vital and probe.name in failed])
+        return self.await_recovery([probe for probe in self.probes if probe.vital and probe not in required])
 
     def _require_peers(self, passing: Sequence[Probe]) -> None:
         for name in (probe.name for probe in passing if self.peers.get(probe.name)):

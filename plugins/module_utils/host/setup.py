@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
 from ..core.errors import QuorumError
@@ -70,20 +71,23 @@ class Setup:
     def apply(self) -> None:
         """Make the change and verify it, or roll it back. The change of an interrupted run is rolled back first."""
         disk = self._kernel.disk
-        if checkpoint.load(disk):
+        interrupted = checkpoint.load(disk)
+        if interrupted:
             self._roll_back_interrupted_run()
         planned = self._plan()
         if not (planned.changes or self._installs):
             self.at_once()
             return
+        step = self._rollout(planned.touched_paths)
+        baseline = step.baseline(interrupted.probes if interrupted else ())
 
         def change() -> None:
-            checkpoint.save(disk, checkpoint.take(self._runner, self._kernel, planned, self._installs))
+            taken = checkpoint.take(self._runner, self._kernel, planned, self._installs)
+            checkpoint.save(disk, replace(taken, probes=[probe.name for probe in baseline.required]))
             install(self._apt, self._steps["packages"], self._proxy)
             self._configure(self._host)
 
-        step = self._rollout(planned.touched_paths)
-        self._warnings += step.run(rollout.Change(change, self._roll_back, partial(checkpoint.discard, disk)))
+        self._warnings += step.run(rollout.Change(change, self._roll_back, partial(checkpoint.discard, disk)), baseline)
         self._pull()
 
     def _roll_back_interrupted_run(self) -> None:

@@ -7,4 +7,4 @@ __host_rollout: "{{ __host_probes | combine(__container_runtime_probes if 'node_
 __host_staged: "{{ quorum_plan.rollout_order | select('in', ansible_play_hosts) }}"
 # Pairs of a host and its state, for the hosts that have something to change.
 __host_pending: >-
-  {{ __host_staged | zip(__host_staged | map('extract', hostvars, ['__host_setup', 'rollout'])) | selectattr(1) }}
+  {{ __host_staged | zip(__host_staged | map('extract', hostvars, '__host_setup') | map(attribute='rollout', default='')) | selectattr(1) }}

@@ -165,3 +165,29 @@ def test_one_module_at_a_time_uses_a_kubeconfig(tmp_path: Path) -> None:
         with exclusive(str(kubeconfig)), pytest.raises(BlockingIOError):
             fcntl.flock(other, fcntl.LOCK_EX | fcntl.LOCK_NB)
         fcntl.flock(other, fcntl.LOCK_EX | fcntl.LOCK_NB)
+
+
+def requires(**expression: object) -> Json:
+    terms = {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}
+    return {"affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}}
+
+
+@pytest.mark.parametrize(
+    ("placement", "refused"),
+    [
+        ({"nodeSelector": {"network": "cilium"}}, True),
+        (requires(key="network", operator="Exists"), True),
+        (requires(key="network", operator="In", values=["cilium"]), True),
+        (requires(key="network", operator="NotIn", values=["none"]), False),
+        (requires(key="network", operator="DoesNotExist"), False),
+    ],
+)
+def test_a_daemon_set_is_not_taken_off_several_nodes_at_once(placement: Json, refused: bool) -> None:
+    cluster, changed = Cluster(daemon_set("v1")), daemon_set("v2")
+    changed["spec"]["template"]["spec"].update(placement)
+    if refused:
+        with pytest.raises(QuorumError, match=r"E2761 .*n1, n2, n3"):
+            settle(cluster, [changed])
+    else:
+        settle(cluster, [changed])
+    assert (content(cluster) == content(Cluster(daemon_set("v1")))) is refused

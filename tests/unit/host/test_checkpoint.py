@@ -74,3 +74,16 @@ def test_a_damaged_checkpoint_is_not_taken_for_none(tmp_path):
     (tmp_path / HOST_CHECKPOINT.lstrip("/")).write_text("{")
     with pytest.raises(QuorumError, match="E2444"):
         checkpoint.load(disk)
+
+
+def test_a_sysctl_that_was_empty_is_restored(tmp_path):
+    ports = tmp_path / "proc/sys/net/ipv4/ip_local_reserved_ports"
+    ports.parent.mkdir(parents=True)
+    ports.write_text("\n")
+    kernel, runner = KernelView(str(tmp_path)), FakeRunner()
+    planned = HostConfig(runner, kernel, True)
+    planned.set_sysctls({"net.ipv4.ip_local_reserved_ports": "1024-65535", "net.absent": "1"})
+    checkpoint.save(kernel.disk, checkpoint.take(runner, kernel, planned, []))
+    ports.write_text("1024-65535\n")
+    restore(tmp_path, runner)
+    assert (ports.read_text(), (tmp_path / "proc/sys/net/absent").exists()) == ("\n", False)

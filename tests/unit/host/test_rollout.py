@@ -98,3 +98,11 @@ def test_the_last_healthy_one_of_several_is_not_changed(peers, changed):
     else:
         assert host.error().code == "E2441"
     assert ("apply" in host.steps) is changed
+
+
+def test_a_file_that_cannot_be_written_is_rolled_back_too():
+    def apply():
+        raise OSError(28, "No space left on device")
+
+    host = Host()
+    assert ("No space left" in host.error(apply=apply).seen, host.steps) == (True, ["undo", "commit"])

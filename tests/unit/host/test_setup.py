@@ -61,3 +61,15 @@ def test_the_run_after_a_killed_one_starts_from_the_last_good_state(tmp_path, co
     assert node.run("stage", "fatal")["rollout"] == "broken"
     assert node.run("apply", content)["changed"]
     assert (node.file.read_text(), node.checkpoint.exists()) == (after, False)
+
+
+def test_a_change_that_left_the_host_broken_is_not_accepted_by_later_runs(tmp_path):
+    node, seen = Node(tmp_path, "old"), set()
+
+    def crictl(_argv, _stdin):
+        seen.add(node.file.read_text())
+        return Result(int("bad" in seen))
+
+    node.runner = FakeRunner().on("crictl", crictl).on("journalctl")
+    assert [node.run("apply", "bad").get("code") for _run in range(3)] == ["E2442"] * 3
+    assert node.file.read_text() == "old"
