@@ -30,7 +30,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 PLUGINS = Path(__file__).resolve().parent / "connection"
 ANSWERS: dict[str, dict[str, Any]] = {
     "ping": {"changed": False, "ping": "pong"},
-    "host_setup": {"changed": False, "changes": [], "diff": []},
+    "host_setup": {"changed": False, "changes": [], "diff": [], "rollout": ""},
     "kube_lock": {"changed": False},
     "load_balancer_server": {"changed": False, "serves": True},
     "kube_apply": {"changed": False},

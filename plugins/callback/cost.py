@@ -80,7 +80,7 @@ class CallbackModule(CallbackBase):
 
     def _count(self, result: Any, ran: bool = True) -> None:
         """Count for the host that did the work, also if the task was delegated."""
-        host = result.task_fields.get("delegate_to") or result.host.get_name()
+        host = (result.task_fields.get("delegate_to") if ran else "") or result.host.get_name()
         local = host in LOCAL or result.task_fields.get("connection") == "local"
         self._cost.add(host, result.result, connected=ran and not local and needs_connection(result.task.action))
 

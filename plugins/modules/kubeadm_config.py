@@ -434,7 +434,7 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
         dropped = {name: one for name, one in manual_changes.find(running, kept, wanted).items() if name in changes}
         if dropped and not params["overwrite"]:
             seen = f"manual changes of static pod manifests would be dropped: {manual_changes.describe(dropped)}"
-            raise QuorumError("E2577", seen, f"add them to the inventory, or set {manual_changes.OVERWRITE}")
+            raise QuorumError("E2577", seen, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
     if not check_mode:
         make(changes, kept, drift.to_store(kept, wanted), host)
     return changes

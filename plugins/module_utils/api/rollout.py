@@ -239,7 +239,8 @@ class _Timers:
 def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Pod]) -> str:
     """The newest event of a pod that is not ready, else that of the object that cannot create pods."""
     events = kubectl.list("events", state.workload["metadata"]["namespace"])
-    for pod in waiting:
+    # Under anti-affinity a replica waits for its place until the one that is starting is ready, so that one goes first.
+    for pod in sorted(waiting, key=lambda pod: not pod.node):
         if event := pods.last_event(events, pod.item["metadata"]):
             return last_words.plain(f"{event} ({pod})")
     event = pods.last_event(events, state.owner["metadata"])

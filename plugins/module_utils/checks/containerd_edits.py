@@ -16,15 +16,18 @@ from .findings import Finding
 
 
 def manual_changes(context: Context) -> Iterator[Finding]:
-    """The first run on a cluster that was built otherwise has a check of its own, E1050."""
+    """The first run on a cluster that was built otherwise has a check of its own, E1050.
+
+    While a restore rebuilds all control planes, the containerd of workers is left as it is.
+    """
     for host, own in context.found(context.inventory.nodes if context.purpose in (BUILD, UPGRADE) else ()):
-        if context.purpose == BUILD and own.state == COMPLETE and not own.managed:
+        if context.purpose == BUILD and own.state == COMPLETE and not (own.managed and context.existing()):
             continue
         config = context.inventory.mapping("kube_containerd_config", host)
         lost = containerd_edits.dropped(mapping(own.theirs, "containerd_edits"), config)
         if lost:
             wrong = f"has manual changes that this run would remove: {', '.join(containerd_edits.names(lost))}"
-            fix = f"move them to {containerd_edits.DROP_INS}, or add `kube_containerd_config: {json.dumps(lost)}`"
+            fix = f"move them to {containerd_edits.DROP_INS}, or merge `{json.dumps(lost)}` into kube_containerd_config"
             yield Finding("1090", theirs.CONTAINERD, "", wrong, fix, host)
 
 

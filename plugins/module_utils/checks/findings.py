@@ -52,6 +52,8 @@ class Finding:
     def __str__(self) -> str:
         what = " ".join(part for part in (self.seen, self.wrong) if part)
         way_out = f", or set {self.override}: true" if self.override else ""
+        if self.override == "kube_overwrite_manual_changes":  # E0915 refuses it in a file
+            way_out = f", or run with -e {self.override}=true"
         line = f"{self.severity}{self.code} {self.place}: {what}. Fix: {self.fix}{way_out}. {self.waived}"
         return " ".join(line.split())
 

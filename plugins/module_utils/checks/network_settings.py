@@ -71,7 +71,7 @@ def calico(inventory: Inventory) -> Iterator[Finding]:
 def cilium(inventory: Inventory) -> Iterator[Finding]:
     """The chart renders only after kubeadm init, so what it rejects or what cannot work is reported here."""
     if inventory.text("kube_network_plugin") == "cilium":
-        for check in (_rejected, _services, _api_address, _pod_addresses):
+        for check in (_rejected, _agent, _services, _api_address, _pod_addresses):
             yield from check(inventory)
 
 
@@ -105,6 +105,11 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
         if masquerades and not cilium_value(inventory, f"ipv{family}NativeRoutingCIDR"):
             key = f"ipv{family}NativeRoutingCIDR"
             yield _finding(inventory, "0453", "routingMode", f"needs {key}", f"give it {key}: {cidr}")
+
+
+def _agent(inventory: Inventory) -> Iterator[Finding]:
+    if as_text(cilium_value(inventory, "agent", True)) == "false":
+        yield _finding(inventory, "0454", "agent", "leaves all nodes without a CNI", "delete this value")
 
 
 def _services(inventory: Inventory) -> Iterator[Finding]:

@@ -1,90 +1,123 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Runtimes and imports that somebody added to containerd's config.toml, such as the NVIDIA Container Toolkit; pure.
+"""Settings that somebody added to containerd's config.toml, such as the NVIDIA Container Toolkit's runtime; pure.
 
-The file records in a comment which of them came from the inventory. All others are manual changes. Hosts have no TOML
-parser, so this reads what tools write: tables, and one ``key = value`` for each setting.
+The file has the checksum of what the role wrote. If that no longer matches, the settings that workloads depend on count
+as manual: runtimes, storage, registries and imports. Tools also write hundreds of defaults, which are ignored. Hosts
+have no TOML parser, so this reads what tools and manuals write: tables, and ``key = value``.
 """
 
 from __future__ import annotations
 
+import hashlib
 import json
 import re
 from collections.abc import Iterator, Mapping
+from fnmatch import fnmatchcase
 from typing import Any
 
 from ..core.module import Json
 
+Path = tuple[str, ...]
+
 DROP_INS = "/etc/containerd/conf.d/*.toml"
-RUNTIME_PLUGIN = "io.containerd.cri.v1.runtime"
-_RECORD = re.compile(r"^# Runtimes and imports from the inventory: (\[.*\])$", re.MULTILINE)
+HIDDEN = "(hidden)"
+_RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
+_IMAGES = ("plugins", "io.containerd.cri.v1.images")
+_VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
+# Where a setting is, and its values that need no line in the inventory. The first match counts; * is any name.
+_WATCHED: Mapping[Path, tuple[object, ...] | None] = {
+    ("root",): ("/var/lib/containerd",),
+    ("state",): ("/run/containerd",),
+    (*_IMAGES, "snapshotter"): ("overlayfs",),
+    (*_IMAGES, "registry", "configs", "*"): (),
+    (*_RUNTIME, "default_runtime_name"): ("runc",),
+    (*_RUNTIME, "runtimes", "runc", "options", "BinaryName"): ("", "runc"),
+    (*_RUNTIME, "runtimes", "runc"): None,
+    (*_RUNTIME, "runtimes", "*"): (),
+}
+_CHECKSUM = re.compile(r"^# SHA-256 of the rest of this file, as it was written: (\w+)\n", re.MULTILINE)
 _KEY_PART = re.compile(r"\"([^\"]*)\"|'([^']*)'|([\w-]+)")
 _STRING = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'[^']*'")
-_STATEMENT = re.compile(
-    r"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|(?P<key>[\w\"'. -]+?)[ \t]*=[ \t]*"
-    rf"(?P<value>\[(?:{_STRING.pattern}|[^\]\"'])*\]|{_STRING.pattern}|[\w.+-]+))",
-    re.MULTILINE,
-)
+_INSIDE = rf"(?:{_STRING.pattern}|[^\]}}\"'])*"
+_PAIR = rf"(?P<key>[\w\"'. -]+?)[ \t]*=[ \t]*(?P<value>\[{_INSIDE}\]|\{{{_INSIDE}\}}|{_STRING.pattern}|[\w.+-]+)"
+_STATEMENT = re.compile(rf"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|{_PAIR})", re.MULTILINE)
 
 
 def manual(text: str) -> Json:
-    """The settings of the file that the inventory did not have, in the form of `kube_containerd_config`."""
-    record = _RECORD.search(text)
-    managed = {"runc", DROP_INS, "/etc/containerd/config.toml", *(_value(record[1]) if record else ())}
+    """The manual settings of the file, in the form of `kube_containerd_config`. Credentials are left out."""
+    checksum = _CHECKSUM.search(text)
+    if checksum and hashlib.sha256(text[checksum.end() :].strip().encode()).hexdigest() == checksum[1]:
+        return {}
     found: Json = {}
     for path, value in _settings(text):
-        # Version 2 of the format has the same table in another plugin.
-        below = path[3:] if path[:1] == ("plugins",) and path[2:3] == ("containerd",) else ()
-        if path == ("imports",) and isinstance(value, list) and set(value) - managed:
-            found["imports"] = [pattern for pattern in value if pattern not in managed]
-        elif (below[:1] == ("runtimes",) and len(below) > 2 and below[1] not in managed) or (
-            below == ("default_runtime_name",) and value not in managed
-        ):
-            _put(found, ("plugins", RUNTIME_PLUGIN, "containerd", *below), value)
+        if path == ("imports",) and isinstance(value, list):
+            others = [pattern for pattern in value if pattern not in (DROP_INS, "/etc/containerd/config.toml")]
+            found.update({"imports": others} if others else {})
+        for pattern, defaults in _WATCHED.items():
+            if len(path) >= len(pattern) and all(map(fnmatchcase, path, pattern)):
+                if defaults is not None and value not in defaults:
+                    _put(found, path, HIDDEN if path[-2:-1] == ("auth",) else value)
+                break
     return found
 
 
 def dropped(edits: Mapping[str, Any], config: Mapping[str, Any]) -> Json:
     """The part of `manual`'s result that is lost if the file is written with this `kube_containerd_config`."""
+    wanted = {path for path, _value in _leaves(config)}
+    units = {_unit(path) for path in map(_in_version_3, wanted)}
     found: Json = {}
-    imports = [pattern for pattern in edits.get("imports", ()) if pattern not in (config.get("imports") or ())]
-    if imports:
-        found["imports"] = imports
-    edited, wanted = _runtime_table(edits), _runtime_table(config)
-    table = ("plugins", RUNTIME_PLUGIN, "containerd")
-    if "default_runtime_name" in edited and "default_runtime_name" not in wanted:
-        _put(found, (*table, "default_runtime_name"), edited["default_runtime_name"])
-    for name, settings in edited.get("runtimes", {}).items():
-        if name not in (wanted.get("runtimes") or {}):
-            _put(found, (*table, "runtimes", name), settings)
+    for path, value in _leaves(edits):
+        if path == ("imports",):
+            others = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
+            found.update({"imports": others} if others else {})
+        elif _unit(path) not in units:
+            _put(found, path, value)
     return found
 
 
 def names(edits: Mapping[str, Any]) -> list[str]:
-    """What these settings are, for a message."""
-    table = _runtime_table(edits)
-    default = [f"default runtime {table['default_runtime_name']}"] if "default_runtime_name" in table else []
-    runtimes = [f"runtime {name}" for name in table.get("runtimes", ())]
-    return [*runtimes, *default, *(f"import {pattern}" for pattern in edits.get("imports", ()))]
+    """These settings for a message: ``runtimes.nvidia``, ``root``."""
+    units = dict.fromkeys(_unit(path) for path, _value in _leaves(edits))
+    return [".".join(one[len(_RUNTIME) :] if one[:3] == _RUNTIME else one[2:] or one) for one in units]
 
 
-def _runtime_table(config: Mapping[str, Any]) -> Mapping[str, Any]:
-    table: Any = config
-    for key in ("plugins", RUNTIME_PLUGIN, "containerd"):
-        table = table.get(key) if isinstance(table, Mapping) else None
-    return table if isinstance(table, Mapping) else {}
+def _unit(path: Path) -> Path:
+    """The setting that a value belongs to. A runtime or a registry counts as one setting."""
+    patterns = (one for one in _WATCHED if len(path) >= len(one) and all(map(fnmatchcase, path, one)))
+    return path[: len(next(patterns, path))]
 
 
-def _settings(text: str) -> Iterator[tuple[tuple[str, ...], Any]]:
-    table: tuple[str, ...] = ()
+def _in_version_3(path: Path) -> Path:
+    """Version 2 of the format has one plugin for runtimes and images."""
+    if path[:2] != _VERSION_2:
+        return path
+    if path[2:3] == ("registry",) or path[2:] == ("containerd", "snapshotter"):
+        return (*_IMAGES, *(path[3:] if path[2] == "containerd" else path[2:]))
+    return (*_RUNTIME[:2], *path[2:])
+
+
+def _leaves(table: Mapping[str, Any], prefix: Path = ()) -> Iterator[tuple[Path, Any]]:
+    for key, value in table.items():
+        if isinstance(value, Mapping):
+            yield from _leaves(value, (*prefix, key))
+        else:
+            yield (*prefix, key), value
+
+
+def _settings(text: str) -> Iterator[tuple[Path, Any]]:
+    table: Path = ()
     for statement in _STATEMENT.finditer(text):
         if statement["table"]:
             table = _path(statement["table"])
-        else:
-            yield (*table, *_path(statement["key"])), _value(statement["value"])
+            continue
+        key, value = (*table, *_path(statement["key"])), statement["value"]
+        inline = re.finditer(_PAIR, value[1:-1]) if value.startswith("{") else None
+        for path, item in [((*key, *_path(one["key"])), one["value"]) for one in inline] if inline else [(key, value)]:
+            yield _in_version_3(path), _value(item)
 
 
-def _path(dotted: str) -> tuple[str, ...]:
+def _path(dotted: str) -> Path:
     return tuple("".join(groups) for groups in _KEY_PART.findall(dotted))
 
 
@@ -98,7 +131,7 @@ def _value(text: str) -> Any:
         return text.strip("'\"")
 
 
-def _put(target: Json, path: tuple[str, ...], value: Any) -> None:
+def _put(target: Json, path: Path, value: Any) -> None:
     for key in path[:-1]:
         target = target.setdefault(key, {})
     target[path[-1]] = value

@@ -21,7 +21,11 @@ from ..core.errors import QuorumError
 
 _LOGIN = re.compile(r"(?<=://)[^/\s]+(?=@)")
 # Credentials in containerd's configuration, also where a log has the file's text with escapes.
-_CREDENTIAL = re.compile(r"""(\b(?:password|auth|identitytoken|authorization)["']?\s*=\s*)(?:(?!\\n).)+""", re.I)
+_CREDENTIAL = re.compile(
+    r"""((?:password|token|authorization|api.?key|\bauth)["']?[ \t]*=[ \t]*)"""
+    r"""(?:\[[^\]]*\]|"{3}[\s\S]*?"{3}|(?:(?!\\n).)+)""",
+    re.IGNORECASE,
+)
 
 
 @dataclass(frozen=True)

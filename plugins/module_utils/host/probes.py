@@ -59,6 +59,8 @@ def of_host(runner: Runner, disk: Disk, rollout: Json, changed: Sequence[str]) -
         found.append(_timeless("pod sandbox", partial(sandbox, runner, crictl, pod_probe.possible(disk))))
         if rollout["image"] and any(path.startswith("/etc/containerd/") for path in changed):
             found.append(_timeless("image pull", partial(pull, runner, crictl, rollout["image"])))
+        if rollout["node_name"]:
+            found.append(_timeless("running pods", partial(keeps_pods, runner, crictl, set())))
     if rollout["load_balancer"]:
         found.append(_timeless(HAPROXY, partial(haproxy, disk), vital=True))
         if disk.exists(balancer_files.KEEPALIVED):
@@ -100,6 +102,18 @@ def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
     if started.ok:
         runner.run([*crictl, "rmp", "--force", started.stdout.strip()], timeout=30)
     return "" if started.ok else last_words.plain(started.reason())
+
+
+def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
+    """The runtime still knows pods that it had `before`, which the first call fills. Another `root` orphans them."""
+    listed = runner.run([*crictl, "pods", "--quiet"], timeout=15)
+    if not listed.ok:
+        return listed.reason()
+    now = set(listed.stdout.split())
+    if before and not before & now:
+        return f"containerd has lost all {len(before)} pods; reset the node before you move its storage"
+    before.update(() if before else now)
+    return ""
 
 
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:

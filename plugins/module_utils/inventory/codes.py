@@ -149,7 +149,7 @@ CATALOGUE: dict[str, Entry] = {
     "0451": _error("The cluster has a Calico that was installed in another way."),
     "0452": _error("Calico's pool of addresses has another encapsulation than the inventory."),
     "0453": _error("Cilium's chart rejects a value."),
-    "0454": _error("Cilium's values cannot work in a cluster without kube-proxy."),
+    "0454": _error("With these values Cilium would not serve pods or Services."),
     "0455": _warning("Cilium's values contradict the pod CIDR or the API endpoint of the inventory."),
     "0456": _error("Calico has no such IP autodetection method."),
     "0460": _error("There is no add-on of this name."),

@@ -202,10 +202,10 @@ def component_settings(cluster: Json, name: str) -> list[str]:
     path = COMPONENTS[name]
     volumes = (
         mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly"))
-        for one in _records(cluster, (*path, VOLUMES))
+        for one in records(cluster, (*path, VOLUMES))
     )
     servers = [str(url) for url in _list(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
-    flags = list(flag_lines(_records(cluster, (*path, ARGUMENTS))))
+    flags = list(flag_lines(records(cluster, (*path, ARGUMENTS))))
     found = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
     return [*flags, *volumes, *found]
 
@@ -350,7 +350,7 @@ def same(have: Any, want: Any) -> bool:
     return have == want or not (have or want) or (seconds(want) is not None and seconds(have) == seconds(want))
 
 
-def _records(data: Json, path: Sequence[str]) -> list[Mapping[str, Any]]:
+def records(data: Json, path: Sequence[str]) -> list[Mapping[str, Any]]:
     return [one for one in _list(data, path) if isinstance(one, Mapping)]
 
 

@@ -62,7 +62,7 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str)
     own = kept_containerd(inventory, facts, host)
     if own:
         return f"{own.line}.*"
-    for other in inventory.control_planes:
+    for other in (*inventory.control_planes, *inventory.workers):  # workers: after the loss of all control planes
         found = kept_containerd(inventory, facts, other)
         if found and facts[other].state == COMPLETE and not versions.containerd_ended(found, inventory.today):
             return f"{found.line}.*"

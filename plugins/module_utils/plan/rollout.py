@@ -36,12 +36,24 @@ class Rollout:
     def step(self, host: str) -> str:
         """What host_setup does while all hosts are prepared.
 
-        keepalived ignores a peer with other virtual IPs. So while the endpoint moves, all of them change together.
+        Some changes cannot go host by host. keepalived ignores a peer with other virtual IPs or another router ID, so
+        all of them change together. After the loss of all control planes, no host works until init is done.
         """
         if not self.in_service(host):
             return "none"
-        together = host in self.moving and host in self.inventory.load_balancers and self.inventory.text("kube_api_vip")
-        return "apply" if together else "stage"
+        return "apply" if self.is_recovering or self._changes_vrrp(host) else "stage"
+
+    @cached_property
+    def is_recovering(self) -> bool:
+        """Whether workers are left of a cluster that has lost all control planes."""
+        states = (self.facts[host].state for host in self.inventory.control_planes if host in self.facts)
+        return self._has_nodes and COMPLETE not in states
+
+    def _changes_vrrp(self, host: str) -> bool:
+        if host not in self.inventory.load_balancers or not self.inventory.text("kube_api_vip"):
+            return False
+        router_id = self.facts[host].load_balancer.get("router_id")
+        return host in self.moving or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
 
     def order(self) -> list[str]:
         """Workers, load balancers, control planes. The holder of the virtual IP is the last of its kind."""
@@ -54,7 +66,7 @@ class Rollout:
     def host(self, host: str) -> dict[str, object]:
         """The step of a host, its tier, and the options for its probes."""
         if not self.in_service(host):
-            return {"step": "none", "tier": "", "probes": {}}
+            return {"step": "none", "tier": "", "probes": {}, "keeps_runtime": False}
         probes: dict[str, object] = {"load_balancer": host in self.balancers}
         if self.facts[host].state == COMPLETE:
             probes.update(node_name=self.inventory.node_name(host), services=self._services)
@@ -62,7 +74,9 @@ class Rollout:
             probes.update(api_server=self._api_servers[host], api_server_peers=_others(self._api_servers, host))
         if host in self._load_balancers and self.step(host) == "stage":
             probes["load_balancer_peers"] = _others(self._load_balancers, host)
-        return {"step": self.step(host), "tier": self._tier(host), "probes": probes}
+        # A restore neither stops for manual changes of a worker's containerd, nor discards them.
+        keeps_runtime = self.is_recovering and self.facts[host].state == COMPLETE
+        return {"step": self.step(host), "tier": self._tier(host), "probes": probes, "keeps_runtime": keeps_runtime}
 
     @cached_property
     def _has_nodes(self) -> bool:

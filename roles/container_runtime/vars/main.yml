@@ -19,14 +19,7 @@ __container_runtime_base_config:
 __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_runtime_config.imports | default([], true)) | unique }}"
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
-# What the file has beside these is a manual change (host/containerd_edits.py).
-__container_runtime_record: "# Runtimes and imports from the inventory: {{ __container_runtime_managed | to_json }}"
-__container_runtime_managed: >-
-  {{ (__container_runtime_tables | map(attribute='runtimes', default={}) | map('list') | flatten
-      + __container_runtime_tables | map(attribute='default_runtime_name', default='') | select | list
-      + container_runtime_config.imports | default([], true)) | unique }}
-__container_runtime_tables: >-
-  {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.containerd', default={}) }}
+__container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
 # Passwords and tokens of registries.
 __container_runtime_secrets: >-
   {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
@@ -44,8 +37,8 @@ __container_runtime_files:
     validate: [containerd, --config, "%s", config, dump]
     content: |
       {{ __container_runtime_head }}
-      {{ __container_runtime_record }}
-      {{ __container_runtime_config | quorum.kubernetes.to_toml }}
+      # SHA-256 of the rest of this file, as it was written: {{ __container_runtime_toml | trim | hash('sha256') }}
+      {{ __container_runtime_toml }}
   - path: /etc/crictl.yaml
     content: |
       {{ __container_runtime_head }}

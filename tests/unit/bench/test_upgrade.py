@@ -11,6 +11,7 @@ from types import SimpleNamespace
 import pytest
 
 from bench import upgrade
+from lab.sources import DEFAULT_KUBERNETES as VERSION
 from tests.support.inventory import parse_inventory
 
 GROUPS = {"kube_control_plane": ["cp1", "cp2"], "kube_node": ["w1"]}
@@ -29,8 +30,8 @@ def scripts(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
 
 def test_every_node_goes_through_the_documented_steps_before_the_next(scripts: list[tuple[str, str]]) -> None:
     expected = []
-    for host, command in (("cp1", "upgrade apply --yes v1.37.1"), ("cp2", "upgrade node"), ("w1", "upgrade node")):
-        expected += [(host, "'kubeadm=1.37.1-*'"), (host, f"kubeadm {command} "), ("cp1", f" drain {host} ")]
+    for host, command in (("cp1", f"upgrade apply --yes v{VERSION}"), ("cp2", "upgrade node"), ("w1", "upgrade node")):
+        expected += [(host, f"'kubeadm={VERSION}-*'"), (host, f"kubeadm {command} "), ("cp1", f" drain {host} ")]
         expected += [(host, "restart kubelet"), ("cp1", f" node/{host}"), ("cp1", f" uncordon {host}")]
     assert [host for host, _script in scripts] == [host for host, _words in expected]
     assert [words for (_, words), (_, script) in zip(expected, scripts, strict=True) if words not in script] == []

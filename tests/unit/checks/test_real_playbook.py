@@ -471,7 +471,8 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
     site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))  # so that every playbook ends there
     assert site.run() == 2
     asks = {
-        "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin"],
+        "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin", "kube_overwrite_manual_changes"],
+        "upgrade": ["kube_overwrite_manual_changes"],
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "restore": ["kube_confirm_restore", "restore_confirm"],
     }

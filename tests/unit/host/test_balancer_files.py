@@ -29,6 +29,7 @@ def test_what_the_role_wrote_is_read_back(tmp_path: Path) -> None:
     assert balancer_files.read(host.disk) == {
         "binds": ["[::]:6443", "*:7443"],
         "addresses": ["10.0.0.9/24 dev eth0", "10.0.0.10/24 dev eth0"],
+        "router_id": 51,
     }
 
 

@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
+import hashlib
+
+import jinja2
 import pytest
 import tomllib
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import containerd_edits as edits
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import toml
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
+from tools.collection_link import ROOT
+
+RUNTIMES = 'plugins."io.containerd.cri.v1.runtime".containerd.runtimes'
 NVIDIA = """
 imports = ['/opt/gpu/*.toml']
 [plugins]
@@ -24,27 +31,49 @@ imports = ['/opt/gpu/*.toml']
 
 
 def written(config):
-    """The record and the settings of the file that the role writes."""
-    record, settings = render(
-        "container_runtime",
-        "[__container_runtime_record, __container_runtime_config]",
-        container_runtime_config=config,
-    )
-    return f"{record}\n{toml.dump(settings)}"
+    """The file as the role writes it. `render` does not have the filter to_toml."""
+    variables = load(ROOT / "roles/container_runtime/vars/main.yml")
+    template = variables["__container_runtime_files"][0]["content"]
+    environment = jinja2.Environment()
+    environment.filters["hash"] = lambda text, name: hashlib.new(name, text.encode()).hexdigest()
+    settings = toml.dump(render("container_runtime", "__container_runtime_config", container_runtime_config=config))
+    return environment.from_string(template).render(__container_runtime_head="#", __container_runtime_toml=settings)
 
 
 def test_manual_settings_are_read_as_toml_means_them():
     assert edits.manual(NVIDIA) == tomllib.loads(NVIDIA)
-    assert edits.names(edits.manual(NVIDIA)) == ["runtime nvidia", "default runtime nvidia", "import /opt/gpu/*.toml"]
+    assert edits.names(edits.manual(NVIDIA)) == ["imports", "default_runtime_name", "runtimes.nvidia"]
 
 
 def test_version_2_of_the_format_is_translated():
     assert edits.manual(NVIDIA.replace("cri.v1.runtime", "grpc.v1.cri")) == tomllib.loads(NVIDIA)
+    zfs = edits.manual('[plugins."io.containerd.grpc.v1.cri".containerd]\nsnapshotter = "zfs"')
+    assert zfs == {"plugins": {"io.containerd.cri.v1.images": {"snapshotter": "zfs"}}}
 
 
-@pytest.mark.parametrize("config", [{}, tomllib.loads(NVIDIA), tomllib.loads(NVIDIA.partition("# for all pods")[0])])
-def test_nothing_that_the_role_wrote_is_manual(config):
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ('root = "/data/containerd"', "root"),
+        (f'[{RUNTIMES}.runc.options]\nBinaryName = "/usr/bin/crun"', "runtimes.runc.options.BinaryName"),
+        (f'[{RUNTIMES}.kata]\nruntime_type = "kata"\noptions = {{ ConfigPath = "/a", N = 1 }}', "runtimes.kata"),
+    ],
+)
+def test_what_workloads_depend_on_is_manual(text, name):
+    found = edits.manual(text)
+    assert (found, edits.names(found)) == (tomllib.loads(text), [name])
+
+
+def test_defaults_are_not():
+    text = f'root = "/var/lib/containerd"\noom_score = 0\n[{RUNTIMES}.runc.options]\nBinaryName = ""\nIoUid = 0'
+    assert edits.manual(text) == {}
+
+
+@pytest.mark.parametrize("config", [{}, tomllib.loads(NVIDIA)])
+def test_nothing_that_the_role_wrote_is_manual_but_an_addition_is(config):
     assert edits.manual(written(config)) == {}
+    edited = edits.manual(f'{written(config)}\n[{RUNTIMES}.kata]\nruntime_type = "kata"')
+    assert edits.names(edits.dropped(edited, config)) == ["runtimes.kata"]
 
 
 def test_the_proposed_inventory_keeps_everything():
@@ -52,6 +81,7 @@ def test_the_proposed_inventory_keeps_everything():
     assert (edits.dropped(found, {}), edits.dropped(found, found)) == (found, {})
 
 
-def test_credentials_are_never_a_fact():
+def test_a_registry_is_named_and_its_credentials_are_never_a_fact():
     auth = '[plugins."io.containerd.cri.v1.images".registry.configs."r.example.com".auth]\npassword = "hunter2"\n'
-    assert edits.manual(auth) == {}
+    assert edits.names(edits.manual(auth)) == ["registry.configs.r.example.com"]
+    assert "hunter2" not in str(edits.manual(auth))

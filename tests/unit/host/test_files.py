@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import SeenFile, WantedFile
 
 UNKNOWN = "nobody-of-this-name"
 
@@ -61,3 +61,19 @@ def test_the_old_content_stays_where_the_new_one_cannot_be_settled(tmp_path: Pat
 )
 def test_what_serves_others_is_known_by_how_a_line_begins(content: str, others: bool) -> None:
     assert host_files.serves_others(content, "frontend|backend (?!kube_api)") is others
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        'password = "hunter2"',
+        'identitytoken="hunter2"',
+        'X-Api-Key = [\n "hunter2",\n]',
+        'password = """\nhunter2\n"""',
+    ],
+)
+def test_credentials_of_a_registry_are_not_in_a_diff(setting):
+    diff = host_files.diff_of(
+        WantedFile("/config.toml", "root = 1\n"), SeenFile("/config.toml", f"{setting}\nroot = 2\n")
+    )
+    assert ("hunter2" in diff["before"], "root = 2" in diff["before"]) == (False, True)

@@ -68,3 +68,8 @@ def test_the_registry_is_only_probed_if_containerd_changes(tmp_path, path, pulls
     rollout = {name: spec["default"] for name, spec in options.ROLLOUT.items()} | {"cri_socket": "s", "image": "pause"}
     names = [probe.name for probe in probes.of_host(FakeRunner(), Disk(str(tmp_path)), rollout, [path])]
     assert ("image pull" in names) is pulls
+
+
+def test_a_runtime_that_forgot_all_pods_fails_even_if_it_has_new_ones():
+    runner, before = FakeRunner().on("pods", *(Result(0, ids) for ids in ("a b", "b c", "c d", "a"))), set()
+    assert [bool(probes.keeps_pods(runner, ["crictl"], before)) for _call in range(4)] == [False, False, True, False]

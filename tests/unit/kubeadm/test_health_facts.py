@@ -201,7 +201,8 @@ def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.Monk
     monkeypatch.setattr(health_facts.cluster_facts, "etcd", lambda _manifest: {"members": []})
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     failed = health_facts.gather(runner, Host(tmp_path).control_plane().disk, Asked([]))["failed"]
-    assert {name for name in failed if "Unauthorized" in failed[name]} == {"objects", "missing", "waiting", "refused"}
+    queries = {"objects", "missing", "waiting", "refused", "unmanaged_cni", "configuration"}
+    assert {name for name in failed if "Unauthorized" in failed[name]} == queries
 
 
 def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> None:

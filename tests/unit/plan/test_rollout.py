@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import EDITED
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import bare, behind_a_vip, living, world
 
 
@@ -45,3 +47,20 @@ def test_a_new_load_balancer_starts_keepalived_after_its_peers_know_it():
 def test_keepalived_changes_everywhere_at_once_while_the_virtual_ip_moves():
     found = rollouts(living().set("kube_api_vip", "10.0.0.101"))
     assert [found[host]["step"] for host in ("lb1", "lb2", "w1")] == ["apply", "apply", "stage"]
+
+
+def test_so_it_does_for_another_router_id():
+    made = living()
+    for host in ("lb1", "lb2"):
+        made.facts[host]["load_balancer"]["router_id"] = made.inventory.number("kube_api_vip_router_id")
+    assert rollouts(made)["lb1"]["step"] == "stage"
+    assert rollouts(made.set("kube_api_vip_router_id", 99))["lb1"]["step"] == "apply"
+
+
+def test_a_restore_without_control_planes_neither_waits_for_workers_nor_touches_their_runtime():
+    made = living()
+    EDITED(made)
+    reset("cp1", "cp2", "cp3")(made)
+    assert (rollouts(made)["w1"]["step"], rollouts(made)["w1"]["keeps_runtime"]) == ("apply", True)
+    assert "1090" not in {finding.code for finding in made.check().findings}
+    assert rollouts(living())["w1"]["keeps_runtime"] is False

@@ -37,7 +37,7 @@ WITHOUT_TESTS = {
 }
 
 #: Tests of a whole room.
-OF_A_ROOM = {f"checks/{name}" for name in ("advice", "good", "limited", "properties", "table")}
+OF_A_ROOM = {f"checks/{name}" for name in ("advice", "good", "limited", "manifests", "properties", "table")}
 OF_A_ROOM |= {f"checks/{name}" for name in ("other_inventories", "real_playbook", "real_values")}
 
 

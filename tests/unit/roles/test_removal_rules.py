@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import HOST_CHECKPOINT
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_removal
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
@@ -134,7 +135,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     assert [service["name"] for one in asked for service in one["services"]] == programs
     for one, program in zip(asked, programs):
         assert [theirs["path"] for theirs in one["theirs"]] == one["absent"][:1]
-        assert all(path.startswith(f"/etc/{program}/") for path in one["absent"])
+        assert all(path.startswith(f"/etc/{program}/") for path in one["absent"] if path != HOST_CHECKPOINT)
 
 
 def test_the_kubeconfig_goes_with_the_whole_cluster_only_and_never_a_folder(tmp_path: Path) -> None:

@@ -9,13 +9,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living
 
-RUNTIMES = {"runtimes": {"nvidia": {"runtime_type": "io.containerd.runc.v2"}}}
+RUNTIMES = {"runtimes": {"nvidia": {"runtime_type": "io.containerd.runc.v2", "options": {"SystemdCgroup": True}}}}
 GPU = {"plugins": {"io.containerd.cri.v1.runtime": {"containerd": RUNTIMES}}}
 EDITED = fact("w1", "theirs", "containerd_edits", GPU)
 KEPT = value("kube_containerd_config", GPU, "w1")
 
 WRONG = [
-    Case("1090", EDITED, "w1 /etc/containerd/config.toml", "runtime nvidia", living, fix=KEPT),
+    Case("1090", EDITED, "w1 /etc/containerd/config.toml", "runtimes.nvidia", living, fix=KEPT),
     Case("1090", EDITED, "w1 /etc/containerd/config.toml", "kube_containerd_config", upgrading, fix=KEPT),
 ]
 

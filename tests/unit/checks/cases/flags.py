@@ -243,7 +243,7 @@ RIGHT: dict[str, Callable[[], World]] = {
         CONF, {"controllerManager": {"extraArgs": line("node-cidr-mask-size=24 cluster-cidr=10.244.0.0/16")}}
     ),
     "a pod network with its own IPAM": lambda: (
-        world().set("kube_network_plugin", "calico").set(MANAGER, line("allocate-node-cidrs=false"))
+        world().set("kube_network_plugin", "none").set(MANAGER, line("allocate-node-cidrs=false"))
     ),
     "flags that kubeadm leaves alone": lambda: world().set(
         "kube_apiserver_extra_args", [{"name": "v", "value": 4}, {"name": "etcd-prefix", "value": "/registry"}]

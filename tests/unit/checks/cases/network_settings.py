@@ -41,6 +41,7 @@ WRONG = [
     wrong("0453", "ipv4NativeRoutingCIDR: 10.244.0.0/16", {"routingMode": "native"}),
     wrong("0454", "kubeProxyReplacement: false", {"kubeProxyReplacement": False}, without_kube_proxy),
     wrong("0454", 'kubeProxyReplacement: "false"', {"kubeProxyReplacement": "false"}, without_kube_proxy),
+    wrong("0454", "agent: false", {"agent": False}, without_kube_proxy),
     wrong("0454", 'k8sServiceHost: ""', {"k8sServiceHost": ""}, without_kube_proxy),
     wrong(
         "0455",

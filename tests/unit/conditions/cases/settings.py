@@ -55,7 +55,11 @@ CASES = (
     Case("InventoryAgrees", "", "the cluster does not have: + maxPods: 60", want(configuration(60)), WARNING),
     Case("InventoryAgrees", "cp2", "kube-scheduler does not run with the settings", want(WORDY, WORDY), WARNING),
     Case(
-        "InventoryAgrees", "w1", "runtime nvidia", lambda world: world.facts["w1"].update(containerd_edits=GPU), WARNING
+        "InventoryAgrees",
+        "w1",
+        "runtimes.nvidia",
+        lambda world: world.facts["w1"].update(containerd_edits=GPU),
+        WARNING,
     ),
     Case("InventoryAgrees", "", "does not have the node w9", join, WARNING),
     Case(
