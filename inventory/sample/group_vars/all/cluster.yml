@@ -1,28 +1,26 @@
 ---
-# The decisions of a cluster. Everything else has a default: see docs/variables.md.
+# The main settings of a cluster. Only kube_version is required; docs/variables.md lists all of them.
 
-# What is built
-kube_version: 1.37.1
+kube_version: 1.37.3
 kube_cluster_name: kubernetes
 
-# How the API is reached: an address that moves between the load balancer hosts,
+# The API endpoint: a virtual IP that keepalived moves between the load balancer hosts. Most cloud networks do not
+# deliver such an address. There, remove kube_api_vip and the load balancer hosts (docs/high-availability.md).
 kube_api_vip: 192.0.2.10
-# or a load balancer of your own (host:port).
+# Or your own load balancer, as host:port:
 # kube_api_endpoint: api.example.com:6443
-# More names for the API server's certificate
+# Additional SANs for the API server's certificate
 kube_cert_extra_sans: []
 
-# Ranges, which must not overlap with each other or with the hosts' own networks
+# The pod and Service CIDRs must not overlap each other or the hosts' networks. They cannot be changed later.
 kube_pod_subnet: 10.244.0.0/16
 kube_service_subnet: 10.96.0.0/12
 
-# Pod network: flannel, which ignores NetworkPolicies; calico or cilium, which enforce them; manifests (your own files
-# in kube_network_manifests); or none
+# CNI plugin: flannel, which ignores NetworkPolicies; calico or cilium, which enforce them; manifests (your own files in
+# kube_network_manifests); or none
 kube_network_plugin: flannel
 kube_proxy_mode: iptables
 
-# What runs in the cluster from the first day
-kube_addons: []  # such as [metrics-server, local-storage]
+kube_addons: []  # for example [metrics-server, local-storage]
 
-# Packages and images come from the internet. Hosts without a way there need a mirror: docs/offline.md has an example
-# with every variable that such a site sets.
+# Packages and images come from the internet. For an air-gapped site see docs/offline.md.

@@ -1,0 +1,75 @@
+"""The sample, the examples and the tutorial's inventory work when they are copied as the manual says."""
+
+from __future__ import annotations
+
+import configparser
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tools.collection_link import ROOT, ensure_link
+
+SAMPLE = ROOT / "inventory" / "sample"
+EXAMPLES = sorted(ROOT.glob("inventory/examples/*"))
+
+
+def validate(directory: Path) -> list[str]:
+    """Check an inventory from its own directory, as a user does; return the codes that were printed."""
+    environment = {
+        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
+        "HOME": str(directory),
+        "LC_ALL": "C.UTF-8",
+        "ANSIBLE_COLLECTIONS_PATH": str(ensure_link()),
+        "ANSIBLE_SSH_EXECUTABLE": "/bin/false",  # the hosts do not exist
+    }
+    argv = ["ansible-playbook", "-i", "inventory.ini", "quorum.kubernetes.cluster", "--tags", "inventory"]
+    done = subprocess.run(
+        argv, cwd=directory, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    )
+    output = done.stdout + done.stderr
+    assert done.returncode == 0, output
+    assert "no hosts matched" not in output, "the sample's ansible.cfg did not select the timeline"
+    return re.findall(r"\b[EW]\d{4}\b.*", output)
+
+
+def settings(path: Path) -> dict[tuple[str, str], str]:
+    """Return the values of an ansible.cfg by section and key."""
+    parser = configparser.ConfigParser(interpolation=None)
+    parser.read_string(path.read_text(encoding="utf-8"))
+    return {(section, key): value for section in parser.sections() for key, value in parser.items(section)}
+
+
+def test_the_sample_has_the_settings_of_a_clone() -> None:
+    clone = settings(ROOT / "ansible.cfg")
+    del clone["defaults", "collections_path"]  # an installed collection is found without it
+    assert settings(SAMPLE / "ansible.cfg") == clone
+
+
+@pytest.mark.parametrize("example", [SAMPLE, *EXAMPLES], ids=lambda path: path.name)
+def test_an_example_copied_over_the_sample_is_valid(example: Path, tmp_path: Path) -> None:
+    for source in (SAMPLE, example):
+        shutil.copytree(source, tmp_path, dirs_exist_ok=True)
+    assert validate(tmp_path) == []
+
+
+def test_the_inventory_of_the_tutorial_is_valid(tmp_path: Path) -> None:
+    shutil.copytree(SAMPLE, tmp_path, dirs_exist_ok=True)
+    page = ROOT.joinpath("docs/tutorial.md").read_text(encoding="utf-8")
+    for language, name in (("ini", "inventory.ini"), ("yaml", "group_vars/all/cluster.yml")):
+        tmp_path.joinpath(name).write_text(page.split(f"```{language}\n")[1].split("```")[0], encoding="utf-8")
+    assert validate(tmp_path) == []
+
+
+def test_the_manual_lists_every_example() -> None:
+    page = ROOT.joinpath("docs/inventory.md").read_text(encoding="utf-8")
+    assert set(re.findall(r"\(\.\./inventory/examples/([^/]+)/", page)) == {path.name for path in EXAMPLES} != set()
+
+
+def test_the_air_gapped_guide_shows_the_example() -> None:
+    example = ROOT.joinpath("inventory/examples/air-gapped/group_vars/all/offline.yml").read_text(encoding="utf-8")
+    assert example.removeprefix("---\n") in ROOT.joinpath("docs/offline.md").read_text(encoding="utf-8")
