@@ -11,7 +11,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-long test-newest test-unit test-resume-all test-vm lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs lock release clean
+.PHONY: help venv lab lab-down test test-long test-newest test-unit test-resume-all test-vm lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -78,6 +78,11 @@ docs: venv  ## Write the pages that are made from the code again (variables, err
 	@.venv/bin/python -m tools.coming_from
 	@.venv/bin/python -m tools.conditions
 	@.venv/bin/python -m tools.todays_versions
+
+site: venv  ## Build the manual as a static site in build/site; a broken link fails
+	@rm -rf build/site
+	sphinx-build --quiet --fail-on-warning --fresh-env --conf-dir tools/manual --doctree-dir build/doctrees . build/site
+	@echo 'Open build/site/index.html'
 
 lock: venv  ## Choose the newest versions of all tools that the requirements allow, for each Python (locks/)
 	@.venv/bin/python -m tools.lock
