@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build"
 INSTALLED = BUILD / "installed"
+COLLECTION = INSTALLED / "ansible_collections" / "quorum" / "kubernetes"
 
 #: Top level names that a user needs; anything else in the artefact is a leak.
 EXPECTED_TOP = frozenset(
@@ -22,6 +24,7 @@ EXPECTED_TOP = frozenset(
         "LICENSE",
         "MANIFEST.json",
         "README.md",
+        "SECURITY.md",
         "changelogs",
         "docs",
         "inventory",
@@ -42,6 +45,9 @@ def main() -> int:
         print("The artefact holds what no user needs (see build_ignore in galaxy.yml):", *leaks, sep="\n  ")
         return 1
     install(tarball)
+    if dead := dead_links(COLLECTION):
+        print("Pages of the artefact link to files that it lacks:", *dead, sep="\n  ")
+        return 1
     return syntax_check_all()
 
 
@@ -68,7 +74,7 @@ def unexpected(names: list[str]) -> list[str]:
 
 
 def _is_stray(parts: list[str]) -> bool:
-    if parts[0] not in EXPECTED_TOP or (parts[0] == "inventory" and parts[1:2] not in ([], ["sample"])):
+    if parts[0] not in EXPECTED_TOP or (parts[0] == "inventory" and parts[1:2] not in ([], ["sample"], ["examples"])):
         return True  # `vagrant up` writes an inventory of the user's own beside the sample
     return any(part == "__pycache__" or part.startswith(".") for part in parts)
 
@@ -79,14 +85,23 @@ def install(tarball: Path) -> None:
     run("ansible-galaxy", "collection", "install", "--offline", "-p", str(INSTALLED), str(tarball))
 
 
+def dead_links(collection: Path) -> list[str]:
+    """Return "page: target" for each relative link of the collection's pages that leads to no file of it."""
+    return [
+        f"{page.relative_to(collection)}: {target}"
+        for page in sorted(collection.rglob("*.md"))
+        for target in re.findall(r"\]\(([^)#:]+)(?:#[^)]*)?\)", page.read_text(encoding="utf-8"))
+        if not page.parent.joinpath(target).exists()
+    ]
+
+
 def syntax_check_all() -> int:
     """Check every installed playbook by its full name from an empty directory; return the exit status."""
-    collection = INSTALLED / "ansible_collections" / "quorum" / "kubernetes"
-    playbooks = sorted(path.stem for path in collection.joinpath("playbooks").glob("*.yml"))
+    playbooks = sorted(path.stem for path in COLLECTION.joinpath("playbooks").glob("*.yml"))
     if not playbooks:
         print("The artefact has no playbooks")
         return 1
-    inventory = collection / "inventory" / "sample" / "inventory.ini"
+    inventory = COLLECTION / "inventory" / "sample" / "inventory.ini"
     for name in playbooks:
         run("ansible-playbook", "--syntax-check", "-i", str(inventory), f"quorum.kubernetes.{name}")
     print(f"{len(playbooks)} playbooks found by their full name: {', '.join(playbooks)}")

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
-from tools.artefact import unexpected
+from tools.artefact import dead_links, unexpected
 
 
 @pytest.mark.parametrize(
@@ -28,3 +30,11 @@ def test_what_no_user_needs_is_a_leak(name: str) -> None:
 def test_what_users_need_is_none() -> None:
     needed = ["MANIFEST.json", "roles/node/tasks/main.yml", "meta/runtime.yml", "plugins/filter/to_toml.py"]
     assert unexpected([*needed, "inventory", "inventory/sample", "inventory/sample/inventory.ini"]) == []
+    assert unexpected(["SECURITY.md", "inventory/sample/ansible.cfg", "inventory/examples/hardened"]) == []
+
+
+def test_a_link_to_a_file_that_is_not_shipped_is_named(tmp_path: Path) -> None:
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "README.md").write_text("[a](docs/a.md#b) [web](https://example.com/x) [here](#c)", encoding="utf-8")
+    (tmp_path / "docs/a.md").write_text("[up](../README.md) [lab](../lab/README.md#needs)", encoding="utf-8")
+    assert dead_links(tmp_path) == ["docs/a.md: ../lab/README.md"]
