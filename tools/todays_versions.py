@@ -26,10 +26,14 @@ def places() -> dict[str, dict[str, str]]:
     """Return file -> what stands there, as a pattern -> what should."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
     return {
-        "inventory/sample/group_vars/all/cluster.yml": {r"(?<=^kube_version: ).*": DEFAULT_KUBERNETES},
+        **{
+            str(path.relative_to(ROOT)): {r"(?<=^kube_version: ).*": DEFAULT_KUBERNETES}
+            for pattern in ("sample", "examples/*")
+            for path in sorted(ROOT.glob(f"inventory/{pattern}/group_vars/all/cluster.yml"))
+        },
         "Vagrantfile": {r'(?<="QUORUM_KUBERNETES", ")[^"]+': DEFAULT_KUBERNETES},
         "docs/vagrant.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
-        "README.md": {
+        "docs/support.md": {
             r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}",
             r"(?<=^\| containerd \| )\d[^|]*(?= \|)": f"{CONTAINERD}, upgrades from {CONTAINERD_BEFORE}",
         },

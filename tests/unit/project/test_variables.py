@@ -38,7 +38,8 @@ def test_no_markup_of_ansible_is_left(path: Path) -> None:
 
 
 def test_every_variable_has_one_row() -> None:
-    assert sorted(re.findall(r"^\| `(kube_\w+)`", PAGES[page.PUBLIC], re.MULTILINE)) == sorted(VARIABLES)
+    public = PAGES[page.PUBLIC].partition(page.NAMED)[0]  # the variables of the role kube_packages begin alike
+    assert sorted(re.findall(r"^\| `(kube_\w+)`", public, re.MULTILINE)) == sorted(VARIABLES)
     rows = re.findall(r"^\| `(\w+)`", PAGES[page.ROLES], re.MULTILINE)
     defaults = {name for role in ROLES for name in load(role / "defaults" / "main.yml")}
     assert sorted(rows) == sorted(defaults - set(VARIABLES))
