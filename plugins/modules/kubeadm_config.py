@@ -284,6 +284,8 @@ class Host:
                 self._verifier.static_pod(part)
             else:
                 self._replace(part, restore)
+                # If the API server was down for long, pods stay NotReady until the kubelet's back-off has ended.
+                kubelet.restart(self._runner)
         except QuorumError as error:
             seen = f"{cause.seen}; the rollback failed too: {error.seen}"
             fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"

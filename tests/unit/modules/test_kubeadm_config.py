@@ -513,6 +513,13 @@ def test_a_failure_is_rolled_back_and_has_the_components_reason(fake, broken, ch
     assert fake.change()["changed"] is False
 
 
+def test_the_kubelet_does_not_wait_for_its_back_off_after_a_rollback(fake) -> None:
+    fake.broken = "container"
+    with pytest.raises(QuorumError, match="E2574"):
+        fake.change(SCHEDULER)
+    assert "systemctl restart kubelet.service" in fake.runner.lines()
+
+
 def test_a_rollback_that_does_not_help_is_reported(fake: Fake) -> None:
     fake.broken, fake.always_broken = "container", True
     with pytest.raises(QuorumError, match="E2579"):
