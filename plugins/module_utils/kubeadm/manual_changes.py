@@ -189,7 +189,7 @@ def _defaults(name: str, running: Running, cluster: Json) -> _Defaults:
     flags = [one.format(**values) for one in _FLAGS[name].split()]
     any_value = [one for one in flags if "=" not in one]
     arguments = drift.records(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
-    any_value += [one.get("name") for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
+    any_value += [str(one.get("name")) for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
     if values["etcd_ca"].startswith(ETCD_CLIENT_PKI):
         any_value.append("etcd-servers")  # the inventory's group etcd decides
     directories = _MOUNTS[name].format(**values).split()
