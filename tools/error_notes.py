@@ -118,7 +118,6 @@ FIXES = {
     "E2351": "Give the passphrase that the backup was made with; if it is the right one, use another backup.",
     "E2352": "Use another backup: this one was changed.",
     "E2356": "Look at `systemctl status` of the unit that the line names, and run again.",
-    "E2440": "Correct the setting and run again. On a slow host, raise `host_rollout_timeout`.",
     "E2402": "Create it, or install the package that brings it.",
     "E2404": "Correct the setting that the line names; the file is as it was.",
     "E2405": "Correct the value, or leave the setting out.",

@@ -117,7 +117,7 @@ class Transaction:
         lost = sorted(serving & excluded)
         if len(lost) > 1:
             raise QuorumError(
-                "E2761",
+                "E2768",
                 f"the new nodeSelector or node affinity of DaemonSet {name} would delete its pods on {len(lost)} nodes "
                 f"at once ({', '.join(lost[:5])}), so nothing was changed",
                 "correct it, or label the nodes first; if this is intended, patch the DaemonSet with kubectl first",

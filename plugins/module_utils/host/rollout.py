@@ -114,7 +114,8 @@ class Rollout:
             try:
                 self._wait(partial(probe.run, since), timeout + probe.patience)
             except QuorumError as error:
-                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.seen}") from error
+                fix = "correct the setting and run again; on a slow host, raise host_rollout_timeout"
+                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.seen}", fix) from error
 
     def _wait(self, check: Callable[[], str], timeout: float) -> None:
         wait_until(

@@ -186,7 +186,7 @@ def test_a_daemon_set_is_not_taken_off_several_nodes_at_once(placement: Json, re
     cluster, changed = Cluster(daemon_set("v1")), daemon_set("v2")
     changed["spec"]["template"]["spec"].update(placement)
     if refused:
-        with pytest.raises(QuorumError, match=r"E2761 .*n1, n2, n3"):
+        with pytest.raises(QuorumError, match=r"E2768 .*n1, n2, n3"):
             settle(cluster, [changed])
     else:
         settle(cluster, [changed])
