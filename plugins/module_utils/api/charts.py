@@ -134,7 +134,7 @@ def api_versions(kubectl: Kubectl) -> list[str]:
     result = kubectl.run_once(arguments)
     # An aggregated API that is down makes kubectl fail after it has printed all others.
     rows = [line.split() for line in (result.stdout or kubectl.checked(arguments).stdout).splitlines()]
-    return sorted({name for *_, version, _namespaced, kind in rows for name in (version, f"{version}/{kind}")})
+    return sorted({name for *_unused, version, _namespaced, kind in rows for name in (version, f"{version}/{kind}")})
 
 
 def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: Json) -> str:
