@@ -30,7 +30,7 @@ playbooks, name them in `kube_own_variables` and `kube_own_groups`.
 - **Pod networks** other than flannel, Calico and Cilium come from their own manifests. Set
   `kube_network_plugin: manifests`, and name the files in `kube_network_manifests`.
 - **Add-ons**: `kube_addons` has [a few](addons.md). Install all others with kubectl or Helm.
-- **Living clusters** that were built with kubeadm [can be taken over](take-over.md). Those of
+- **Running clusters** that were built with kubeadm [can be taken over](take-over.md). Those of
   kubespray, k3s and RKE2 cannot: build a new cluster and move the workloads.
 
 ## Groups

@@ -16,7 +16,7 @@ from .kubectl import Kubectl
 #: A pod may need this long to start. If it has said why it cannot, this is enough.
 WAITING_SECONDS, REFUSED_SECONDS = 120, 20
 WAITING_NAMED = 20
-#: Events of a probe that fails for ever are this far apart. At most so many of the pods that they name are read.
+#: Events of a probe that keeps failing are this far apart. At most so many of the pods that they name are read.
 PROBE_SECONDS, PROBED = 330, 100
 #: A controller whose pods are refused tries again after at most this time.
 RETRY_SECONDS = 1000

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Whether the endpoint of a living cluster moves, whether it may, and what the load balancers serve meanwhile."""
+"""Whether the endpoint of a cluster moves, whether it may, and what the load balancers serve meanwhile."""
 
 from __future__ import annotations
 

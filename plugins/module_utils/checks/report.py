@@ -184,7 +184,7 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
 
 
 def check_hosts(context: Context) -> Report:
-    """Check the hosts, and what the inventory would change in a living cluster.
+    """Check the hosts, and what the inventory would change in a running cluster.
 
     Errors that the inventory check waived are reported again if the state of the hosts makes them matter.
     """

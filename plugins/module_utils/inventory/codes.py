@@ -31,7 +31,7 @@ GROUPS: dict[str, str] = {
     "07": "Secrets and certificates",
     "08": "Network, runtime and operating system",
     "09": "Variables and their values",
-    "10": "The living cluster",
+    "10": "The running cluster",
 }
 """The first two digits of a code -> its subject."""
 
@@ -318,7 +318,7 @@ CATALOGUE: dict[str, Entry] = {
     "0946": _warning("In an INI inventory, a comment becomes a part of a value, or a # cuts a value off."),
     "0947": _warning("A variable of the role control_plane or worker does not have its full effect in the playbooks."),
     "0999": _error("A check itself failed: this is a defect of the collection."),
-    # The living cluster
+    # The running cluster
     "1007": _error("The host belongs to another cluster."),
     "1008": _error("The host is already in the cluster, with another role."),
     "1010": _error("A node is not Ready.", "kube_allow_not_ready"),
