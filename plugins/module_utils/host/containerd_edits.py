@@ -36,7 +36,8 @@ _WATCHED: Mapping[Path, tuple[object, ...] | None] = {
     (*_RUNTIME, "runtimes", "runc"): None,
     (*_RUNTIME, "runtimes", "*"): (),
 }
-_CHECKSUM = re.compile(r"^# SHA-256 of the rest of this file, as it was written: (\w+)\n", re.MULTILINE)
+_CHECKSUM = re.compile(r"^# Checksum of the settings as they were written: (\w{16})\n", re.MULTILINE)
+_CREDENTIAL = re.compile(r"^(password|auth|identitytoken) = .*", re.MULTILINE)
 _KEY_PART = re.compile(r"\"([^\"]*)\"|'([^']*)'|([\w-]+)")
 _STRING = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'[^']*'")
 _INSIDE = rf"(?:{_STRING.pattern}|[^\]}}\"'])*"
@@ -47,7 +48,8 @@ _STATEMENT = re.compile(rf"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|{_PAIR})", re.MUL
 def manual(text: str) -> Json:
     """The manual settings of the file, in the form of `kube_containerd_config`. Credentials are left out."""
     checksum = _CHECKSUM.search(text)
-    if checksum and hashlib.sha256(text[checksum.end() :].strip().encode()).hexdigest() == checksum[1]:
+    covered = _CREDENTIAL.sub("", text[checksum.end() :]).strip() if checksum else ""
+    if checksum and hashlib.sha256(covered.encode()).hexdigest().startswith(checksum[1]):
         return {}
     found: Json = {}
     for path, value in _settings(text):

@@ -20,6 +20,9 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
+# For host/containerd_edits.py. It appears in diffs, so it does not cover credentials.
+__container_runtime_checksum: >-
+  {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
 # Passwords and tokens of registries.
 __container_runtime_secrets: >-
   {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
@@ -37,7 +40,7 @@ __container_runtime_files:
     validate: [containerd, --config, "%s", config, dump]
     content: |
       {{ __container_runtime_head }}
-      # SHA-256 of the rest of this file, as it was written: {{ __container_runtime_toml | trim | hash('sha256') }}
+      # Checksum of the settings as they were written: {{ __container_runtime_checksum }}
       {{ __container_runtime_toml }}
   - path: /etc/crictl.yaml
     content: |

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
-
 import jinja2
 import pytest
 import tomllib
@@ -32,12 +30,12 @@ imports = ['/opt/gpu/*.toml']
 
 def written(config):
     """The file as the role writes it. `render` does not have the filter to_toml."""
-    variables = load(ROOT / "roles/container_runtime/vars/main.yml")
-    template = variables["__container_runtime_files"][0]["content"]
-    environment = jinja2.Environment()
-    environment.filters["hash"] = lambda text, name: hashlib.new(name, text.encode()).hexdigest()
     settings = toml.dump(render("container_runtime", "__container_runtime_config", container_runtime_config=config))
-    return environment.from_string(template).render(__container_runtime_head="#", __container_runtime_toml=settings)
+    variables = load(ROOT / "roles/container_runtime/vars/main.yml")
+    checksum = variables["__container_runtime_checksum"].replace("__container_runtime_toml", "settings").strip("{} ")
+    values = {"head": "#", "toml": settings, "checksum": render("container_runtime", checksum, settings=settings)}
+    template = jinja2.Template(variables["__container_runtime_files"][0]["content"])
+    return template.render({f"__container_runtime_{name}": value for name, value in values.items()})
 
 
 def test_manual_settings_are_read_as_toml_means_them():
@@ -85,3 +83,12 @@ def test_a_registry_is_named_and_its_credentials_are_never_a_fact():
     auth = '[plugins."io.containerd.cri.v1.images".registry.configs."r.example.com".auth]\npassword = "hunter2"\n'
     assert edits.names(edits.manual(auth)) == ["registry.configs.r.example.com"]
     assert "hunter2" not in str(edits.manual(auth))
+
+
+def test_the_checksum_does_not_help_to_guess_a_password():
+    def login(password):
+        registry = {"configs": {"r.example.com": {"auth": {"password": password}}}}
+        return written({"plugins": {"io.containerd.cri.v1.images": {"registry": registry}}})
+
+    assert login("hunter2").replace("hunter2", "hunter3") == login("hunter3")
+    assert edits.manual(login("hunter2")) == {}
