@@ -47,6 +47,12 @@ class Workload:
         self._api.apply(path, document)
         return int(self._api.get(path)["spec"]["ports"][0]["nodePort"])
 
+    def remove(self) -> None:
+        """Delete it and wait for its pods, so that a later test does not count them as its own."""
+        pods = f"/api/v1/namespaces/{NAMESPACE}/pods"
+        self._api.delete(DEPLOYMENT)
+        wait_until(lambda: "pods are left" if self._api.items(pods) else "", timeout=READY_TIMEOUT, what="its removal")
+
     def allow(self, may_miss: int) -> None:
         """Let so many of its pods be missing from now on."""
         document = {

@@ -10,11 +10,13 @@ from tests.support.bad_changes import MISSING_RUNTIME, apply
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.site import Site
+from tests.support.workload import Workload
 
 
 def test_one_worker_is_tried_and_rolled_back(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
     site = Site("missing-runtime", inventory, scenario_folder)
     damage = apply(site, MISSING_RUNTIME)
+    Workload(site.api).remove()
     figure(f"{MISSING_RUNTIME.name}: {damage}")
     damage.assert_contained(MISSING_RUNTIME.code)
     damage.assert_unnoticed()
