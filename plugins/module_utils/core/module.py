@@ -6,34 +6,45 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Callable
+from typing import Any, Callable, Protocol, cast
 
 from .errors import QuorumError
 
 Json = dict[str, Any]
-"""An object as JSON has it: documents, options, results."""
+"""Foreign JSON or YAML that has not been given a type yet, or a user's settings that pass through."""
+
+Result = dict[str, object]
+"""What a module returns. It is only written, never read back."""
 
 
-def changed(steps: Sequence[str]) -> Json:
+class Reporter(Protocol):
+    """The part of AnsibleModule that ends a module."""
+
+    def warn(self, warning: str) -> None: ...
+    def fail_json(self, *, msg: str, code: str) -> None: ...
+    def exit_json(self, **result: object) -> None: ...
+
+
+def changed(steps: Sequence[str]) -> Result:
     """The part of a result that says whether something changed, with the steps as Ansible's diff."""
     diff = {"prepared": "".join(f"+ {step}\n" for step in steps)}
     return {"changed": True, "diff": diff} if steps else {"changed": False}
 
 
-def require(params: Mapping[str, Any], *names: str) -> None:
+def require(params: Mapping[str, object], *names: str) -> None:
     """Raise QuorumError if one of these options is empty. To Ansible's own `required_if` a default is a value."""
     missing = [name for name in names if not params[name]]
     if missing:
         raise QuorumError("E2014", f"missing required arguments: {', '.join(missing)}", "add them to the task")
 
 
-def finish(module: Any, work: Callable[[], Json]) -> None:
+def finish(module: Reporter, work: Callable[[], Mapping[str, object]]) -> None:
     """Call `work` and end the module with its result; a QuorumError becomes the failure message and its code."""
     try:
-        result = work()
+        result = dict(work())
     except QuorumError as error:
         module.fail_json(msg=str(error), code=error.code)
     else:
-        for warning in result.pop("warnings", ()):
+        for warning in cast("Sequence[str]", result.pop("warnings", ())):
             module.warn(warning)
         module.exit_json(**result)
