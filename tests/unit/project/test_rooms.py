@@ -17,7 +17,7 @@ from tools.collection_link import ROOT
 HOUSE = ROOT / "plugins" / "module_utils"
 
 #: From the ground up: a room may take from those before it.
-ROOMS = ("core", "host", "etcd", "api", "kubeadm", "inventory", "plan", "checks", "conditions")
+ROOMS = ("core", "host", "etcd", "api", "kubeadm", "facts", "inventory", "plan", "checks", "conditions")
 
 TESTS = ROOT / "tests" / "unit"
 TESTED = {room: HOUSE / room for room in ROOMS} | {name: ROOT / "plugins" / name for name in ("modules", "filter")}
