@@ -1,12 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Names and addresses in one spelling."""
+"""etcd's ports, URLs of servers, and the canonical form of host names and IP addresses."""
 
 from __future__ import annotations
 
 import ipaddress
 
-ETCD_CLIENT_PORT, ETCD_PEER_PORT = 2379, 2380
+ETCD_CLIENT_PORT, ETCD_PEER_PORT, ETCD_METRICS_PORT = 2379, 2380, 2381
+ETCD_PORTS = (ETCD_CLIENT_PORT, ETCD_PEER_PORT)
 
 
 def join_host_port(host: str, port: int | str) -> str:
@@ -20,12 +21,12 @@ def server_url(host: str, port: int | str) -> str:
 
 
 def etcd_client_url(address: str) -> str:
-    """Where the member of etcd at this address answers clients."""
+    """The client URL of the etcd member at this address."""
     return server_url(address, ETCD_CLIENT_PORT)
 
 
 def etcd_peer_url(address: str) -> str:
-    """Where the member of etcd at this address answers other members. Before it has started, it has no other name."""
+    """The peer URL of the etcd member at this address. An unstarted member is known only by this URL."""
     return server_url(address, ETCD_PEER_PORT)
 
 

@@ -11,6 +11,10 @@ KUBEADM_SCRATCH = f"{KUBERNETES}/tmp"  # noqa: S108 - kubeadm's own directory, n
 MANIFESTS = f"{KUBERNETES}/manifests"
 ETCD_DATA = "/var/lib/etcd"
 KUBELET = "/var/lib/kubelet"
+STACKED_ETCD_PKI = f"{PKI}/etcd"
+# Not in /etc/kubernetes, which kubeadm reset empties. On a control plane it holds the API server's client certificate.
+EXTERNAL_ETCD = "/etc/etcd"
+EXTERNAL_ETCD_PKI = f"{EXTERNAL_ETCD}/pki"
 
 KUBELET_CONF = f"{KUBERNETES}/kubelet.conf"
 BOOTSTRAP_CONF = f"{KUBERNETES}/bootstrap-kubelet.conf"
@@ -37,7 +41,7 @@ SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
 
 # Without the keys of CAs, because a cluster may keep them elsewhere ("external CA" in kubeadm's documentation).
 WORKER_FILES = (KUBELET_CONF, CA_CERTIFICATE, KUBELET_CONFIG, KUBELET_CERTIFICATE)
-# Certificates that kubeadm signs with its CAs. It can make them again at any time.
+# Leaf certificates, which kubeadm can regenerate from its CAs at any time.
 LEAVES = ("apiserver", "apiserver-kubelet-client", "front-proxy-client")
 LOCAL_ETCD_LEAVES = ("apiserver-etcd-client", "etcd/server", "etcd/peer", "etcd/healthcheck-client")
 CONTROL_PLANE_FILES = (
@@ -47,7 +51,7 @@ CONTROL_PLANE_FILES = (
     *(f"{PKI}/{name}" for name in ("front-proxy-ca.crt", "sa.key", "sa.pub")),
 )
 LOCAL_ETCD_FILES = (
-    f"{PKI}/etcd/ca.crt",
+    f"{STACKED_ETCD_PKI}/ca.crt",
     *(f"{PKI}/{name}{end}" for name in LOCAL_ETCD_LEAVES for end in (".crt", ".key")),
 )
 ALL_FILES = tuple(
@@ -65,5 +69,5 @@ ALL_FILES = tuple(
 
 
 def manifest(component: str) -> str:
-    """The file of a static pod."""
+    """The path of a static pod's manifest."""
     return f"{MANIFESTS}/{component}.yaml"
