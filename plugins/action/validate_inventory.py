@@ -1,49 +1,44 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks the whole inventory on the controller and prints all errors and warnings. Asks no host."""
+"""Action plugin of quorum.kubernetes.validate_inventory."""
 
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
-
-from ansible.plugins.action import ActionBase
+from typing import ClassVar
 
 from ..module_utils.checks import report, scope
+from ..module_utils.core.module import Result
 from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.variables import CONFIRMATIONS
 from ..plugin_utils import broken_variables, inventory_reader, inventory_sources, orphans, say
+from ..plugin_utils.ansible_types import TaskVars
+from ..plugin_utils.controller_action import ControllerAction
 
 
-class ActionModule(ActionBase):
-    """The action `quorum.kubernetes.validate_inventory`."""
+class ActionModule(ControllerAction):
+    """Validates the whole inventory and prints all errors and warnings."""
 
-    TRANSFERS_FILES = False
-    _requires_connection = False
-    _supports_check_mode = True
+    ARGUMENT_SPEC: ClassVar = {
+        "confirmations": {"type": "list", "elements": "str"},
+        "warnings": {"type": "bool", "default": True},
+        "operation": {"type": "str", "choices": list(scope.SCOPES), "default": scope.INVENTORY},
+    }
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Check the inventory; return the warnings if there is no error."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        variables = task_vars or {}
-        _validation, arguments = self.validate_argument_spec(
-            {
-                "confirmations": {"type": "list", "elements": "str"},
-                "warnings": {"type": "bool", "default": True},
-                "operation": {"type": "str", "choices": list(scope.SCOPES), "default": scope.INVENTORY},
-            }
-        )
-        unread = inventory_sources.unread(variables, self._loader)
+    def execute(self, task_vars: TaskVars) -> Result:
+        """Fail if the inventory has an error; otherwise return its warnings."""
+        unread = inventory_sources.unread(task_vars, self._loader)
         raw = RawInventory()
         if not any(part.is_fatal for part in unread):
-            confirmations = CONFIRMATIONS if arguments["confirmations"] is None else arguments["confirmations"]
-            variables = {**variables, "groups": inventory_sources.groups(variables)}
-            raw = inventory_reader.read(variables, self._templar, self._loader, confirmations)
-            unread += tuple(broken_variables.misread_names(variables, self._loader))
-            raw.orphans = orphans.find(variables, raw.groups, raw.values)
-        raw.unread, raw.deferred = unread, {}  # an earlier playbook of this run may have deferred something
-        found = report.check_inventory(raw, date.today(), arguments["operation"])
-        result.update(say.outcome(found, "the inventory", warnings=arguments["warnings"]))
+            confirmations = self.arguments["confirmations"]
+            confirmations = CONFIRMATIONS if confirmations is None else confirmations
+            task_vars = {**task_vars, "groups": inventory_sources.groups(task_vars)}
+            raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations)
+            unread += tuple(broken_variables.misread_names(task_vars, self._loader))
+            raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
+        raw.unread, raw.deferred = unread, {}  # discard what an earlier playbook of this run deferred
+        checked = report.check_inventory(raw, date.today(), self.arguments["operation"])
+        result = say.outcome(checked, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
-            result["deferred"] = found.deferred
+            result["deferred"] = checked.deferred
         return result

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from ansible import constants
 from ansible.utils.display import Display
 
 from ..module_utils.checks.report import Report
 from ..module_utils.checks.scope import AFTER_RESTORE
 from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result
 from ..module_utils.inventory.codes import ERROR
 
 ALLOWED_STATISTIC = "quorum_allowed"
@@ -20,7 +19,7 @@ ALLOWED_STATISTIC = "quorum_allowed"
 _display = Display()
 
 
-def outcome(report: Report, subject: str, *, warnings: bool = True) -> dict[str, Any]:
+def outcome(report: Report, subject: str, *, warnings: bool = True) -> Result:
     """Print a report, with or without its warnings, and return the result of the action.
 
     Ansible would print the message of a failed task twice, once as escaped JSON, and would wrap warnings. So the lines
@@ -38,7 +37,7 @@ def outcome(report: Report, subject: str, *, warnings: bool = True) -> dict[str,
         if report.operation == AFTER_RESTORE:
             state = "etcd's data is restored, but the cluster is not complete. Fix them and run restore.yml again"
         return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {state}."}
-    result: dict[str, Any] = {"failed": False, "changed": False}
+    result: Result = {"failed": False, "changed": False}
     result.update(findings=report.lines, allowed=report.allowed_lines)
     if report.restore_only:
         line = (

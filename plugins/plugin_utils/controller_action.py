@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Base class of the action plugins that run on the controller only."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Mapping
+from datetime import date
+from typing import ClassVar
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.core.module import Result
+from ..module_utils.inventory import reading
+from ..module_utils.inventory.model import Inventory
+from . import inventory_reader
+from .ansible_types import TaskVars
+
+
+class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyped
+    """Validates the task's arguments against ARGUMENT_SPEC and calls `execute`. Connects to no host."""
+
+    ARGUMENT_SPEC: ClassVar[Mapping[str, Mapping[str, object]]] = {}
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        """See ActionBase.run."""
+        super().run(tmp, task_vars)
+        _validation, self.arguments = self.validate_argument_spec(self.ARGUMENT_SPEC)
+        return self.execute(task_vars or {})
+
+    @abstractmethod
+    def execute(self, task_vars: TaskVars) -> Result:
+        """Do the work and return the task's result. The validated arguments are in `self.arguments`."""
+
+
+def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
+    """The whole inventory with typed values, regardless of `--limit`."""
+    return reading.inventory_of(inventory_reader.read(task_vars, action._templar, action._loader), date.today())
