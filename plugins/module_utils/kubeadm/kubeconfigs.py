@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which API server the kubeconfigs of a cluster name, and which of them have to name another one; pure."""
+"""Read kubeconfigs as kubeadm writes them, and find those that do not point to the control plane endpoint."""
 
 from __future__ import annotations
 
@@ -10,51 +10,74 @@ import re
 from collections.abc import Iterable, Mapping
 
 from ..core import paths
-from ..core.module import Json
 
-#: kubeconfigs on hosts. The other ones that kubeadm writes name the API server of their own host.
+#: The kubeconfigs that point to the endpoint. kubeadm's other ones point to the local API server.
 FILES = {
     "admin.conf": paths.ADMIN_CONF,
     "super-admin.conf": paths.SUPER_ADMIN_CONF,
     "kubelet.conf": paths.KUBELET_CONF,
 }
-#: The ConfigMap in kube-public from which hosts that join learn the endpoint.
+#: The ConfigMap in kube-public from which joining nodes learn the endpoint.
 CLUSTER_INFO = "cluster-info"
 ENDPOINT = "controlPlaneEndpoint"
 
-_COMES = "+ server: "
+_NEW_SERVER = "+ server: "
 _SERVER = re.compile(r"^(\s*server:\s*)(\S+)", re.MULTILINE)
+_NODE_CONTEXT = re.compile(r"system:node:([^@\s]+)@")
+
+
+def _field(kubeconfig: str, name: str) -> str:
+    found = re.search(rf"^\s*{name}:\s*(\S+)", kubeconfig, re.MULTILINE)
+    return found[1].strip("\"'") if found else ""
 
 
 def server(kubeconfig: str) -> str:
-    """The URL of the API server in a kubeconfig, "" if there is none."""
-    found = _SERVER.search(kubeconfig)
-    return found.group(2).strip("\"'") if found else ""
+    """The URL of the API server, or ""."""
+    return _field(kubeconfig, "server")
+
+
+def certificate_path(kubeconfig: str) -> str:
+    """The path of the client certificate, or ""."""
+    return _field(kubeconfig, "client-certificate")
+
+
+def certificate_data(kubeconfig: str) -> str:
+    """The embedded client certificate in base64, or ""."""
+    return _field(kubeconfig, "client-certificate-data")
+
+
+def node_name(kubeconfig: str) -> str:
+    """The node name in the context of a kubelet's kubeconfig, or ""."""
+    found = _NODE_CONTEXT.search(kubeconfig)
+    return found[1] if found else ""
 
 
 def with_server(kubeconfig: str, url: str) -> str:
-    """The same kubeconfig with the URL of another API server."""
-    return _SERVER.sub(lambda found: found.group(1) + url, kubeconfig)
+    """The kubeconfig with another API server URL."""
+    return _SERVER.sub(lambda found: found[1] + url, kubeconfig)
 
 
 def identity(kubeconfig: str) -> str:
-    """What tells a kubeconfig from another one, without its key, and without the server, which a copy may change."""
+    """A fingerprint of the kubeconfig. It omits the private key, and the server, which may differ in a copy."""
     lines = [line for line in kubeconfig.splitlines() if not re.match(r"\s*(server|client-key-data):", line)]
     return hashlib.sha256("\n".join(lines).encode()).hexdigest()[:32] if kubeconfig else ""
 
 
-def url(cluster: Json) -> str:
-    """The URL of the endpoint in a ClusterConfiguration, "" if it has none."""
+def url(cluster: Mapping[str, object]) -> str:
+    """The URL of the endpoint in a ClusterConfiguration, or ""."""
     return f"https://{cluster[ENDPOINT]}" if cluster.get(ENDPOINT) else ""
 
 
-def differences(servers: Mapping[str, str], cluster: Json) -> dict[str, list[str]]:
-    """For each kubeconfig that names another server than this ClusterConfiguration, what goes and what comes."""
-    wanted = url(cluster)
-    others = {name: there for name, there in servers.items() if wanted and there != wanted}
-    return {name: [*([f"- server: {there}"] if there else []), f"{_COMES}{wanted}"] for name, there in others.items()}
+def differences(servers: Mapping[str, str], cluster: Mapping[str, object]) -> dict[str, list[str]]:
+    """Diff lines for each kubeconfig whose server is not the endpoint of this ClusterConfiguration."""
+    desired = url(cluster)
+    return {
+        name: [*([f"- server: {current}"] if current else []), f"{_NEW_SERVER}{desired}"]
+        for name, current in servers.items()
+        if desired and current != desired
+    }
 
 
 def moves(lines: Iterable[str]) -> bool:
-    """Whether one of these changes is another server."""
-    return any(line.startswith(_COMES) for line in lines)
+    """Whether these diff lines change a server."""
+    return any(line.startswith(_NEW_SERVER) for line in lines)

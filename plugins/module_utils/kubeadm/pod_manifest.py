@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Read a static pod manifest without kubectl, which a host in an unknown state may lack."""
+
+from __future__ import annotations
+
+import re
+
+DEFAULT_API_PORT = "6443"
+
+_COMMENT = re.compile(r"(?:^|\s)#.*")
+_FLAG = re.compile(r"(?<![\w-])--([\w-]+)=([^\s\"']+)")
+_IMAGE = re.compile(r"^[ -]*image:\s*[\"']?([^\s\"']+)", re.MULTILINE)
+
+
+def _flag_pairs(manifest: str) -> list[tuple[str, str]]:
+    return _FLAG.findall(_COMMENT.sub("", manifest))
+
+
+def flags(manifest: str) -> dict[str, str]:
+    """The value of each `--name=value` flag by name. If a flag is repeated, the last value wins."""
+    return dict(_flag_pairs(manifest))
+
+
+def images(manifest: str) -> list[str]:
+    """The container images, in the order of the manifest."""
+    return _IMAGE.findall(manifest)
+
+
+def api_address(manifest: str) -> tuple[str, str] | None:
+    """The advertised address and the port in a kube-apiserver manifest; None if it advertises no address."""
+    first = dict(reversed(_flag_pairs(manifest)))  # a sidecar container may have flags of the same names
+    address = first.get("advertise-address")
+    return (address, first.get("secure-port", DEFAULT_API_PORT)) if address else None
