@@ -12,12 +12,13 @@ from __future__ import annotations
 import builtins
 import json
 import time
-from collections.abc import Sequence
-from typing import Callable
+from collections.abc import Mapping, Sequence
+from typing import Callable, cast
 
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Result, Runner
+from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
 ADMIN_KUBECONFIG = "/etc/kubernetes/admin.conf"
 FIELD_MANAGER = "quorum.kubernetes"
@@ -137,6 +138,42 @@ class Kubectl:
         items = _parse(self.checked(arguments).stdout).get("items", [])
         return [item for item in items if isinstance(item, dict)]
 
+    def node(self, name: str) -> Node | None:
+        """A Node, or None if it does not exist."""
+        return cast("Node | None", self.get("node", name))
+
+    def config_map(self, name: str, namespace: str) -> ConfigMap | None:
+        """A ConfigMap, or None if it does not exist."""
+        return cast("ConfigMap | None", self.get("configmap", name, namespace))
+
+    def workload(self, resource: str, name: str, namespace: str) -> Workload | None:
+        """A `daemonset` or `deployment`, or None if it does not exist."""
+        return cast("Workload | None", self.get(resource, name, namespace))
+
+    def workloads(self, resources: str, namespace: str, selector: str = "") -> builtins.list[Workload]:
+        """List workloads, such as `deployments,daemonsets`."""
+        return cast("list[Workload]", self.list(resources, namespace, selector))
+
+    def nodes(self) -> builtins.list[Node]:
+        """List all Nodes."""
+        return cast("list[Node]", self.list("nodes"))
+
+    def pods(self, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Pod]:
+        """List Pods."""
+        return cast("list[Pod]", self.list("pods", namespace, selector, fields))
+
+    def events(self, namespace: str = "", fields: str = "") -> builtins.list[Event]:
+        """List Events."""
+        return cast("list[Event]", self.list("events", namespace, fields=fields))
+
+    def services(self, fields: str) -> builtins.list[Service]:
+        """List the Services of all namespaces that match a field selector."""
+        return cast("list[Service]", self.list("services", fields=fields))
+
+    def leases(self, namespace: str) -> builtins.list[Lease]:
+        """List Leases."""
+        return cast("list[Lease]", self.list("leases", namespace))
+
     def by_kind(self, resources: str, namespace: str = "") -> dict[str, builtins.list[Json]]:
         """All objects of several kinds, such as `services,pods`, in one call: kind -> objects."""
         found: dict[str, builtins.list[Json]] = {}
@@ -174,7 +211,9 @@ class Kubectl:
             raise QuorumError("E2013", f"kubectl found {len(found)} YAML documents instead of {len(texts)}")
         return found
 
-    def patch(self, resource: str, name: str, patch: Json, namespace: str = "", kind: str = "strategic") -> None:
+    def patch(
+        self, resource: str, name: str, patch: Mapping[str, object], namespace: str = "", kind: str = "strategic"
+    ) -> None:
         """Patch an object; `kind` is strategic, merge or json. The patch goes through standard input, not argv."""
         arguments = ["patch", resource, name, f"--type={kind}", f"--field-manager={FIELD_MANAGER}"]
         self.checked([*arguments, "--patch-file=/dev/stdin", *_namespace(namespace)], stdin=json.dumps(patch))

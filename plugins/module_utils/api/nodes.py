@@ -1,74 +1,87 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What the collection reads from Node objects; pure."""
+"""Pure functions that read Node objects."""
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ..core.errors import one_line
-from ..core.module import Json
+from .schema import Labels, Node, Taint, condition
 
 ROLE_LABEL = "node-role.kubernetes.io/"
 CONTROL_PLANE_ROLE = "control-plane"
 CONTROL_PLANE_LABEL = ROLE_LABEL + CONTROL_PLANE_ROLE
-# kubeadm's markcontrolplane phase sets both on a control plane.
+# kubeadm's mark-control-plane phase sets both labels.
 CONTROL_PLANE_LABELS = {CONTROL_PLANE_LABEL: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
-CONTROL_PLANE_TAINT = {"key": CONTROL_PLANE_LABEL, "effect": "NoSchedule"}
+CONTROL_PLANE_TAINT: Taint = {"key": CONTROL_PLANE_LABEL, "effect": "NoSchedule"}
 LIFECYCLE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
-#: Where flannel notes the address at which other nodes reach this one.
+#: The annotation in which flannel records the address at which other nodes reach this one.
 FLANNEL_IP = "flannel.alpha.coreos.com/public-ip"
-NOT_SCHEDULING = ("NoSchedule", "NoExecute")
 
 
-def summary(node: Json) -> Json:
-    """The part of a Node object that plans and health checks need."""
-    metadata, spec, status = (node.get(part) or {} for part in ("metadata", "spec", "status"))
+class NodeSummary(TypedDict):
+    """The fields of a Node that plans and health checks need. `reason` says why it is not Ready."""
+
+    name: str
+    ready: bool
+    reason: str
+    version: str
+    roles: list[str]
+    taints: list[Taint]
+    labels: Labels
+    internal_ip: str
+    flannel_ip: str
+    unschedulable: bool
+
+
+def summary(node: Node) -> NodeSummary:
+    """Summarize a Node."""
+    metadata, spec, status = node.get("metadata") or {}, node.get("spec") or {}, node.get("status") or {}
     labels = metadata.get("labels") or {}
+    internal_ips = (one.get("address", "") for one in status.get("addresses") or [] if one.get("type") == "InternalIP")
     return {
         "name": metadata.get("name", ""),
-        "ready": not_ready_reason(node) is None,
+        "ready": is_ready(node),
         "reason": not_ready_reason(node) or "",
         "version": (status.get("nodeInfo") or {}).get("kubeletVersion", "").lstrip("v"),
         "roles": sorted(label[len(ROLE_LABEL) :] for label in labels if label.startswith(ROLE_LABEL)),
         "taints": spec.get("taints") or [],
         "labels": labels,
-        "internal_ip": _address(status, "InternalIP"),
+        "internal_ip": next(internal_ips, ""),
         "flannel_ip": (metadata.get("annotations") or {}).get(FLANNEL_IP, ""),
         "unschedulable": bool(spec.get("unschedulable")),
     }
 
 
-def not_ready_reason(node: Json) -> str | None:
-    """The kubelet's reason why the node is not Ready; None if it is Ready."""
-    for condition in (node.get("status") or {}).get("conditions") or []:
-        if condition.get("type") == "Ready":
-            if condition.get("status") == "True":
-                return None
-            return one_line(condition.get("message") or condition.get("reason") or "no reason given")
-    return "the kubelet has not reported yet"
+def is_ready(node: Node) -> bool:
+    """Whether the node's Ready condition is True."""
+    return condition(node.get("status"), "Ready").get("status") == "True"
 
 
-def pressure(node: Json) -> list[str]:
-    """What a node is short of, or that it has no network, in the kubelet's words."""
+def not_ready_reason(node: Node) -> str | None:
+    """The kubelet's reason why the node is not Ready, or None if it is Ready."""
+    ready = condition(node.get("status"), "Ready")
+    if not ready:
+        return "the kubelet has not reported yet"
+    return None if is_ready(node) else one_line(ready.get("message") or ready.get("reason") or "no reason given")
+
+
+def pressure(node: Node) -> list[str]:
+    """The node's active problem conditions, such as DiskPressure or NetworkUnavailable, with their messages."""
     conditions = (node.get("status") or {}).get("conditions") or []
-    wrong = [one for one in conditions if one.get("type") != "Ready" and one.get("status") == "True"]
-    return [one_line(f"{one.get('type')}: {one.get('message') or one.get('reason') or ''}") for one in wrong]
+    active = [one for one in conditions if one.get("type") != "Ready" and one.get("status") == "True"]
+    return [one_line(f"{one.get('type')}: {one.get('message') or one.get('reason') or ''}") for one in active]
 
 
-def still_closed(node: Json) -> bool:
+def still_closed(node: Node) -> bool:
     """Whether the node still has a taint of the node lifecycle controller, which removes it seconds after Ready."""
     return any(taint.get("key") in LIFECYCLE_TAINTS for taint in summary(node)["taints"])
 
 
-def takes_pods(node: Json) -> bool:
-    """Whether an ordinary pod can be scheduled there: Ready, not cordoned, no taint that keeps pods away."""
-    found = summary(node)
-    tainted = any(taint.get("effect") in NOT_SCHEDULING for taint in found["taints"])
-    return bool(found["ready"] and not found["unschedulable"] and not tainted)
-
-
-def _address(status: Json, kind: str) -> str:
-    for address in status.get("addresses") or []:
-        if address.get("type") == kind:
-            return str(address.get("address", ""))
-    return ""
+def takes_pods(node: Node) -> bool:
+    """Whether a pod without tolerations can be scheduled on the node: it is Ready, not cordoned and not tainted."""
+    fields = summary(node)
+    tainted = any(taint.get("effect") in ("NoSchedule", "NoExecute") for taint in fields["taints"])
+    return fields["ready"] and not fields["unschedulable"] and not tainted
