@@ -58,11 +58,11 @@ options:
   daemon_set:
     description:
       - DaemonSet of the pod network as C(namespace/name). If it was changed, its new pods have to run on all nodes. One
-        that does not exist is not awaited.
+        that does not exist is not awaited. One that has no pods although the cluster has nodes is not healthy.
     type: str
     default: ""
   kube_proxy:
-    description: Whether the pods of kube-proxy have to be ready, as for O(daemon_set).
+    description: Whether the pods of kube-proxy have to be ready, as for O(daemon_set). It may have no pods.
     type: bool
     default: false
   etcd:
@@ -170,6 +170,7 @@ def wanted_conditions(params: Json, disk: Disk) -> health.Wanted:
         coredns=params["coredns"],
         spread=params["spread_coredns"],
         daemon_sets=tuple(filter(None, (params["daemon_set"], params["kube_proxy"] and health.KUBE_PROXY))),
+        pod_network=params["daemon_set"],
         nodes_changed=tuple(params["nodes_changed"]),
         etcd=params["etcd"],
         static_pods=params["static_pods"],

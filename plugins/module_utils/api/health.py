@@ -25,7 +25,8 @@ class Wanted:
 
     `apis`: API servers as ``host:port``. `nodes_ready`: names. `versions`: node to kubelet version without v. `spread`
     is no condition: it only makes the observation include CoreDNS' pods. `daemon_sets`: each as namespace/name.
-    `nodes_changed` have to send a heartbeat after the first observation.
+    `pod_network` is the one among them that must have pods. `nodes_changed` have to send a heartbeat after the first
+    observation.
     """
 
     apis: tuple[str, ...] = ()
@@ -34,6 +35,7 @@ class Wanted:
     coredns: bool = False
     spread: bool = False
     daemon_sets: tuple[str, ...] = ()
+    pod_network: str = ""
     etcd: bool = False
     static_pods: bool = False
     nodes_changed: tuple[str, ...] = ()
@@ -152,10 +154,16 @@ def daemon_set_missing(daemon_set: Json, wanted: Wanted, seen: Observed) -> list
     A node that is down counts against maxUnavailable and so blocks a rollout. Then ready pods of any revision will do.
     """
     name, ignore = daemon_set["metadata"]["name"], ignored(wanted, seen)
+    status = daemon_set.get("status") or {}
+    is_pod_network = f"{daemon_set['metadata'].get('namespace')}/{name}" == wanted.pod_network
+    if is_pod_network and seen.nodes and not status.get("currentNumberScheduled"):
+        return [
+            f"the CNI DaemonSet {wanted.pod_network} has no pods (desiredNumberScheduled is {_desired(daemon_set)}): "
+            "check its nodeSelector, affinity, tolerations and events"
+        ]
     lacking = rollout_missing(daemon_set, 0)
     if not lacking or name not in seen.daemon_pods or not _is_observed(daemon_set):
         return lacking
-    status = daemon_set.get("status") or {}
     scheduled = status.get("currentNumberScheduled" if seen.down else "updatedNumberScheduled", 0)
     if scheduled < _desired(daemon_set) - len(seen.down):
         return lacking

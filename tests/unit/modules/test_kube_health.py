@@ -116,6 +116,33 @@ def test_a_changed_pod_network_is_awaited(tmp_path: Path) -> None:
         check_health(tmp_path, runner, daemon_set="net/flannel")
 
 
+def without_pods(namespace: str, name: str, desired: int = 0, **spec: Any) -> Result:
+    """Return kubectl's output for a DaemonSet that has no pods."""
+    status = {"desiredNumberScheduled": desired, "currentNumberScheduled": 0, "observedGeneration": 2}
+    metadata = {"namespace": namespace, "name": name, "generation": 2}
+    return Result(0, json.dumps({"kind": "DaemonSet", "metadata": metadata, "spec": spec, "status": status}))
+
+
+@pytest.mark.parametrize(("strategy", "desired"), [("RollingUpdate", 0), ("OnDelete", 0), ("OnDelete", 1)])
+def test_a_pod_network_without_pods_is_not_healthy(tmp_path: Path, strategy: str, desired: int) -> None:
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner.on("get daemonset flannel", without_pods("net", "flannel", desired, updateStrategy={"type": strategy}))
+    with pytest.raises(QuorumError, match=r"E2211 .*net/flannel"):
+        check_health(tmp_path, runner, daemon_set="net/flannel")
+
+
+def test_a_pod_network_needs_no_pods_in_a_cluster_without_nodes(tmp_path: Path) -> None:
+    runner = FakeRunner().on("get nodes", items()).on("get daemonset flannel", without_pods("net", "flannel"))
+    only = {"nodes_ready": [], "coredns": False, "spread_coredns": False, "daemon_set": "net/flannel"}
+    assert check_health(tmp_path, runner, **only)["missing"] == []
+
+
+def test_kube_proxy_may_have_no_pods_because_a_cni_can_replace_it(tmp_path: Path) -> None:
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner.on("get daemonset kube-proxy", without_pods("kube-system", "kube-proxy"))
+    assert check_health(tmp_path, runner, kube_proxy=True)["missing"] == []
+
+
 def test_check_mode_looks_once_and_never_fails(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(*TOGETHER))
     result = check_health(tmp_path, runner, check=True, nodes_ready=["c"])
