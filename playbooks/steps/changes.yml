@@ -1,6 +1,23 @@
 ---
 # What differs from the inventory on living nodes changes here, before new ones join.
 
+# In check mode the play for all workers shows the same change.
+- name: Try new kubelet settings on one worker
+  hosts: >-
+    {{ hostvars[groups['quorum_change_worker'][0]].quorum_plan.kubelet_canary | select('in', groups['quorum_change_worker'])
+       if groups['quorum_change_worker'] | default([]) and not ansible_check_mode else [] }}
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Change the kubelet
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.worker
+        tasks_from: change
+      vars:
+        worker_documents: "{{ quorum_host.documents }}"
+        __worker_part: kubelet
+
 # One at a time: its static pods restart, also etcd, and the others must be healthy meanwhile.
 - name: Change living control planes
   hosts: >-

@@ -16,9 +16,9 @@ description:
     managers have set.
   - Asks the API server first what would change (C(kubectl diff)), and applies nothing if nothing would.
   - >-
-    A change that replaces working pods of a DaemonSet or Deployment starts with one canary pod, and the module waits
-    for the rollout on all nodes that are up. If a pod fails, it restores the previous objects except
-    CustomResourceDefinitions, and fails with the pod's reason. It does not wait for new workloads.
+    A change that replaces working pods of a DaemonSet or Deployment starts with one canary pod, on a worker if
+    possible, and the module waits for the rollout on all nodes that are up. If a pod fails, it restores the previous
+    objects except CustomResourceDefinitions, and fails with the pod's reason. It does not wait for new workloads.
   - >-
     The previous objects stay in the Secret C(kube-system/quorum-rollback-NAME) until the rollout is verified, so the
     next run finishes or rolls back an interrupted change. If the kubeconfig may not write that Secret, or the
@@ -38,6 +38,12 @@ options:
       a canary, and nothing is verified.
     type: int
     default: 300
+  verify_traffic:
+    description: >-
+      Whether the canary of a DaemonSet in the host's network must leave its node able to start a pod that this host can
+      reach. Turn it off for a CNI change with which nodes reach each other only when all of them have it.
+    type: bool
+    default: true
   objects:
     description: Objects as data.
     type: list
@@ -149,7 +155,8 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
         text = apply.stream([], [charts.manifest(kubectl, archive, params["patches"], check_mode)]) + text
     if params["new"] and not check_mode:
         return {"changed": True, "diff": {"before": "", "after": text}, "applied": apply.apply(kubectl, text)}
-    return Transaction(kubectl, params["name"], params["timeout"]).settle(text, check_mode)
+    transaction = Transaction(kubectl, params["name"], params["timeout"], verify_traffic=params["verify_traffic"])
+    return transaction.settle(text, check_mode)
 
 
 def main() -> None:
@@ -158,6 +165,7 @@ def main() -> None:
         argument_spec={
             "name": {"type": "str", "default": "objects"},
             "timeout": {"type": "int", "default": 300},
+            "verify_traffic": {"type": "bool", "default": True},
             "objects": {"type": "list", "elements": "dict", "default": []},
             "manifests": {"type": "list", "elements": "str", "default": []},
             "url": {"type": "str", "default": ""},

@@ -63,6 +63,12 @@ options:
       a canary, and nothing is verified.
     type: int
     default: 300
+  verify_traffic:
+    description: >-
+      Whether the canary of a DaemonSet in the host's network must leave its node able to start a pod that this host can
+      reach. Turn it off for a CNI change with which nodes reach each other only when all of them have it.
+    type: bool
+    default: true
   overwrite:
     description: >-
       Whether to change values in the ConfigMaps of an installation that somebody else made, for example with
@@ -144,7 +150,8 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
     obsolete = [one for one in objects.obsolete(recorded, rendered) if one.kind != "Secret"]
     # Obsolete objects stay on record until they are deleted, which is after the rollout: the previous pods need them.
     text = apply.stream([addons.record_of({name: rendered + obsolete}, record, namespace)], [text])
-    result = Transaction(kubectl, f"chart-{name}", params["timeout"]).settle(text, check_mode)
+    transaction = Transaction(kubectl, f"chart-{name}", params["timeout"], verify_traffic=params["verify_traffic"])
+    result = transaction.settle(text, check_mode)
     if obsolete and not check_mode:
         objects.delete(kubectl, obsolete)
         apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record, namespace)], []))
@@ -165,6 +172,7 @@ def main() -> None:
             "helm_url": {"type": "str", "required": True},
             "helm_checksum": {"type": "str", "default": ""},
             "timeout": {"type": "int", "default": 300},
+            "verify_traffic": {"type": "bool", "default": True},
             "overwrite": {"type": "bool", "default": True},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},

@@ -46,9 +46,11 @@ options:
         on a control plane after all control planes were changed.
       - V(kubeconfigs) lets the kubeconfigs of a control plane name the endpoint. Use it after V(cluster). On workers
         V(host) does it.
+      - V(kubelet) changes only this host's kubelet, and does not read or store anything in the cluster. Use it to try a
+        setting on a worker before V(host) on the control planes.
       - V(unverified) only verifies or rolls back an interrupted change. The others do that first.
     type: str
-    choices: [host, cluster, kubeconfigs, unverified]
+    choices: [host, cluster, kubeconfigs, kubelet, unverified]
     default: host
   overwrite:
     description: Whether manual changes of static pod manifests are removed. A moved etcd data directory never is.
@@ -129,6 +131,7 @@ ENDPOINT_SECONDS = 60.0  # a virtual address and its load balancers may just hav
 HOST = "host"
 CLUSTER = "cluster"
 KUBECONFIGS = "kubeconfigs"
+KUBELET = "kubelet"
 UNVERIFIED = "unverified"
 KUBELET_FIX = "look at: journalctl -u kubelet"
 
@@ -152,6 +155,8 @@ KUBELET_FILES = {
 # On the same file system as the certificates, so that a finished one is moved in one step.
 # It serves all components. With this name, a folder that an earlier release has left goes too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
+# For a worker. Without an address kubeadm needs a default route, which an air-gapped host may lack.
+NO_API_SERVER = ("192.0.2.1", disk_facts.DEFAULT_PORT)
 GENERATED = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
 
 
@@ -226,6 +231,16 @@ class Host:
         else:
             self._static_pod(part, wanted)
 
+    def try_kubelet(self, wanted: Configuration) -> None:
+        """Give the kubelet a configuration that the cluster has not stored yet, so that no other node can read it.
+
+        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker lacks.
+        """
+        scratch = self._disk.path(SCRATCH)
+        elsewhere = replace(wanted, cluster={**wanted.cluster, "certificatesDir": scratch}, proxy={})
+        text = self._dry_run(["kubelet-start"], "config.yaml", elsewhere)
+        self._kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
+
     def await_endpoint(self, wanted: Configuration) -> None:
         """Wait until an API server of this cluster answers at the endpoint, as clients will find it there."""
         address = urlsplit(kubeconfigs.url(wanted.cluster))
@@ -248,7 +263,7 @@ class Host:
             lost_data.protect(self._disk)
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-        generated = self._try_phase(name, wanted)
+        generated = self._dry_run(PHASES[name], f"{name}.yaml", wanted)
         previous = self._disk.read(paths.manifest(name))
         if name == drift.ETCD:
             actual, new = map(lost_data.log_folder, (previous, generated))
@@ -366,11 +381,11 @@ class Host:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
         self._run(argv, self._text(wanted))
 
-    def _try_phase(self, name: str, wanted: Configuration) -> str:
-        """The manifest that kubeadm would write for a component. It validates the configuration for that."""
+    def _dry_run(self, phase: Sequence[str], file: str, wanted: Configuration) -> str:
+        """A file that a phase of `kubeadm init` would write. kubeadm validates the configuration for that."""
         scratch = self._disk.path(SCRATCH)
-        kubeadm = ["kubeadm", "init", "phase", *PHASES[name], f"--config={self._command.config_path}", "--dry-run"]
-        keep = ["cp", f"{scratch}/{name}.yaml", self._disk.path(GENERATED)]
+        kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
+        keep = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED)]
         return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], keep], wanted)
 
     def _generate(self, steps: Sequence[Sequence[str]], wanted: Configuration) -> str:
@@ -383,7 +398,7 @@ class Host:
 
     def _text(self, wanted: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
-        init = documents.of_node(on_disk.node_name, on_disk.api)
+        init = documents.of_node(on_disk.node_name, on_disk.api or NO_API_SERVER)
         found = [init, *(one for one in (wanted.cluster, wanted.kubelet, wanted.proxy) if one)]
         return documents.to_text(lost_data.with_existing_patches(self._disk, found))
 
@@ -420,6 +435,8 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
     """Change what differs, and return the changes by part."""
     wanted = drift.of_documents(params["documents"])
     wanted = replace(wanted, kubelet_args=params["kubelet_extra_args"])
+    if params["part"] == KUBELET:
+        return try_kubelet(wanted, check_mode, host)
     kept = config_facts.kept(kubectl) if kubectl else Configuration()
     maps = drift.kept_changes(kept, wanted)
     if params["part"] == CLUSTER:
@@ -439,6 +456,18 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
             raise QuorumError("E2577", seen, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
     if not check_mode:
         make(changes, kept, drift.to_store(kept, wanted), host)
+    return changes
+
+
+def try_kubelet(wanted: Configuration, check_mode: bool, host: Host) -> dict[str, list[str]]:
+    """Change only the kubelet's configuration and flags, and return the changes by part."""
+    found = drift.host_changes(host.running(), Configuration(), wanted)
+    changes = {part: found[part] for part in (drift.KUBELET, drift.KUBELET_FLAGS) if part in found}
+    for part in () if check_mode else changes:
+        if part == drift.KUBELET:
+            host.try_kubelet(wanted)
+        else:
+            host.change(part, wanted)
     return changes
 
 
@@ -462,7 +491,7 @@ def main() -> None:
         argument_spec={
             "documents": {"type": "list", "elements": "dict", "required": True},
             "kubelet_extra_args": {"type": "list", "elements": "dict", "default": []},
-            "part": {"type": "str", "choices": [HOST, CLUSTER, KUBECONFIGS, UNVERIFIED], "default": HOST},
+            "part": {"type": "str", "choices": [HOST, CLUSTER, KUBECONFIGS, KUBELET, UNVERIFIED], "default": HOST},
             "overwrite": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
         },

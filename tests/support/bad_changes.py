@@ -17,6 +17,8 @@ from ansible.utils.vars import merge_hash
 
 from tests.support import remote
 from tests.support.inventory import node_ip
+from tests.support.nodes import Lab
+from tests.support.precedence import servers_first
 from tests.support.probe import ApiProbe, Request
 from tests.support.resume import Moment
 from tests.support.site import Site
@@ -60,12 +62,14 @@ class BadChange:
     """`variables` are merged over the inventory's. With `kill`, a host and a shell condition, one run is killed first.
 
     `code` is the error that has to stop the run, so that a run which fails for another reason proves nothing.
+    Only a change with `control_plane` may touch one.
     """
 
     name: str
     code: str
     variables: Mapping[str, Any]
     kill: tuple[str, str] | None = None
+    control_plane: bool = False
 
 
 @dataclass(frozen=True)
@@ -114,8 +118,11 @@ def arguments(site: Site, variables: Mapping[str, Any]) -> list[str]:
     return ["-e", json.dumps(merge_hash({name: value for name, value in base.items() if value}, variables))]
 
 
-def apply(site: Site, change: BadChange) -> Damage:
-    """Run cluster.yml with the change while clients read from the API and use a Service every 100 ms."""
+def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
+    """Run cluster.yml with the change while clients read from the API and use a Service every 100 ms.
+
+    Clients, haproxy and etcd have CPU priority. Otherwise requests fail on a busy machine before any change.
+    """
     hosts = list(site.inventory.hosts.values())
     service = node_ip(site.inventory.control_planes[-1]), Workload(site.api).serve()
     clients = (
@@ -124,6 +131,7 @@ def apply(site: Site, change: BadChange) -> Damage:
     )
     touched, state = remote.on_all(hosts, _TOUCHED), _state(site)
     with contextlib.ExitStack() as running:
+        running.enter_context(servers_first(lab.containers()))
         for client in clients:
             running.enter_context(client)
         for client in clients:

@@ -80,6 +80,11 @@ class State:
         return bool((self.workload.get("status") or {}).get("observedGeneration", 0) >= generation)
 
 
+def is_on_delete(workload: Json) -> bool:
+    """Whether a DaemonSet's pods are only replaced when somebody deletes them."""
+    return (workload["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
+
+
 def is_down(node: Json) -> bool:
     """Whether a node cannot run a pod. One that is NotReady only for lack of a pod network can run the CNI's pod."""
     conditions = (node.get("status") or {}).get("conditions") or []
@@ -289,7 +294,7 @@ def await_rollout(
     down_before, most_updated, progress_at = {*state.down, *ignored}, 0, clock()
     while True:
         spec = state.workload["spec"]
-        if spec.get("paused") or (spec.get("updateStrategy") or {}).get("type") == "OnDelete":
+        if spec.get("paused") or (is_on_delete(state.workload) and not canary):
             return  # its administrator replaces the pods
         running = [pod.name for pod in state.pods if pod.ready and not pod.terminating]
         available = ready.held(running, spec.get("minReadySeconds", 0))
@@ -310,7 +315,7 @@ def await_rollout(
         confirmed = steady.held(["done"] if not lacking else [blocked.name] if blocked else [], INTERVAL_SECONDS)
         if (confirmed and not lacking) or (canary and most_updated):
             return
-        if confirmed and blocked:
+        if confirmed and blocked and not canary:
             kubectl.delete("pod", [blocked.name], namespace)
 
         stalled = clock() - progress_at

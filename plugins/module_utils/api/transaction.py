@@ -3,7 +3,7 @@
 
 """Applies objects so that a wrong change to a running DaemonSet or Deployment costs one node and is rolled back.
 
-The steps: a server-side dry run; the previous objects go into a journal; a canary pod must stay ready; the workload's
+The steps: a server-side dry run; the previous objects go into a journal; a canary must work; the workload's
 own update strategy does the rest. A first installation, or a change that replaces no working pod, is a plain apply.
 """
 
@@ -14,17 +14,16 @@ import fcntl
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from ..core.errors import QuorumError
 from ..core.module import Json
-from . import apply, journal, objects, rollout
+from . import apply, canary, journal, objects, rollout
 from .journal import Journal
 from .kubectl import Kubectl
 from .objects import Reference
 
 TIMEOUT_SECONDS = 300
-#: For how long the canary must stay ready. A pod without a readiness probe is ready until it crashes.
-CANARY_SECONDS = 5
 _PACE = ("minReadySeconds", "updateStrategy")
 
 
@@ -37,14 +36,10 @@ def exclusive(kubeconfig: str) -> Iterator[None]:
         yield
 
 
-def _canary(desired: Json, result: Json) -> Json:
-    """The workload, slowed down to one node at a time. `result` is its dry run, which has the defaults."""
-    pace: Json = {"minReadySeconds": max(CANARY_SECONDS, result["spec"].get("minReadySeconds", 0))}
-    rolling = result["spec"].get("updateStrategy", {}).get("rollingUpdate")
-    if rolling:
-        surges = rolling.get("maxSurge", 0) not in (0, "0%")
-        limits = {"maxSurge": int(surges), "maxUnavailable": int(not surges)}
-        pace["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": limits}
+def _held(desired: Json, result: Json) -> Json:
+    """The workload during its canary. `result` is its dry run, which has the defaults."""
+    pace: Json = dict(canary.HOLD) if result["kind"] == rollout.DAEMON_SET else {}
+    pace["minReadySeconds"] = max(canary.MIN_READY_SECONDS, result["spec"].get("minReadySeconds", 0))
     return {**desired, "spec": {**desired["spec"], **pace}}
 
 
@@ -53,7 +48,8 @@ class Transaction:
     """One set of objects. Its `name` lets the next run find the journal if this one is killed.
 
     `timeout` is as in `await_rollout`; with 0 nothing is verified. `patience` is as in `apply`. `verify` gets the
-    workloads that have rolled out, and raises QuorumError if they do not do their job.
+    workloads that have rolled out, and raises QuorumError if they do not do their job. `verify_traffic` is as in
+    `Canary`.
     """
 
     kubectl: Kubectl
@@ -61,6 +57,7 @@ class Transaction:
     timeout: float = TIMEOUT_SECONDS
     patience: float = apply.SERVE_SECONDS
     verify: Callable[[Sequence[Reference]], None] | None = None
+    verify_traffic: bool = True
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
@@ -138,9 +135,15 @@ class Transaction:
         others = [item for item in desired if all(item is not changed for changed, _result in changes.values())]
         applied = self._apply(others)
         for stage in [daemon_sets[:1] + deployments, *([one] for one in daemon_sets[1:])]:
-            self._apply([_canary(*changes[one]) for one in stage])
+            start = partial(self._apply, [_held(*changes[one]) for one in stage])
+            daemon_set = next((one for one in stage if one.kind == rollout.DAEMON_SET), None)
+            if daemon_set and not rollout.is_on_delete(changes[daemon_set][1]):
+                self._canary(daemon_set).run(start)
+            else:
+                start()
             for one in stage:
-                self._await(one, canary=True)
+                if one.kind == rollout.DEPLOYMENT:
+                    self._await(one, canary=True)
             applied += self._apply([changes[one][0] for one in stage])
             for one in stage:
                 # Somebody else may have set what the canary overwrote. Otherwise this patch changes nothing.
@@ -168,11 +171,16 @@ class Transaction:
             seen = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
             return QuorumError("E2767", seen, "run check.yml, and repair the pod or node that is named last")
         seen = f"{cause.seen.rstrip('.')}. The change was rolled back"
-        return QuorumError("E2763", seen, "correct the setting that caused it and run again")
+        fix = cause.fix if cause.code == "E2769" else "correct the setting that caused it and run again"
+        return QuorumError("E2763", seen, fix)
 
     def _apply(self, items: Sequence[Json]) -> list[str]:
         text = apply.stream(items, [])
         return apply.apply(self.kubectl, text, self.clock, self.sleep, self.patience) if text else []
+
+    def _canary(self, daemon_set: Reference) -> canary.Canary:
+        namespace, name = daemon_set.namespace, daemon_set.name
+        return canary.Canary(self.kubectl, namespace, name, self.timeout, self.verify_traffic, self.clock, self.sleep)
 
     def _await(self, workload: Reference, canary: bool = False, ignored: Sequence[str] = ()) -> None:
         rollout.await_rollout(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Rolls a new configuration out to kube-proxy, node by node, and back if a pod does not work with it."""
+"""Rolls a new configuration out to kube-proxy, a worker first, and rolls it back if a pod does not work with it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import json
 import time
 from collections.abc import Callable
 
-from ..api import rollout
+from ..api import canary, rollout
 from ..api.kubectl import Kubectl
 from ..core.errors import QuorumError
 from ..core.module import Json
@@ -18,8 +18,6 @@ from .journal import Journal
 
 NAMESPACE, NAME = "kube-system", "kube-proxy"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-# kube-proxy has no readiness probe. Without this, a pod that crashes at once counts as available and the next one goes.
-MIN_READY_SECONDS = 5
 
 
 class KubeProxy:
@@ -50,10 +48,15 @@ class KubeProxy:
             "data": (config_map or {}).get("data") or {},
             "restarted_at": (spec["template"]["metadata"].get("annotations") or {}).get(RESTARTED_AT),
             "min_ready": spec.get("minReadySeconds"),
+            "strategy": spec.get("updateStrategy"),
         }
         self._journal.begin(PROXY_MAP, json.dumps(previous))
+        now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         try:
-            self._roll_out(data, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
+            if not rollout.is_on_delete(daemon_set):
+                first = canary.Canary(self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep)
+                first.run(lambda: self._write(data, now, canary.HOLD))
+            self._roll_out(data, now)
         except QuorumError as error:
             try:
                 self.roll_back()
@@ -74,14 +77,18 @@ class KubeProxy:
         self._finish()
 
     def _roll_out(self, data: Json, restarted_at: str | None) -> None:
-        self._set_data(data)
-        template = {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}
-        self._patch(
-            {"minReadySeconds": max(self._previous()["min_ready"] or 0, MIN_READY_SECONDS), "template": template}
-        )
+        previous = self._previous()
+        # kube-proxy has no readiness probe. Otherwise a pod that crashes counts as available, and the next one goes.
+        pace = {"minReadySeconds": max(previous["min_ready"] or 0, canary.MIN_READY_SECONDS)}
+        strategy = {"updateStrategy": previous["strategy"]} if previous.get("strategy") else {}
+        self._write(data, restarted_at, {**pace, **strategy})
         rollout.await_rollout(
             self._kubectl, rollout.DAEMON_SET, NAMESPACE, NAME, self._timeout, clock=self._clock, sleep=self._sleep
         )
+
+    def _write(self, data: Json, restarted_at: str | None, pace: Json) -> None:
+        self._set_data(data)
+        self._patch({**pace, "template": {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}})
 
     def _finish(self) -> None:
         self._patch({"minReadySeconds": self._previous()["min_ready"]})

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from ..core.module import Json
@@ -79,6 +79,21 @@ def control_plane_order(inventory: Inventory, facts: Mapping[str, Facts]) -> lis
         return not running(facts[host]).unverified, facts[host].api_ready
 
     return sorted((host for host in inventory.control_planes if host in facts), key=urgency)
+
+
+def kubelet_canary(
+    inventory: Inventory, facts: Mapping[str, Facts], changing: Mapping[str, Collection[str]]
+) -> list[str]:
+    """The worker that tries new kubelet settings before any other node, if there is one.
+
+    None does while a control plane needs repair: that goes first, and the worker could not renew its Lease.
+    """
+    servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
+    if any(not own.api_ready or running(own).unverified for own in servers):
+        return []
+    workers = [host for host in inventory.nodes if host in changing and not inventory.is_control_plane(host)]
+    found = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changing[host])]
+    return sorted(found, key=lambda host: UNVERIFIED not in changing[host])[:1]
 
 
 def _for_host(inventory: Inventory, host: str, asked: Configuration) -> Configuration:

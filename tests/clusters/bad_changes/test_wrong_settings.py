@@ -10,9 +10,11 @@ from typing import Any
 
 import pytest
 
-from tests.support.bad_changes import CRI, MISSING_RUNTIME, BadChange, apply
+from tests.support import remote
+from tests.support.bad_changes import CRI, MISSING_RUNTIME, BadChange, apply, arguments
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory, node_ip
+from tests.support.nodes import Lab
 from tests.support.site import Site
 
 MISSING_FILE = "/etc/kubernetes/pki/no-such-policy.yaml"
@@ -20,6 +22,7 @@ API_SERVER = BadChange(
     "api-server-lacks-a-file",
     "E2574",
     {"kube_apiserver_extra_args": [{"name": "audit-policy-file", "value": MISSING_FILE}]},
+    control_plane=True,
 )
 NO_RUNC = {"containerd": {"runtimes": {"runc": {"options": {"BinaryName": "/opt/no-such-runc"}}}}}
 NO_CIPHER = [{"name": "cipher-suites", "value": "TLS_NO_SUCH_CIPHER"}]
@@ -38,6 +41,7 @@ CHANGES = (
         "etcd-has-no-such-cipher",
         "E2574",
         {"kube_cluster_configuration": {"etcd": {"local": {"extraArgs": NO_CIPHER}}}},
+        control_plane=True,
     ),
     BadChange("kubelet-reserves-more-than-exists", "E2574", {"kube_kubelet_config": {"kubeReserved": {"cpu": "1000"}}}),
     BadChange("kube-proxy-cannot-start", "E2761", {"kube_proxy_config": {"conntrack": {"maxPerCore": 1000000}}}),
@@ -55,29 +59,57 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.name)
-def test_it_costs_one_host_at_most(change: BadChange, site: Site, figure: Figure) -> None:
-    damage = apply(site, change)
+def test_it_costs_one_host_at_most(change: BadChange, site: Site, lab: Lab, figure: Figure) -> None:
+    damage = apply(site, lab, change)
     figure(f"{change.name}: {damage}")
     damage.assert_contained(change.code)
     damage.assert_unnoticed()
+    assert change.control_plane or not {host.name for host in site.inventory.control_planes}.intersection(damage.hosts)
 
 
-def test_wrong_backends_only_reach_the_standby_load_balancer(site: Site, figure: Figure) -> None:
+def test_wrong_backends_only_reach_the_standby_load_balancer(site: Site, lab: Lab, figure: Figure) -> None:
     backends: list[dict[str, Any]] = [
         {"name": host.name, "address": node_ip(host), "port": 9} for host in site.inventory.control_planes
     ]
-    damage = apply(site, BadChange("haproxy-has-wrong-backends", "E2440", {"load_balancer_backends": backends}))
+    damage = apply(site, lab, BadChange("haproxy-has-wrong-backends", "E2440", {"load_balancer_backends": backends}))
     figure(f"haproxy-has-wrong-backends: {damage}")
     damage.assert_contained("E2440")
     damage.assert_unnoticed()
     assert len(damage.hosts) == 1
 
 
-def test_a_sysctl_that_cuts_pods_off_is_rolled_back(site: Site, figure: Figure) -> None:
+def test_a_sysctl_that_cuts_pods_off_is_rolled_back(site: Site, lab: Lab, figure: Figure) -> None:
     """The canary is not drained, so its pods are cut off until the rollback. Their clients do notice."""
-    damage = apply(site, BadChange("no-forwarding", "E2440", {"node_sysctls": {"net.ipv4.ip_forward": 0}}))
+    damage = apply(site, lab, BadChange("no-forwarding", "E2440", {"node_sysctls": {"net.ipv4.ip_forward": 0}}))
     figure(f"no-forwarding: {damage}")
     damage.assert_contained("E2440")
+
+
+def test_a_cni_whose_pod_is_ready_on_the_wrong_interface_is_rolled_back(site: Site, lab: Lab, figure: Figure) -> None:
+    """As above, the canary's pods are cut off. The interface has no link, and an unused address of the lab."""
+    nodes = site.inventory.kubernetes_hosts
+    for number, host in enumerate(nodes, start=201):
+        address = f"{node_ip(host).rpartition('.')[0]}.{number}/32"
+        remote.output(host, f"ip link add unplugged up type bridge && ip address add {address} dev unplugged")
+    try:
+        damage = apply(site, lab, BadChange("wrong-interface", "E2763", {"network_flannel_interface": "unplugged"}))
+    finally:
+        remote.on_all(nodes, "ip link delete unplugged")
+    figure(f"flannel-has-the-wrong-interface: {damage}")
+    damage.assert_contained("network_verify_traffic")
+    assert damage.hosts in (("w1",), ("w2",))
+    assert site.run("check.yml")[1] == ""
+
+
+def test_right_changes_pass_the_canaries(site: Site) -> None:
+    change = {
+        "kube_kubelet_config": {"maxPods": 100},
+        "kube_proxy_config": {"iptables": {"minSyncPeriod": "2s"}},
+        "network_flannel_interface": "eth0",
+    }
+    site.succeed("cluster.yml", *arguments(site, change))
+    assert site.succeed("cluster.yml", *arguments(site, change)).changed == {}
+    site.succeed("cluster.yml")
 
 
 def test_a_right_run_then_changes_nothing(site: Site) -> None:

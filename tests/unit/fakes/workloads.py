@@ -5,7 +5,8 @@
 
 The controller follows rollingUpdate() in Kubernetes' pkg/controller/daemon/update.go. A pod behaves as the name of its
 image says: `missing` cannot be pulled, `crashes` exits, `late-crash` is ready for two seconds first, `unready` never
-passes its probe, `unmountable` lacks a volume, `fatal` takes its node down. All others work.
+passes its probe, `unmountable` lacks a volume, `fatal` takes its node down, `isolating` is ready and cuts its node
+off the pod network. All others work.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 
 Json = dict[str, Any]
 NAMESPACE = "net"
+CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 
 
 class KilledError(BaseException):
@@ -65,6 +67,7 @@ class Cluster:
     def __init__(self, *objects: Json, nodes: int = 4, manager: str = FIELD_MANAGER) -> None:
         self.now = self.now_at_start = 0.0
         self.nodes = {f"n{number}": "True" for number in range(1, nodes + 1)}
+        self.control_planes = {"n1"}
         self.objects: dict[tuple[str, str], Json] = {}
         self.pods: list[Json] = []
         self.calls: list[list[str]] = []
@@ -112,6 +115,10 @@ class Cluster:
         own = [pod for pod in self.pods if pod["metadata"]["labels"]["app"] == name and self._available(pod, 0)]
         return {pod["spec"]["nodeName"]: _image(pod) for pod in own}
 
+    def connect(self, address: str, _port: int) -> str:
+        """What `service_path.unreached` says of a probe pod, whose address is the name of its node."""
+        return "timed out" if self.images().get(address) == "isolating" else "refused"
+
     def _is_up(self, pod: Json) -> bool:
         return self.nodes[pod["spec"]["nodeName"]] == "True"
 
@@ -129,7 +136,7 @@ class Cluster:
         elif image == "fatal":
             self.nodes[node] = "Unknown"
         broken = "running" not in state or image in ("unready", "unmountable", "fatal")
-        self.disrupted |= {node} if broken else set()
+        self.disrupted |= {node} if broken or image == "isolating" else set()
         ready = self._is_up(pod) and not broken
         pod["ready_at"] = min(pod.get("ready_at", math.inf), self.now) if ready else math.inf
         container = {"name": "main", "state": state, "lastState": {"terminated": {"exitCode": 1}}}
@@ -174,6 +181,8 @@ class Cluster:
             generation=metadata.get("generation", 0) + (before.get("spec") != after.get("spec")),
             managedFields=[{"manager": one} for one in sorted(managers)],
         )
+        if item["kind"] == "Pod":
+            after["status"] = {"podIP": item["spec"]["nodeName"]}
         return {**after, **({"status": before["status"]} if "status" in before else {})}
 
     def run(
@@ -200,6 +209,8 @@ class Cluster:
             for key in [*map(_key, given), (words[1], words[2])]:
                 self.objects.pop(key, None)
             return Result(0)
+        if words[:2] == ["get", "pods"]:
+            return Result(0, "\n".join(pod["spec"]["nodeName"] for pod in self.pods))
         if words[0] == "api-resources":  # it fails if one aggregated API is down
             return Result(1, "bindings     v1       true  Binding\ndaemonsets ds apps/v1  true  DaemonSet\n", "stale")
         if words[0] == "logs":
@@ -227,7 +238,8 @@ class Cluster:
         return Result(0)
 
     def _write(self, words: list[str], given: list[Json]) -> Result:
-        selectors = [(one["spec"]["selector"], self.objects.get(_key(one), one)) for one in given if "spec" in one]
+        workloads = [one for one in given if "selector" in one.get("spec", {})]
+        selectors = [(one["spec"]["selector"], self.objects.get(_key(one), one)) for one in workloads]
         # kubectl diff hides this error behind one about a namespace that does not exist yet.
         if words[0] != "diff" and any(selector != live["spec"]["selector"] for selector, live in selectors):
             return Result(1, "", "spec.selector: Invalid value: field is immutable")
@@ -247,7 +259,10 @@ class Cluster:
     def _list(self, resource: str) -> list[Json]:
         if resource == "nodes":
             return [
-                {"metadata": {"name": name}, "status": {"conditions": [{"type": "Ready", "status": ready}]}}
+                {
+                    "metadata": {"name": name, "labels": {CONTROL_PLANE: ""} if name in self.control_planes else {}},
+                    "status": {"conditions": [{"type": "Ready", "status": ready}]},
+                }
                 for name, ready in self.nodes.items()
             ]
         if resource == "events":

@@ -9,7 +9,7 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import canary, rollout
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
@@ -34,6 +34,7 @@ def test_a_failed_rollback_is_left_to_the_next_run(tmp_path: Path, monkeypatch: 
     def fail(*_unused: object, **_more: object) -> None:
         raise QuorumError("E2761", "crashes")
 
+    monkeypatch.setattr(canary.Canary, "run", fail)
     monkeypatch.setattr(rollout, "await_rollout", fail)
     with pytest.raises(QuorumError, match="E2579"):
         change(tmp_path, Result(0, json.dumps({"spec": {"template": {"metadata": {}}}})))

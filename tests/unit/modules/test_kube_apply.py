@@ -24,7 +24,9 @@ OBJECT: dict[str, Any] = {"apiVersion": "v1", "kind": "Namespace", "metadata": {
 def converge(runner: FakeRunner, kubeconfig: Path, check: bool = False, **more: Any) -> dict[str, Any]:
     params = {"objects": [OBJECT], "manifests": [], "url": "", "new": False, "kubeconfig": str(kubeconfig), **more}
     runner.on("get secret", Result(1, "", "Error from server (NotFound)")).on("patch --local")
-    return kube_apply.converge({"name": "objects", "timeout": 300, **params}, check, kubectl_of(runner))
+    return kube_apply.converge(
+        {"name": "objects", "timeout": 300, "verify_traffic": True, **params}, check, kubectl_of(runner)
+    )
 
 
 def test_without_a_difference_nothing_is_applied(tmp_path: Path) -> None:

@@ -46,6 +46,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
         "checksum": sha256(chart),
         "values": config_map(mtu="1400"),
         "timeout": 300,
+        "verify_traffic": True,
         "overwrite": True,
         "kubernetes_version": "1.37.1",
         "helm_url": helm.as_uri(),

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import canary, rollout
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
@@ -196,11 +196,17 @@ class Fake:
     def _run(self, _title: str, argv: list[str], _timeout: float, config: str = "") -> Outcome:
         if "--dry-run" in argv[-1]:
             self.tried.append(argv[-1])
+            if "kubelet-start" in argv[-1]:
+                self.given = {one["kind"]: one for one in yaml.safe_load_all(config)}
+                self.host.write(module.GENERATED, json.dumps(self.given["KubeletConfiguration"]))
             return Outcome("success")
         self.ran.append(argv)
         if config.startswith(("KUBELET_KUBEADM_ARGS=", "clusters:")):
             files = (paths.KUBELET_FLAGS, *kubeconfigs.FILES.values())
             self.host.write(next(path for path in files if path in argv[-1]), config)
+            return Outcome("success")
+        if argv[-1].startswith("cp ") and paths.KUBELET_CONFIG in argv[-1]:
+            self.host.write(paths.KUBELET_CONFIG, config)
             return Outcome("success")
         given = self.given = {one["kind"]: one for one in yaml.safe_load_all(config)} if config else {}
         phase = argv[3:5]
@@ -253,6 +259,20 @@ def test_parts_that_differ_are_changed_and_a_second_call_finds_nothing(fake: Fak
         "kubeadm-config": ["+ kube-scheduler --v=3"]
     }
     assert fake.change(SCHEDULER, {"maxPods": 50}, part="cluster")["changed"] is False
+
+
+def test_a_canary_gets_new_kubelet_settings_that_the_cluster_has_not_stored(fake: Fake) -> None:
+    assert fake.change(SCHEDULER, {"maxPods": 50}, part="kubelet")["changes"] == {"kubelet": ["+ maxPods: 50"]}
+    assert json.loads(fake.host.disk.read(paths.KUBELET_CONFIG))["maxPods"] == 50
+    assert fake.kept["kubelet-config"]["maxPods"] == 100
+    assert fake.change(SCHEDULER, {"maxPods": 50}, part="kubelet")["changed"] is False
+
+
+def test_a_canary_whose_kubelet_crashes_is_rolled_back(fake: Fake) -> None:
+    fake.broken = "unit"
+    with pytest.raises(QuorumError, match="E2574"):
+        fake.change(node={"maxPods": 50}, part="kubelet")
+    assert fake.files() == fake.initial
 
 
 def test_a_component_that_does_not_come_up_gets_its_old_manifest_back(fake: Fake) -> None:
@@ -344,14 +364,16 @@ class Proxy:
     def __init__(self, fake: Fake, monkeypatch: pytest.MonkeyPatch, failure: BaseException | None = None) -> None:
         self.data: Json = {"config.conf": json.dumps(PROXY)}
         self.spec: Json = {"minReadySeconds": None, "template": {"metadata": {"annotations": {RESTARTED_AT: "then"}}}}
+        self.spec["updateStrategy"] = {"type": "RollingUpdate"}
         self.failure = failure
-        self.rollouts: list[tuple[str, int, bool]] = []
+        self.rollouts: list[tuple[str, int, bool, str]] = []
         fake.kept["kube-proxy"] = PROXY
         fake.runner.on("get configmap kube-proxy -o json -n kube-system", self._config_map(fake))
         fake.runner.on("get daemonset", lambda *_unused: Result(0, json.dumps({"spec": self.spec})))
         fake.runner.on("patch configmap kube-proxy", partial(self._patch, self.data, "data"))
         fake.runner.on("patch daemonset", partial(self._patch, self.spec, "spec"))
         monkeypatch.setattr(rollout, "await_rollout", self._await)
+        monkeypatch.setattr(canary.Canary, "run", lambda _canary, change: (change(), self._await()))
 
     def _config_map(self, fake: Fake) -> Any:
         def answer(argv: list[str], stdin: str | None) -> Result:
@@ -366,7 +388,7 @@ class Proxy:
     def _await(self, *_unused: object, **_more: object) -> None:
         mode = json.loads(self.data["config.conf"])["mode"]
         restarted = self.spec["template"]["metadata"]["annotations"][RESTARTED_AT] != "then"
-        self.rollouts.append((mode, self.spec["minReadySeconds"], restarted))
+        self.rollouts.append((mode, self.spec["minReadySeconds"], restarted, self.spec["updateStrategy"]["type"]))
         if mode == "nftables" and self.failure:
             raise self.failure
 
@@ -376,7 +398,7 @@ def test_kube_proxy_gets_its_configuration_and_is_restarted_node_by_node(fake, m
     result = fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
     assert result["changes"] == {"kube-proxy": ['+ mode: "nftables"']}
     assert json.loads(proxy.data["config.conf"]) == {**PROXY, "mode": "nftables"}
-    assert proxy.rollouts == [("nftables", 5, True)]
+    assert proxy.rollouts == [("nftables", 5, True, "OnDelete"), ("nftables", 5, True, "RollingUpdate")]
     assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
 
 
@@ -384,7 +406,7 @@ def test_a_failed_rollout_of_kube_proxy_is_rolled_back_without_restarting_other_
     proxy = Proxy(fake, monkeypatch, QuorumError("E2761", "no nft"))
     with pytest.raises(QuorumError, match="E2761 no nft"):
         fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
-    assert proxy.rollouts == [("nftables", 5, True), ("iptables", 5, False)]
+    assert proxy.rollouts == [("nftables", 5, True, "OnDelete"), ("iptables", 5, False, "RollingUpdate")]
     assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
 
 
@@ -393,7 +415,7 @@ def test_an_interrupted_rollout_of_kube_proxy_is_rolled_back_by_the_next_run(fak
     with pytest.raises(KilledError):
         fake.run(NFTABLES, "cluster", kubectl=Kubectl(fake.runner))
     assert list(fake.change(part="unverified")["unverified"]) == ["kube-proxy"]
-    assert proxy.rollouts[1:] == [("iptables", 5, False)]
+    assert proxy.rollouts[1:] == [("iptables", 5, False, "RollingUpdate")]
     assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
 
 

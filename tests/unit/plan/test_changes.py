@@ -22,6 +22,14 @@ def test_settings_of_the_control_plane_change_every_one_of_them_and_no_worker() 
     assert change(made) == {"cp1": "change_control_plane"}
 
 
+def test_one_worker_tries_new_kubelet_settings_unless_a_control_plane_is_broken() -> None:
+    assert living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}]).plan()["kubelet_canary"] == []
+    made = living().set("kube_kubelet_config", {"maxPods": 50})
+    assert made.plan()["kubelet_canary"] == ["w1"]
+    made.facts["cp3"]["cluster"]["api_ready"] = False
+    assert made.plan()["kubelet_canary"] == []
+
+
 def test_what_the_cluster_keeps_is_written_when_every_host_is_done() -> None:
     made = living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     for host in ("cp1", "cp2", "cp3"):

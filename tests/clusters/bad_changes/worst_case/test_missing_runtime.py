@@ -9,13 +9,16 @@ from pathlib import Path
 from tests.support.bad_changes import MISSING_RUNTIME, apply
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
+from tests.support.nodes import Lab
 from tests.support.site import Site
 from tests.support.workload import Workload
 
 
-def test_one_worker_is_tried_and_rolled_back(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
+def test_one_worker_is_tried_and_rolled_back(
+    inventory: Inventory, lab: Lab, scenario_folder: Path, figure: Figure
+) -> None:
     site = Site("missing-runtime", inventory, scenario_folder)
-    damage = apply(site, MISSING_RUNTIME)
+    damage = apply(site, lab, MISSING_RUNTIME)
     Workload(site.api).remove()
     figure(f"{MISSING_RUNTIME.name}: {damage}")
     damage.assert_contained(MISSING_RUNTIME.code)

@@ -1,0 +1,136 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Tries a DaemonSet's new pod template on one node, a worker if possible, before any other node gets it.
+
+The caller holds the controller back with the update strategy OnDelete. A CNI's pod can be ready although its node has
+lost the pod network, so the canary must also start a pod sandbox that this host can reach.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from ..core.errors import QuorumError
+from ..core.module import Json
+from ..core.waiter import wait_until
+from ..host.overlay import CLOSED_PORT
+from . import apply, rollout, service_path
+from .kubectl import Kubectl
+
+#: How long the canary must stay ready. A pod without a readiness probe is ready until it crashes.
+MIN_READY_SECONDS = 5
+#: The part of a DaemonSet's spec that keeps its controller from replacing pods.
+HOLD = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
+PROBE_SECONDS = 20.0
+PROBE_NAMESPACE, PROBE_POD = "kube-system", "quorum-network-probe"
+_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
+
+
+def probe_pod(node: str) -> Json:
+    """A pod that needs no image: its container never starts, but its sandbox gets an address and answers packets."""
+    return {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": PROBE_POD, "namespace": PROBE_NAMESPACE},
+        "spec": {
+            "nodeName": node,
+            "restartPolicy": "Never",
+            "terminationGracePeriodSeconds": 0,
+            "automountServiceAccountToken": False,
+            "tolerations": [{"operator": "Exists"}],
+            "containers": [{"name": "none", "image": PROBE_POD, "imagePullPolicy": "Never"}],
+        },
+    }
+
+
+@dataclass(frozen=True)
+class Canary:
+    """The canary of one DaemonSet. `timeout` is as in `await_rollout`."""
+
+    kubectl: Kubectl
+    namespace: str
+    name: str
+    timeout: float
+    verify_traffic: bool = True
+    clock: Callable[[], float] = time.monotonic
+    sleep: Callable[[float], None] = time.sleep
+
+    def run(self, change: Callable[[], object]) -> None:
+        """Call `change`, which writes the new template with HOLD, and replace one pod. Raises QuorumError if it fails.
+
+        The pod network is only required to work if it did before, so that a broken CNI can be repaired.
+        """
+        state = self._observe()
+        pods = self._candidates(state)
+        if not pods:
+            change()
+            return
+        # A broken pod goes first, then the canary of an interrupted run. Neither shows whether the network worked.
+        node = min(pods, key=lambda pod: (pod.ready, not pod.updated)).node
+        untouched = min(pods, key=lambda pod: (not pod.ready, pod.updated)).node
+        # Only a pod in the host's network can break the node's.
+        probes = self.verify_traffic and state.workload["spec"]["template"]["spec"].get("hostNetwork")
+        had_network = probes and not self._network_failure(untouched)
+        change()
+        state = wait_until(self._observe, _unobserved, self.timeout, "E2762", "", 0.5, self.clock, self.sleep)
+        outdated = [pod.name for pod in state.pods if pod.node == node and not pod.updated]
+        self.kubectl.delete("pod", outdated, self.namespace)
+        rollout.await_rollout(
+            self.kubectl,
+            rollout.DAEMON_SET,
+            self.namespace,
+            self.name,
+            self.timeout,
+            canary=True,
+            ignored={pod.node for pod in state.pods} - {node},
+            clock=self.clock,
+            sleep=self.sleep,
+        )
+        reason = self._network_failure(node) if had_network else ""
+        if reason:
+            raise QuorumError(
+                "E2769",
+                f"node {node} has no pod network with the new pod of DaemonSet {self.name}: {reason}",
+                "correct the setting; for a CNI change that needs all nodes, add -e network_verify_traffic=false",
+            )
+
+    def _observe(self) -> rollout.State:
+        return rollout.observe(self.kubectl, rollout.DAEMON_SET, self.namespace, self.name)
+
+    def _candidates(self, state: rollout.State) -> list[rollout.Pod]:
+        """The pods on nodes that are up: workers before control planes, and then the node with the fewest pods."""
+        labels = {node["metadata"]["name"]: node["metadata"].get("labels") or {} for node in self.kubectl.list("nodes")}
+        listing = ["get", "pods", "--all-namespaces", "--no-headers", "-o", "custom-columns=:.spec.nodeName"]
+        load = Counter(self.kubectl.checked(listing).stdout.split())
+        found = [pod for pod in state.pods if pod.node in labels and pod.node not in state.down]
+        return sorted(found, key=lambda pod: (_CONTROL_PLANE in labels[pod.node], load[pod.node], pod.node))
+
+    def _network_failure(self, node: str) -> str:
+        """Why a new pod on the node cannot be reached from this host, "" if it can."""
+        try:
+            self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)  # left by an interrupted run
+            apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, patience=0)
+            wait_until(self._unreachable, list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
+        except QuorumError as error:
+            return error.seen
+        finally:
+            with contextlib.suppress(QuorumError):
+                self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)
+        return ""
+
+    def _unreachable(self) -> list[str]:
+        pod = self.kubectl.get("pod", PROBE_POD, PROBE_NAMESPACE) or {}
+        address = (pod.get("status") or {}).get("podIP")
+        if not address:
+            return ["a new pod gets no IP address"]
+        reason = service_path.unreached(address, CLOSED_PORT)
+        return [] if reason in ("", "refused") else [f"a new pod at {address} is unreachable: {reason}"]
+
+
+def _unobserved(state: rollout.State) -> list[str]:
+    return [] if state.observed else [f"the controller has not observed DaemonSet {state.workload['metadata']['name']}"]

@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""A DaemonSet's canary is a worker, and a change that cuts it off the pod network goes no further."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import service_path
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.tests.unit.api.test_transaction import content, settle
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, KilledError, daemon_set
+
+
+def cni(image):
+    workload = daemon_set(image, unavailable="50%")
+    workload["spec"]["template"]["spec"]["hostNetwork"] = True
+    return [workload]
+
+
+@pytest.fixture
+def cluster(monkeypatch):
+    made = Cluster(*cni("v1"))
+    monkeypatch.setattr(service_path, "unreached", made.connect)
+    return made
+
+
+@pytest.mark.parametrize(("control_planes", "canary"), [("n1", "n2"), ("n1 n2 n3", "n4"), ("n1 n2 n3 n4", "n1")])
+def test_the_canary_is_a_worker_if_there_is_one(cluster, control_planes, canary):
+    cluster.control_planes = set(control_planes.split())
+    with pytest.raises(QuorumError, match="E2763"):
+        settle(cluster, cni("crashes"))
+    assert cluster.disrupted == {canary}
+
+
+def test_a_ready_pod_that_cuts_its_node_off_is_rolled_back(cluster):
+    before = content(cluster)
+    with pytest.raises(QuorumError, match=r"E2763 node n2 .*network_verify_traffic=false"):
+        settle(cluster, cni("isolating"))
+    assert (cluster.disrupted, content(cluster)) == ({"n2"}, before)
+    assert cluster.images() == dict.fromkeys(cluster.nodes, "v1")
+
+
+@pytest.mark.parametrize("seconds", [1, 4, 12])
+def test_a_canary_that_a_killed_run_left_cut_off_is_no_excuse(cluster, seconds):
+    before, cluster.kill_at = content(cluster), cluster.now + seconds
+    with pytest.raises(KilledError):
+        settle(cluster, cni("isolating"))
+    with pytest.raises(QuorumError, match="E2763 node n2"):
+        settle(cluster, cni("isolating"))
+    assert (cluster.disrupted, content(cluster)) == ({"n2"}, before)
+
+
+def test_a_good_change_leaves_no_probe_pod(cluster):
+    settle(cluster, cni("v2"))
+    assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
+    assert content(cluster) == content(Cluster(*cni("v2")))
+
+
+def test_a_network_that_was_unreachable_before_does_not_block_a_change(cluster, monkeypatch):
+    monkeypatch.setattr(service_path, "unreached", lambda *_address: "timed out")
+    settle(cluster, cni("v2"))
+    assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
+
+
+def test_the_probe_can_be_turned_off(cluster):
+    settle(cluster, cni("isolating"), verify_traffic=False)
+    assert cluster.images() == dict.fromkeys(cluster.nodes, "isolating")
