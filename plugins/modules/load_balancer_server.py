@@ -100,9 +100,9 @@ def run(params: Json, check_mode: bool, server: haproxy.Server) -> Json:
     return {"changed": changed, "serves": server.states()[0].serves}
 
 
-def end_old(master: str) -> None:
+def stop_old_workers(master: str) -> None:
     """End old processes after reloads, so that their clients connect again."""
-    for process in haproxy.left_by_reloads(haproxy.ask(master)) if os.path.exists(master) else ():
+    for process in haproxy.old_workers(haproxy.ask(master)) if os.path.exists(master) else ():
         with contextlib.suppress(ProcessLookupError):
             os.kill(process, signal.SIGTERM)
 
@@ -112,14 +112,18 @@ def run_all(params: Json, check_mode: bool, send: haproxy.Socket, end: Callable[
     if params["state"] == "drained":
         require(params, "name")
     names = [params["name"]] if params["name"] else haproxy.names(send, params["backend"])
-    results = [run(params, check_mode, haproxy.Server(send, params["backend"], name, end_old=end)) for name in names]
+    results = [
+        run(params, check_mode, haproxy.Server(send, params["backend"], name, stop_old_workers=end)) for name in names
+    ]
     return {key: (any if key == "changed" else all)(result[key] for result in results) for key in ("changed", "serves")}
 
 
 def work(params: Json, check_mode: bool) -> Json:
     """Ask the running haproxy."""
     try:
-        return run_all(params, check_mode, haproxy.ask(params["socket"]), lambda: end_old(params["master_socket"]))
+        return run_all(
+            params, check_mode, haproxy.ask(params["socket"]), lambda: stop_old_workers(params["master_socket"])
+        )
     except QuorumError:
         if not check_mode:
             raise

@@ -10,10 +10,10 @@ the preemption of Go programs. containerd never replaces a profile that is loade
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import TypedDict
 
 from ..core import versions
 from ..core.disk import Disk
-from ..core.module import Json
 from .kernel import sysctl_path
 
 RESTRICTION = "kernel.apparmor_restrict_unprivileged_unconfined"
@@ -24,6 +24,14 @@ _SYSCTL_FILE = "/etc/sysctl.d/90-kubernetes.conf"
 _STACKED_LABEL = "cri-containerd.apparmor.d//&unconfined"
 
 
+class Exposure(TypedDict, total=False):
+    """`restricted`: the restriction is on. `stacked`: the number of processes with a stacked label."""
+
+    containerd: str
+    restricted: bool
+    stacked: int
+
+
 def state(disk: Disk) -> str:
     """DISABLED if this collection's sysctl file turns the restriction off, RESTRICTED if it is on, otherwise ""."""
     value = _value(disk)
@@ -32,8 +40,8 @@ def state(disk: Disk) -> str:
     return RESTRICTED if value == "1" else ""
 
 
-def exposure(disk: Disk, containerd: Callable[[], str]) -> Json:
-    """Whether the restriction is on, and how many processes have a stacked label; {} if the host is not affected."""
+def exposure(disk: Disk, containerd: Callable[[], str]) -> Exposure:
+    """How this host is affected, or {} if it is not. `containerd` returns the installed version."""
     value = _value(disk)
     version = versions.parse_package(containerd()) if value else None
     if version is None or versions.containerd_allows_stacked_labels(version):

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Where haproxy and keepalived on this host serve the Kubernetes API, as this collection has written it."""
+"""Reads the API server's frontend and virtual IPs from the haproxy and keepalived configuration of this collection."""
 
 from __future__ import annotations
 
 import re
+from typing import TypedDict
 
 from ..core.disk import Disk
-from ..core.module import Json
 
 HAPROXY = "/etc/haproxy/haproxy.cfg"
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
@@ -19,15 +19,25 @@ _ADDRESSES = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_ipaddress \{\
 _ROUTER_ID = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_router_id (\d+)", re.MULTILINE | re.DOTALL)
 
 
-def read(disk: Disk) -> Json:
-    """`binds` of haproxy (``*:6443``), and `addresses` that keepalived moves (``10.0.0.10/24 dev eth0``).
+class _Vrrp(TypedDict, total=False):
+    router_id: int
 
-    With keepalived there is also its `router_id`.
-    """
-    router_id = _ROUTER_ID.search(disk.read(KEEPALIVED))
-    frontend, shared = _FRONTEND.search(disk.read(HAPROXY)), _ADDRESSES.search(disk.read(KEEPALIVED))
-    return {
-        "binds": _BIND.findall(frontend.group(1)) if frontend else [],
-        "addresses": [line.strip() for line in shared.group(1).splitlines() if line.strip()] if shared else [],
-        **({"router_id": int(router_id[1])} if router_id else {}),
-    }
+
+class Listeners(_Vrrp):
+    """haproxy's `binds` (``*:6443``) and keepalived's virtual `addresses` (``10.0.0.10/24 dev eth0``)."""
+
+    binds: list[str]
+    addresses: list[str]
+
+
+def read(disk: Disk) -> Listeners:
+    """Where this host serves the API. `router_id` is present only with keepalived."""
+    keepalived = disk.read(KEEPALIVED)
+    frontend, virtual_ips = _FRONTEND.search(disk.read(HAPROXY)), _ADDRESSES.search(keepalived)
+    listeners = Listeners(
+        binds=_BIND.findall(frontend[1]) if frontend else [],
+        addresses=[line.strip() for line in virtual_ips[1].splitlines() if line.strip()] if virtual_ips else [],
+    )
+    if router_id := _ROUTER_ID.search(keepalived):
+        listeners["router_id"] = int(router_id[1])
+    return listeners

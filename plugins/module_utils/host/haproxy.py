@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Takes a server of a running haproxy out of service and puts it back, through the admin socket.
+"""Drains a backend server of a running haproxy and re-enables it, through the admin socket.
 
-A server in state ``drain`` gets no new connections, but its checks go on (haproxy's management guide, 9.3). A reload or
-restart of haproxy ends this state. That is harmless, because then the checks decide.
+A server in state ``drain`` gets no new connections, but its health checks continue (haproxy management guide, 9.3).
+A reload or restart of haproxy clears the state. That is harmless, because the health checks then apply again.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from __future__ import annotations
 import socket
 import time
 from dataclasses import dataclass
-from typing import Callable, Protocol
+from typing import Callable
 
 from ..core.errors import QuorumError
 
@@ -20,23 +20,21 @@ SOCKET = "/run/haproxy/admin.sock"
 BACKEND = "kube_api"
 TIMEOUT_SECONDS = 5.0
 POLL_SECONDS = 0.2
+_READ_LOG = "read its log: journalctl -u haproxy"
 
 # Columns of `show servers state` (haproxy's management guide). Operational state 2 means running. Each of these bits of
-# the administrative state stops new connections. 0x08 is the drain that this file sets.
+# the administrative state stops new connections. 0x08 is set by `state drain`.
 RUNNING = 2
-KEPT_AWAY = 0x01 | 0x02 | 0x04 | 0x08 | 0x10 | 0x20
+OUT_OF_SERVICE = 0x01 | 0x02 | 0x04 | 0x08 | 0x10 | 0x20
 DRAINED = 0x08
 
 
-class Socket(Protocol):
-    """Sends one command to haproxy and returns its answer."""
-
-    def __call__(self, command: str) -> str:
-        """Return the answer. It is empty if the command succeeded."""
+Socket = Callable[[str], str]
+"""Sends one command to haproxy and returns the response, which is empty if a change succeeded."""
 
 
 def ask(path: str) -> Socket:
-    """The admin socket at this path. Each call raises QuorumError if haproxy does not answer."""
+    """Connect to the socket at this path. Each call raises QuorumError if haproxy does not respond."""
 
     def send(command: str) -> str:
         try:
@@ -47,17 +45,15 @@ def ask(path: str) -> Socket:
                 stream.shutdown(socket.SHUT_WR)  # otherwise the master waits for more commands
                 return b"".join(iter(lambda: stream.recv(65536), b"")).decode(errors="replace").strip()
         except OSError as error:
-            raise QuorumError(
-                "E2530", f"haproxy does not answer at {path}: {error}", "look at it: journalctl -u haproxy"
-            ) from error
+            raise QuorumError("E2530", f"haproxy does not respond on {path}: {error}", _READ_LOG) from error
 
     return send
 
 
-def left_by_reloads(master: Socket) -> list[int]:
-    """Process ids of workers from before a reload. `master` is the socket of the master process.
+def old_workers(master: Socket) -> list[int]:
+    """The PIDs of the workers from before a reload. `master` is the socket of the master process.
 
-    They keep their connections but check no servers, so their clients would stay with a server that stops.
+    They keep their connections but run no health checks, so their clients would stay on a server that shuts down.
     """
     old = master("show proc").partition("# old workers")[2].partition("\n#")[0]
     return [int(line.split()[0]) for line in old.splitlines() if line.strip()]
@@ -74,12 +70,12 @@ class State:
     @property
     def serves(self) -> bool:
         """Whether it gets new connections."""
-        return self.running and not self.admin & KEPT_AWAY
+        return self.running and not self.admin & OUT_OF_SERVICE
 
 
-def parse(answer: str) -> list[State]:
-    """Read the answer to `show servers state BACKEND`. Its second line names the columns."""
-    lines = answer.splitlines()
+def parse(response: str) -> list[State]:
+    """Parse the response to `show servers state BACKEND`. Its second line names the columns."""
+    lines = response.splitlines()
     header = next((line.lstrip("# ").split() for line in lines if line.startswith("#")), [])
     rows = [dict(zip(header, line.split())) for line in lines if line and not line.startswith("#")]
     return [
@@ -90,7 +86,7 @@ def parse(answer: str) -> list[State]:
 
 
 def drained(path: str) -> list[str]:
-    """The servers of the Kubernetes API that are taken out of service. [] if no haproxy answers at this socket."""
+    """The drained API servers. [] if haproxy does not respond: it starts with no server drained."""
     try:
         return [state.name for state in parse(ask(path)(f"show servers state {BACKEND}")) if state.admin & DRAINED]
     except QuorumError:
@@ -104,54 +100,50 @@ def names(send: Socket, backend: str) -> list[str]:
 
 @dataclass
 class Server:
-    """One server of one backend. Times are in seconds. `end_old` ends old workers (see `left_by_reloads`)."""
+    """One server of a backend. Times are in seconds."""
 
     send: Socket
     backend: str
     name: str
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
-    end_old: Callable[[], None] = lambda: None
+    stop_old_workers: Callable[[], None] = lambda: None
 
     def states(self) -> tuple[State, list[State]]:
         """This server, and the others of its backend."""
         found = parse(self.send(f"show servers state {self.backend}"))
         own = [state for state in found if state.name == self.name]
         if not own:
-            raise QuorumError(
-                "E2531",
-                f"haproxy has no server {self.name} in backend {self.backend}",
-                "run cluster.yml, which writes haproxy's configuration",
-            )
+            fix = "run cluster.yml to update the haproxy configuration"
+            raise QuorumError("E2531", f"haproxy has no server {self.name} in backend {self.backend}", fix)
         return own[0], [state for state in found if state.name != self.name]
 
     def drain(self, grace: float, cut: bool = True) -> bool:
-        """Stop new connections, and `cut` those that are left after `grace` seconds. Return whether it changed.
+        """Stop new connections and, with `cut`, close the rest after `grace` seconds. Return whether it changed.
 
-        Does nothing if no other server takes connections.
+        Does nothing if no other server accepts connections.
         """
         if not self.would_drain():
             return False
-        self._done(f"set server {self.backend}/{self.name} state drain")
+        self._execute(f"set server {self.backend}/{self.name} state drain")
         if cut:
             self.sleep(grace)
-            self._done(f"shutdown sessions server {self.backend}/{self.name}")
-            self.end_old()
+            self._execute(f"shutdown sessions server {self.backend}/{self.name}")
+            self.stop_old_workers()
         return True
 
     def ready(self, timeout: float) -> bool:
-        """Let the checks decide again. Return whether it changed.
-
-        Waits until the server takes connections. With `timeout` 0 it does not wait.
-        """
+        """Re-enable the server and wait until it is up, unless `timeout` is 0. Return whether it changed."""
         changed = bool(self.states()[0].admin & DRAINED)
         if changed:
-            self._done(f"set server {self.backend}/{self.name} state ready")
+            self._execute(f"set server {self.backend}/{self.name} state ready")
         deadline = self.clock() + timeout
         while timeout and not self.states()[0].serves:
             if self.clock() > deadline:
-                wrong = f"haproxy gives {self.name} no connections after {timeout:g} s"
-                raise QuorumError("E2532", wrong, "look at the API server there (crictl ps -a) and at haproxy's log")
+                problem = f"haproxy still reports server {self.name} as down after {timeout:g} s"
+                raise QuorumError(
+                    "E2532", problem, "check kube-apiserver on that host (crictl ps -a) and the haproxy log"
+                )
             self.sleep(POLL_SECONDS)
         return changed
 
@@ -160,7 +152,7 @@ class Server:
         own, others = self.states()
         return not own.admin & DRAINED and any(state.serves for state in others)
 
-    def _done(self, command: str) -> None:
-        answer = self.send(command)
-        if answer:
-            raise QuorumError("E2533", f"haproxy refuses '{command}': {answer}")
+    def _execute(self, command: str) -> None:
+        response = self.send(command)
+        if response:
+            raise QuorumError("E2533", f"haproxy rejected '{command}': {response}", _READ_LOG)

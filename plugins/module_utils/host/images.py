@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The images that a host has."""
+"""Container image references, and the images that are present on a host."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
+from . import runtime
 
-CONTAINERD = "/run/containerd/containerd.sock"
+CONTAINERD = runtime.CONTAINERD.socket
 
 
 class Image(NamedTuple):
-    """An image by the parts of its name. `tag` may be a digest."""
+    """A parsed image reference. `tag` may be a digest."""
 
     registry: str
     path: str
@@ -27,9 +28,11 @@ class Image(NamedTuple):
 
 
 def image_of(name: str) -> Image:
-    """Read a name as containerd does: with a digest the tag does not count, and short names are Docker's."""
-    place, _at, digest = name.partition("@")
-    path, _colon, tag = place.rpartition(":") if ":" in place.rpartition("/")[2] else (place, "", "latest")
+    """Parse a reference as containerd does: a digest overrides the tag, and short names refer to Docker Hub."""
+    repository, _at, digest = name.partition("@")
+    path, _colon, tag = (
+        repository.rpartition(":") if ":" in repository.rpartition("/")[2] else (repository, "", "latest")
+    )
     registry, _slash, rest = path.partition("/")
     if not rest or not (set(".:") & set(registry) or registry == "localhost"):
         registry, rest = "docker.io", path
@@ -39,12 +42,12 @@ def image_of(name: str) -> Image:
 
 
 def crictl(socket: str) -> list[str]:
-    """The command for the container runtime at this socket, a URL."""
+    """The crictl command line for a CRI endpoint (``unix://...``)."""
     return ["crictl", "--runtime-endpoint", socket, "--image-endpoint", socket]
 
 
-def present(runner: Runner, socket: str = f"unix://{CONTAINERD}") -> list[str] | None:
-    """References of the present images. None if the runtime does not answer."""
+def present(runner: Runner, socket: str = runtime.CONTAINERD.cri_socket) -> list[str] | None:
+    """The references of the images on this host. None if the container runtime does not respond."""
     result = runner.run([*crictl(socket), "images", "--output", "json"], timeout=60)
     return parse_images(result.stdout) if result.ok else None
 
@@ -55,10 +58,10 @@ def parse_images(text: str) -> list[str]:
         images = json.loads(text)["images"] or []
         return [name for image in images for key in ("repoTags", "repoDigests") for name in image.get(key) or []]
     except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise QuorumError("E2423", f"the answer of crictl images cannot be read: {error}") from error
+        raise QuorumError("E2423", f"cannot parse the output of crictl images: {error}") from error
 
 
 def missing_images(wanted: Iterable[str], present: Iterable[str]) -> list[str]:
     """The wanted references that are missing, without duplicates, in order."""
-    there = set(map(image_of, present))
-    return [reference for reference in dict.fromkeys(wanted) if image_of(reference) not in there]
+    local = set(map(image_of, present))
+    return [reference for reference in dict.fromkeys(wanted) if image_of(reference) not in local]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Facts of a host's network: addresses, resolvers, names, listening ports."""
+"""Network facts of a host: IP addresses, resolvers, name resolution and listening ports."""
 
 from __future__ import annotations
 
@@ -9,58 +9,74 @@ import json
 import re
 import socket
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ..core.disk import Disk
-from ..core.module import Json
 from ..core.runner import Runner
 
 SYSTEMD_STUB = "127.0.0.53"
 RESOLVER_FILE = "/etc/resolv.conf"
 SYSTEMD_RESOLVER_FILE = "/run/systemd/resolve/resolv.conf"
 _ADVERTISED = 0x00040000  # RTF_ADDRCONF of linux/ipv6_route.h
-_KEPT = re.compile(r"^net/ipv6/conf/(.+)/accept_ra = 2$", re.MULTILINE)
+_ACCEPT_RA = re.compile(r"^net/ipv6/conf/(.+)/accept_ra = 2$", re.MULTILINE)
 _PROCESS = re.compile(r'\("([^"]+)",pid=(\d+)')
 
 
-def addresses(runner: Runner) -> list[Json]:
-    """Addresses of all interfaces but loopback and link-local ones; MTU in bytes."""
+class Address(TypedDict):
+    """An IP address of an interface."""
+
+    interface: str
+    address: str
+    prefix: int
+    mtu: int
+
+
+class Listener(TypedDict):
+    """The process that listens on a TCP port, its systemd unit, and the local addresses."""
+
+    process: str
+    pid: int
+    addresses: list[str]
+    unit: str
+
+
+def addresses(runner: Runner) -> list[Address]:
+    """The addresses of all interfaces, except loopback and link-local addresses."""
     return parse_addresses(runner.run(["ip", "-json", "address", "show"], timeout=10).stdout)
 
 
-def parse_addresses(text: str) -> list[Json]:
-    """The answer of ``ip -json address show``."""
+def parse_addresses(text: str) -> list[Address]:
+    """Parse the output of ``ip -json address show``."""
     try:
         interfaces = json.loads(text)
     except ValueError:
         return []
-    found = []
-    for interface in interfaces:
-        for address in interface.get("addr_info", []):
-            if address.get("scope") not in ("host", "link") and address.get("local"):
-                found.append(
-                    {
-                        "interface": interface.get("ifname", ""),
-                        "address": address["local"],
-                        "prefix": address.get("prefixlen", 0),
-                        "mtu": interface.get("mtu", 0),
-                    }
-                )
-    return found
+    return [
+        Address(
+            interface=interface.get("ifname", ""),
+            address=address["local"],
+            prefix=address.get("prefixlen", 0),
+            mtu=interface.get("mtu", 0),
+        )
+        for interface in interfaces
+        for address in interface.get("addr_info", [])
+        if address.get("scope") not in ("host", "link") and address.get("local")
+    ]
 
 
 def router_interfaces(disk: Disk) -> list[str]:
-    """Interfaces on which the kernel learned IPv6 routes from a router.
+    """The interfaces that have IPv6 routes from router advertisements.
 
-    Existing interfaces in the file of role node count too, because a router may be silent for a while.
+    Interfaces in the sysctl file of the node role count too, because advertisements may pause for a while.
     """
     routes = [line.split() for line in disk.read("/proc/net/ipv6_route").splitlines()]
     learned = {words[9] for words in routes if len(words) == 10 and int(words[8], 16) & _ADVERTISED}
-    kept = _KEPT.findall(disk.read("/etc/sysctl.d/90-kubernetes-routers.conf"))
-    return sorted(learned.union(name for name in kept if disk.exists(f"/proc/sys/net/ipv6/conf/{name}")))
+    configured = _ACCEPT_RA.findall(disk.read("/etc/sysctl.d/90-kubernetes-routers.conf"))
+    return sorted(learned.union(name for name in configured if disk.exists(f"/proc/sys/net/ipv6/conf/{name}")))
 
 
 def resolvers(disk: Disk) -> list[str]:
-    """The name servers in use. If the host asks systemd-resolved, those that systemd-resolved asks."""
+    """The name servers in use. With systemd-resolved, its upstream servers."""
     servers = _name_servers(disk.read(RESOLVER_FILE))
     if servers == [SYSTEMD_STUB]:
         return _name_servers(disk.read(SYSTEMD_RESOLVER_FILE)) or servers
@@ -68,13 +84,13 @@ def resolvers(disk: Disk) -> list[str]:
 
 
 def resolver_file(runner: Runner) -> str:
-    """The file from which kubeadm lets this host's kubelet take the name servers of pods (its componentconfigs)."""
+    """The file that kubeadm sets as the kubelet's resolvConf on this host."""
     uses_systemd = runner.run(["systemctl", "is-active", "--quiet", "systemd-resolved.service"], timeout=30).ok
     return SYSTEMD_RESOLVER_FILE if uses_systemd else RESOLVER_FILE
 
 
 def resolver_files(disk: Disk, chosen: str) -> dict[str, list[str]]:
-    """The name servers in each file that a kubelet may read, also in the one that the user has chosen."""
+    """The name servers in each file that the kubelet may use as resolvConf, including the one chosen by the user."""
     paths = (RESOLVER_FILE, SYSTEMD_RESOLVER_FILE, *([chosen] if chosen else []))
     return {path: _name_servers(disk.read(path)) for path in paths if disk.exists(path)}
 
@@ -85,7 +101,7 @@ def _name_servers(text: str) -> list[str]:
 
 
 def resolve(name: str) -> list[str]:
-    """The addresses that this host finds for a name, sorted."""
+    """The sorted addresses that a name resolves to on this host."""
     try:
         answers = socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
@@ -93,29 +109,30 @@ def resolve(name: str) -> list[str]:
     return sorted({str(answer[4][0]) for answer in answers})
 
 
-def listening(runner: Runner, disk: Disk, ports: Sequence[int]) -> dict[str, Json]:
-    """The TCP ports on which a program listens, with process, pid, systemd unit and local addresses."""
-    found = parse_listening(runner.run(["ss", "-Hltnp"], timeout=10).stdout)
+def listening(runner: Runner, disk: Disk, ports: Sequence[int], strict: bool = False) -> dict[str, Listener]:
+    """The listener on each of these TCP ports that has one. With `strict`, raises OSError if ss fails."""
+    result = runner.run(["ss", "-Hltnp"], timeout=10)
+    if strict and not result.ok:
+        raise OSError(f"ss failed: {result.reason()}")
     wanted = {str(port) for port in ports}
-    return {
-        port: dict(owner, unit=unit_of(disk.read(f"/proc/{owner['pid']}/cgroup")))
-        for port, owner in found.items()
-        if port in wanted
-    }
+    listeners = {port: listener for port, listener in parse_listening(result.stdout).items() if port in wanted}
+    for listener in listeners.values():
+        listener["unit"] = unit_of(disk.read(f"/proc/{listener['pid']}/cgroup"))
+    return listeners
 
 
-def parse_listening(text: str) -> dict[str, Json]:
-    """The answer of ``ss -Hltnp``: port to process, pid and addresses."""
-    found: dict[str, Json] = {}
+def parse_listening(text: str) -> dict[str, Listener]:
+    """Parse the output of ``ss -Hltnp`` into listeners by port. It does not show their units."""
+    found: dict[str, Listener] = {}
     for line in text.splitlines():
         words = line.split()
         if len(words) < 4 or ":" not in words[3]:
             continue
         address, _separator, port = words[3].rpartition(":")
         owner = _PROCESS.search(line)
-        entry = found.setdefault(port, {"process": "", "pid": 0, "addresses": []})
+        entry = found.setdefault(port, Listener(process="", pid=0, addresses=[], unit=""))
         if owner:
-            entry.update(process=owner.group(1), pid=int(owner.group(2)))
+            entry["process"], entry["pid"] = owner[1], int(owner[2])
         entry["addresses"].append(address.split("%")[0].strip("[]"))
     return found
 

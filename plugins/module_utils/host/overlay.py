@@ -1,37 +1,47 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whether packets get to the pods of other nodes through flannel. The kernel's routes name the other nodes."""
+"""Tests the flannel overlay network between this node and its peers, which are taken from the routing table."""
 
 from __future__ import annotations
 
 import socket
 import struct
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ..core.disk import Disk
-from ..core.module import Json
 from ..core.runner import Runner
+from .network import Address
 
 INTERFACE = "flannel.1"
 BRIDGE = "cni0"
 LEASE = "/run/flannel/subnet.env"
-#: A port where nobody listens. The other node refuses it at once, and no program there notes a strange visitor.
+#: Nothing listens on this port, so the peer refuses at once and no service logs the connection.
 CLOSED_PORT = 9
 SECONDS = 2.0
-ASKED = 3
+MAX_PEERS = 3
 _UP = 1  # IFF_UP of linux/if.h
-_HEADERS = 28  # of IP and ICMP
+_HEADERS = 28  # IP and ICMP, in bytes
 
 
-def state(addresses: Sequence[Json], disk: Disk) -> Json:
-    """This node's part of the network: its own address and MTU, which interfaces are down, and whom it knows."""
-    own = next((one for one in addresses if one["interface"] == INTERFACE), {})
+class State(TypedDict):
+    """This node's overlay address (`own`) and MTU, the interfaces that are down, and the peers it has routes to."""
+
+    own: str
+    mtu: int
+    down: list[str]
+    routes: list[str]
+
+
+def state(addresses: Sequence[Address], disk: Disk) -> State:
+    """The state of the overlay network on this node."""
+    own = next((address for address in addresses if address["interface"] == INTERFACE), None)
     flags = {name: disk.read(f"/sys/class/net/{name}/flags").strip() for name in (INTERFACE, BRIDGE)}
     return {
-        "own": own.get("address", ""),
-        "mtu": own.get("mtu", 0),
-        "down": [name for name, found in flags.items() if found and not int(found, 16) & _UP],
+        "own": own["address"] if own else "",
+        "mtu": own["mtu"] if own else 0,
+        "down": [name for name, value in flags.items() if value and not int(value, 16) & _UP],
         "routes": neighbours(disk),
     }
 
@@ -44,13 +54,13 @@ def neighbours(disk: Disk) -> list[str]:
 
 
 def chosen(others: list[str], own: list[str]) -> list[str]:
-    """Three others, so that each node is asked by some: those that follow this one in the order of addresses."""
+    """The peers to probe: the next three in address order, so that every node is probed by some other node."""
     after = [address for address in others if address > min(own, default="")]
-    return [*after, *(address for address in others if address not in after)][:ASKED]
+    return [*after, *(address for address in others if address not in after)][:MAX_PEERS]
 
 
 def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = SECONDS) -> bool:
-    """Whether a packet gets there and back. A firewall may keep one of the two kinds away."""
+    """Whether the address is reachable by TCP or ICMP. A firewall may block one of them."""
     try:
         with socket.create_connection((address, port), timeout=seconds):
             return True
@@ -61,7 +71,7 @@ def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: floa
 
 
 def takes_large(runner: Runner, address: str, mtu: int) -> bool:
-    """Whether a packet as large as pods send gets there. Only a node that answers a small one tells anything."""
+    """Whether a packet of the full MTU arrives. Also true if the peer does not respond to ping at all."""
 
     def ping(size: int) -> bool:
         return runner.run(["ping", "-c", "1", "-W", "1", "-M", "do", "-s", str(size), address], timeout=5).ok

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a host's packet filter lets through, whoever made its rules: ufw, firewalld, iptables or an administrator.
+"""Evaluates a host's firewall rules, whether they come from ufw, firewalld, iptables or nftables.
 
-All rules are read as nft(8) writes them, those of iptables after iptables-translate(8). What is not understood counts
-in favour of a packet. So what is refused here is refused by the host too, but not the other way round.
+Rules are parsed in nft(8) syntax; iptables rules go through iptables-translate(8) first. A rule that cannot be
+evaluated is assumed to let the packet pass. So a packet that is rejected here is also rejected by the host, but an
+accepted one may still be blocked.
 """
 
 from __future__ import annotations
@@ -15,15 +16,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from functools import lru_cache
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
-from ..core.module import Json
 from ..core.runner import Runner
 
 INPUT, FORWARD = "input", "forward"
 _PROTOCOLS = {"tcp": "6", "udp": "17", "vrrp": "112"}
-_NOT_ITS_KIND = dict.fromkeys(("tcp", "udp", "icmp", "icmpv6"), False)
-_CLIENT_PORT = 40000  # an ephemeral port, as programs use them to connect
+_NO_PROTOCOL = dict.fromkeys(("tcp", "udp", "icmp", "icmpv6"), False)
+_CLIENT_PORT = 40000  # an ephemeral source port
 
 _TABLE = re.compile(r"table (\S+ \S+) \{")
 _CHAIN = re.compile(r"\s*chain (\S+) \{")
@@ -31,7 +31,9 @@ _OTHER_BLOCK = re.compile(r"\s*(?:set|map|flowtable|counter|limit|quota) \S+ \{"
 _TRANSLATED = re.compile(r"add (?:chain|rule) (\S+ \S+) (\S+) ?(.*)")
 _HOOK = re.compile(r"type filter hook (\w+) .*?;(?: policy (\w+);)?")
 _VMAP = re.compile(r"(.*) vmap \{ (.*) \}")
-_SILENT = re.compile(r'counter( packets \d+ bytes \d+)?|comment "[^"]*"|log( prefix "[^"]*"| (level|flags|group) \S+)*')
+_NO_EFFECT = re.compile(
+    r'counter( packets \d+ bytes \d+)?|comment "[^"]*"|log( prefix "[^"]*"| (level|flags|group) \S+)*'
+)
 _VERDICT = re.compile(r"\b(accept|drop|return|reject|jump|goto)\b ?(\S*).*$")
 _CONDITION = re.compile(
     r"(iifname|oifname|iif|oif|ct stat(?:e|us)|ip6? [sd]addr|(?:tcp|udp|th) [sd]port|meta l4proto|ip protocol|"
@@ -41,7 +43,7 @@ _CONDITION = re.compile(
 
 @dataclass(frozen=True)
 class Packet:
-    """The first packet of a connection. VRRP has `port` 0. `out` is where it leaves the host, "" if it stays."""
+    """The first packet of a connection. `port` is 0 for VRRP. `out` is the outgoing interface of a forwarded packet."""
 
     protocol: str
     port: int
@@ -52,32 +54,40 @@ class Packet:
 
 
 class Rule(NamedTuple):
-    """One rule. `conditions`: name, whether it is negated, and values. `clear`: nothing else is in the rule."""
+    """`conditions` are (name, negated, values). `understood`: the rule has no other conditions than these."""
 
     conditions: tuple[tuple[str, bool, tuple[str, ...]], ...]
-    clear: bool
+    understood: bool
     verdict: str
     chain: str
 
 
-def chains(runner: Runner) -> Json:
-    """The chains that packets for this host or for its pods meet, by ``family table chain``: hook, policy, rules."""
-    found = read(runner.run(["nft", "--stateless", "list", "ruleset"], timeout=20).stdout)
+class Chain(TypedDict):
+    """`hook` is "" for a chain that is only reached by jump or goto."""
+
+    hook: str
+    policy: str
+    rules: list[str]
+
+
+def chains(runner: Runner) -> dict[str, Chain]:
+    """The chains that input and forwarded packets can traverse, keyed by ``family table chain``."""
+    ruleset = read(runner.run(["nft", "--stateless", "list", "ruleset"], timeout=20).stdout)
     for program in ("iptables", "ip6tables"):
         saved = runner.run([f"{program}-save", "--table", "filter"], timeout=20).stdout
         if saved:
             translate = [f"{program}-restore-translate", "--file", "/dev/stdin"]
-            found.update(read(runner.run(translate, saved, timeout=20).stdout))
-    wanted = [name for name, chain in found.items() if chain["hook"] in (INPUT, FORWARD)]
-    for name in wanted:  # grows while it is read
-        targets = (f"{name.rpartition(' ')[0]} {_rule(text).chain}" for text in found[name]["rules"])
-        wanted += [target for target in dict.fromkeys(targets) if target in found and target not in wanted]
-    return {name: found[name] for name in wanted}
+            ruleset.update(read(runner.run(translate, saved, timeout=20).stdout))
+    reachable = [name for name, chain in ruleset.items() if chain["hook"] in (INPUT, FORWARD)]
+    for name in reachable:  # the loop appends the targets of jumps
+        targets = (f"{name.rpartition(' ')[0]} {_rule(text).chain}" for text in ruleset[name]["rules"])
+        reachable += [target for target in dict.fromkeys(targets) if target in ruleset and target not in reachable]
+    return {name: ruleset[name] for name in reachable}
 
 
-def read(text: str) -> Json:
-    """The chains in what nft lists, or in what iptables-restore-translate writes."""
-    found: Json = {}
+def read(text: str) -> dict[str, Chain]:
+    """Parse the output of ``nft list ruleset`` or iptables-restore-translate."""
+    ruleset: dict[str, Chain] = {}
     table = chain = ""
     for line in text.splitlines():
         if match := _TABLE.match(line):
@@ -89,42 +99,42 @@ def read(text: str) -> Json:
         elif match := _TRANSLATED.match(line):
             chain, line = f"{match[1]} {match[2]}", match[3]
         if chain:
-            _add(found.setdefault(chain, {"hook": "", "policy": "accept", "rules": []}), line.strip())
-    return found
+            _add(ruleset.setdefault(chain, {"hook": "", "policy": "accept", "rules": []}), line.strip())
+    return ruleset
 
 
-def _add(chain: Json, line: str) -> None:
-    line = _SILENT.sub("", line)
+def _add(chain: Chain, line: str) -> None:
+    line = _NO_EFFECT.sub("", line)
     if match := _HOOK.search(line):
-        chain.update(hook=match[1], policy=match[2] or "accept")
+        chain["hook"], chain["policy"] = match[1], match[2] or "accept"
     elif match := _VMAP.match(line):
         chain["rules"] += [f"{match[1]} {pair.replace(' : ', ' ')}" for pair in match[2].split(", ")]
     elif _VERDICT.search(line):
         chain["rules"].append(line)
 
 
-def refused_by(found: Mapping[str, Json], packet: Packet) -> str:
-    """The chain with a hook that does not let the packet through, "" if it comes through."""
+def refused_by(ruleset: Mapping[str, Chain], packet: Packet) -> str:
+    """The base chain that drops or rejects the packet, or "" if the packet passes."""
     hook = FORWARD if packet.out else INPUT
     family = "ip6" if ":" in packet.source else "ip"
-    for name, chain in found.items():
+    for name, chain in ruleset.items():
         if chain["hook"] == hook and name.split()[0] in ("inet", family):
-            # kube-proxy and flannel accept the packets of pods in this chain themselves, before its policy.
+            # kube-proxy and flannel add accept rules for pod traffic to this chain, so its policy does not apply.
             policy = "accept" if name.endswith(" filter FORWARD") else chain["policy"]
-            if (_verdict(found, name, packet) or policy) != "accept":
+            if (_verdict(ruleset, name, packet) or policy) != "accept":
                 return name
     return ""
 
 
-def _verdict(found: Mapping[str, Json], name: str, packet: Packet) -> str:
-    """What a chain does with a packet: accept, drop, or "" if it leaves that to others."""
-    for rule in map(_rule, found[name]["rules"] if name in found else ()):
-        fits = [_holds(*condition, packet) for condition in rule.conditions]
-        if False in fits:
+def _verdict(ruleset: Mapping[str, Chain], name: str, packet: Packet) -> str:
+    """The chain's verdict: accept, drop, or "" if evaluation continues in the calling chain."""
+    for rule in map(_rule, ruleset[name]["rules"] if name in ruleset else ()):
+        matches = [_evaluate(*condition, packet) for condition in rule.conditions]
+        if False in matches:
             continue
-        certain = rule.clear and None not in fits
+        certain = rule.understood and None not in matches
         if rule.verdict in ("jump", "goto"):
-            verdict = _verdict(found, f"{name.rpartition(' ')[0]} {rule.chain}", packet)
+            verdict = _verdict(ruleset, f"{name.rpartition(' ')[0]} {rule.chain}", packet)
             if verdict == "accept" or (verdict and certain):
                 return verdict
             if rule.verdict == "goto" and certain:
@@ -136,27 +146,27 @@ def _verdict(found: Mapping[str, Json], name: str, packet: Packet) -> str:
     return ""
 
 
-@lru_cache(maxsize=8192)  # hosts of one kind have the same rules
+@lru_cache(maxsize=8192)  # similar hosts have the same rules
 def _rule(text: str) -> Rule:
     verdict, plain = _VERDICT.search(text), _VERDICT.sub("", text)
     conditions = tuple(
         (key, bool(no), tuple(re.findall(r"[^\s{},]+", one))) for key, no, one in _CONDITION.findall(plain)
     )
-    clear = not _CONDITION.sub("", plain).strip()
-    return Rule(conditions, clear, *(verdict.groups() if verdict else ("", "")))
+    understood = not _CONDITION.sub("", plain).strip()
+    return Rule(conditions, understood, *(verdict.groups() if verdict else ("", "")))
 
 
-def _holds(key: str, negated: bool, values: tuple[str, ...], packet: Packet) -> bool | None:
-    """Whether a condition holds for the packet; None if that is not known, as for a named set."""
+def _evaluate(key: str, negated: bool, values: tuple[str, ...], packet: Packet) -> bool | None:
+    """Whether the packet matches a condition; None if that is unknown, as for a named set."""
     kind, _blank, part = key.partition(" ")
-    of_its_kind = {"ip": ":" not in packet.source, "ip6": ":" in packet.source, **_NOT_ITS_KIND}
-    if not {**of_its_kind, packet.protocol: True}.get(kind, True):
-        return False  # whatever it asks of such packets, also with !=
+    applies = {"ip": ":" not in packet.source, "ip6": ":" in packet.source, **_NO_PROTOCOL}
+    if not {**applies, packet.protocol: True}.get(kind, True):
+        return False  # a condition on another protocol never matches, even if it is negated
     try:
         return (
             None if any(value.startswith("@") for value in values) else _matches(kind, part, values, packet) != negated
         )
-    except ValueError:  # something that is read nowhere here, such as a range of addresses
+    except ValueError:  # unsupported syntax, such as an address range
         return None
 
 
@@ -173,4 +183,4 @@ def _matches(kind: str, part: str, values: tuple[str, ...], packet: Packet) -> b
         return any(int(low) <= port <= int(high or low) for low, _dash, high in ranges)
     if part in ("l4proto", "protocol", "nexthdr"):
         return packet.protocol in values or _PROTOCOLS[packet.protocol] in values
-    return {"state": "new", "daddr type": "local"}.get(part, "") in values  # none is icmp, or redirected by dnat
+    return {"state": "new", "daddr type": "local"}.get(part, "") in values  # never ICMP or DNAT

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Facts of a host: system, memory, disks, packages, versions. Unknown values are empty."""
+"""System facts of a host: operating system, memory, disks, packages and versions."""
 
 from __future__ import annotations
 
@@ -9,15 +9,16 @@ import os
 import platform
 import re
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ..core.disk import Disk
-from ..core.module import Json
-from ..core.runner import Runner
+from ..core.runner import RC_TIMEOUT, Runner
 from . import apparmor, apt
 from .kernel import swap_devices
+from .runtime import CONTAINERD
 
 MIB = 1024 * 1024
-# Go's names of the processors for which Kubernetes and etcd have releases.
+# The architectures that Kubernetes and etcd are released for, with their GOARCH names.
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x"}
 PACKAGES = (
     "kubeadm",
@@ -25,32 +26,75 @@ PACKAGES = (
     "kubectl",
     "cri-tools",
     "kubernetes-cni",
-    "containerd.io",
+    CONTAINERD.package,
     "containerd",
     "runc",
     "haproxy",
     "keepalived",
 )
-# Where administrators put units. Mount units of packages are not for disks.
-UNITS = ("/etc/systemd/system",)
+# Only the administrator's units: the mount units of packages are not for disks.
+_UNIT_DIRECTORY = "/etc/systemd/system"
 _WHERE = re.compile(r"^Where=(/\S*)", re.MULTILINE)
 _VERSION_OPTIONS = {"kubeadm": ("version", "--output=short"), "kubelet": ("--version",), "containerd": ("--version",)}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
 
 
-def operating_system(disk: Disk) -> dict[str, str]:
-    """From /etc/os-release (freedesktop.org, os-release(5))."""
-    fields = {}
-    for line in disk.read("/etc/os-release").splitlines():
-        key, separator, value = line.partition("=")
-        if separator:
-            fields[key.strip()] = value.strip().strip("\"'")
-    names = {"id": "ID", "version_id": "VERSION_ID", "codename": "VERSION_CODENAME", "pretty": "PRETTY_NAME"}
-    return {name: fields.get(key, "") for name, key in names.items()}
+class OperatingSystem(TypedDict):
+    """Fields of os-release(5); "" if missing."""
+
+    id: str
+    version_id: str
+    codename: str
+    pretty: str
 
 
-def machine(disk: Disk) -> Json:
-    """Processor, kernel, memory in MiB, swap devices, cgroup version, AppArmor's restriction, Python."""
+class Machine(TypedDict):
+    """Hardware and kernel. `swap` lists the active swap devices, and `apparmor` is the result of apparmor.state."""
+
+    machine_id: str
+    arch: str
+    kernel: str
+    cpus: int
+    memory_mib: int
+    swap: list[str]
+    cgroup_version: int
+    apparmor: str
+    python: str
+
+
+class DiskSpace(TypedDict):
+    """A file system. `free_mib` is for root; the kubelet uses `available_mib`. `inodes` is 0 if they are unlimited."""
+
+    free_mib: int
+    available_mib: int
+    total_mib: int
+    inodes: int
+    free_inodes: int
+    read_only: bool
+
+
+class PackageState(TypedDict):
+    """`status` is dpkg's abbreviation: ``ii`` for a fully installed package, whether or not it is held."""
+
+    version: str
+    status: str
+    hold: bool
+
+
+def operating_system(disk: Disk) -> OperatingSystem:
+    """Read /etc/os-release."""
+    lines = (line.partition("=") for line in disk.read("/etc/os-release").splitlines())
+    fields = {key.strip(): value.strip().strip("\"'") for key, separator, value in lines if separator}
+    return {
+        "id": fields.get("ID", ""),
+        "version_id": fields.get("VERSION_ID", ""),
+        "codename": fields.get("VERSION_CODENAME", ""),
+        "pretty": fields.get("PRETTY_NAME", ""),
+    }
+
+
+def machine(disk: Disk) -> Machine:
+    """Gather the hardware and kernel facts."""
     uname = platform.uname()
     return {
         "machine_id": disk.read("/etc/machine-id").strip(),
@@ -71,12 +115,9 @@ def memory_mib(meminfo: str) -> int:
     return int(found.group(1)) // 1024 if found else 0
 
 
-def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, dict[str, int]]:
-    """Free (for root), available (for others, as the kubelet counts) and total MiB of each path's file system.
-
-    `inodes` and `free_inodes` are numbers of files. File systems without a limit have 0 inodes.
-    """
-    space = {}
+def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, DiskSpace]:
+    """The file system of each path, or of its nearest existing parent."""
+    space: dict[str, DiskSpace] = {}
     for path in paths:
         real = disk.path(path)
         while not os.path.exists(real) and real != os.path.dirname(real):
@@ -99,24 +140,20 @@ def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, dict[str, int]]:
 def unmounted(disk: Disk) -> list[str]:
     """Mount points in fstab(5) or in units (systemd.mount(5)) where nothing is mounted."""
     lines = (line.split() for line in disk.read("/etc/fstab").splitlines() if not line.lstrip().startswith("#"))
-    asked_for = (words for words in lines if len(words) > 2 and "noauto" not in "".join(words[3:4]).split(","))
-    wanted = [words[1].replace("\\040", " ") for words in asked_for if words[1].startswith("/")]
-    for directory in UNITS:
-        for name in disk.names(directory):
-            if name.endswith(".mount"):
-                wanted += _WHERE.findall(disk.read(f"{directory}/{name}"))
+    automatic = (words for words in lines if len(words) > 2 and "noauto" not in "".join(words[3:4]).split(","))
+    wanted = [words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/")]
+    for name in disk.names(_UNIT_DIRECTORY):
+        if name.endswith(".mount"):
+            wanted += _WHERE.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))
     mounted = set(disk.mount_points())
     missing = {path.rstrip("/") or "/" for path in wanted} - mounted
-    # If the mount point is a link, the kernel names its target.
-    places = {disk.path(path) for path in mounted}
-    return sorted(path for path in missing if os.path.realpath(disk.path(path)) not in places)
+    # If the mount point is a symlink, the kernel lists its target.
+    targets = {disk.path(path) for path in mounted}
+    return sorted(path for path in missing if os.path.realpath(disk.path(path)) not in targets)
 
 
-def packages(runner: Runner) -> dict[str, Json]:
-    """Version, state and hold of the packages of interest that dpkg knows and has not removed.
-
-    `status` is ``ii`` for what is installed properly, held or not (dpkg-query(1)).
-    """
+def packages(runner: Runner) -> dict[str, PackageState]:
+    """The state of each of PACKAGES that dpkg has a version of."""
     return {
         name: {"version": found.version, "status": re.sub("^h", "i", found.status.strip()), "hold": found.held}
         for name, found in apt.installed(runner, PACKAGES).items()
@@ -124,17 +161,20 @@ def packages(runner: Runner) -> dict[str, Json]:
     }
 
 
-def versions(runner: Runner) -> dict[str, str]:
+def versions(runner: Runner, strict: bool = False) -> dict[str, str]:
     """The versions of kubeadm, the kubelet and containerd."""
-    return {name: version(runner, name) for name in _VERSION_OPTIONS}
+    return {name: version(runner, name, strict) for name in _VERSION_OPTIONS}
 
 
-def version(runner: Runner, name: str) -> str:
-    """The version that a program prints, without a leading v. "" if it is missing."""
-    return parse_version(runner.run([name, *_VERSION_OPTIONS[name]], timeout=20).stdout)
+def version(runner: Runner, name: str, strict: bool = False) -> str:
+    """A binary's version without the leading v; "" if it is missing. With `strict`, a timeout raises TimeoutError."""
+    result = runner.run([name, *_VERSION_OPTIONS[name]], timeout=20)
+    if strict and result.rc == RC_TIMEOUT:
+        raise TimeoutError(result.reason())
+    return parse_version(result.stdout)
 
 
 def parse_version(text: str) -> str:
-    """``1.37.1`` out of ``Kubernetes v1.37.1`` or ``containerd github.com/containerd/containerd/v2 2.3.7 abc``."""
+    """Find the version in ``Kubernetes v1.37.1`` or ``containerd github.com/containerd/containerd/v2 2.3.7 abc``."""
     found = _VERSION.search(text)
     return found.group(1) if found else ""

@@ -66,7 +66,9 @@ def test_connections_may_be_left_to_a_server_that_ends() -> None:
 def test_connections_end_too_that_a_reload_left_to_an_old_process() -> None:
     processes = "#<PID> <type>\n532 master\n# workers\n732 worker\n# old workers\n559 worker [was: 1]\n# programs\n\n"
     ended: list[int] = []
-    server = replace(FakeHaproxy().server(), end_old=lambda: ended.extend(haproxy.left_by_reloads(lambda _: processes)))
+    server = replace(
+        FakeHaproxy().server(), stop_old_workers=lambda: ended.extend(haproxy.old_workers(lambda _: processes))
+    )
     server.drain(0)
     assert ended == [559]
 
@@ -79,7 +81,7 @@ def test_the_last_server_stays() -> None:
 
 def test_a_server_that_does_not_come_back_is_said() -> None:
     balancer = FakeHaproxy("cp1")
-    with pytest.raises(QuorumError, match="E2532 haproxy gives cp1 no connections after 5 s"):
+    with pytest.raises(QuorumError, match="E2532 .* cp1 .* 5 s"):
         balancer.server().ready(5)
 
 

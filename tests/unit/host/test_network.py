@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import network
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
@@ -70,6 +71,13 @@ def test_the_files_in_which_a_kubelet_may_find_name_servers(tmp_path: Path) -> N
     assert network.resolver_file(FakeRunner()) == "/etc/resolv.conf"
     runs = FakeRunner().on("systemctl is-active systemd-resolved.service")
     assert network.resolver_file(runs) == "/run/systemd/resolve/resolv.conf"
+
+
+def test_a_failure_of_ss_is_raised_only_if_strict(tmp_path: Path) -> None:
+    runner, disk = FakeRunner().on("ss -Hltnp", Result(124)), Host(tmp_path).disk
+    assert network.listening(runner, disk, [22]) == {}
+    with pytest.raises(OSError, match="124"):
+        network.listening(runner, disk, [22], strict=True)
 
 
 def test_who_listens(tmp_path: Path) -> None:

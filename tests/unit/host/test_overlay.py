@@ -31,7 +31,7 @@ def test_each_node_is_asked_by_others() -> None:
     asked = [overlay.chosen([other for other in nodes if other != node], [node]) for node in nodes]
     assert asked[0] == nodes[1:4]
     assert asked[4] == [nodes[5], *nodes[:2]]
-    assert all(sum(node in found for found in asked) == overlay.ASKED for node in nodes)
+    assert all(sum(node in found for found in asked) == overlay.MAX_PEERS for node in nodes)
 
 
 def test_an_answer_of_any_kind_is_one() -> None:

@@ -43,6 +43,12 @@ def test_memory_and_swap() -> None:
     assert kernel.swap_devices("") == []
 
 
+def test_a_binary_that_hangs_is_not_taken_for_a_missing_one() -> None:
+    assert system.version(FakeRunner().on("kubelet --version", Result(127)), "kubelet", strict=True) == ""
+    with pytest.raises(TimeoutError):
+        system.version(FakeRunner().on("kubelet --version", Result(124)), "kubelet", strict=True)
+
+
 def test_cgroup_version(tmp_path: Path) -> None:
     host = Host(tmp_path)
     assert system.machine(host.disk)["cgroup_version"] == 1

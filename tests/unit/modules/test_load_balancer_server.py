@@ -29,7 +29,7 @@ def test_check_mode_predicts_nothing_of_a_haproxy_that_the_run_would_install_or_
     params = {"name": "", "state": "ready", "backend": "kube_api", "master_socket": "", "socket": str(socket)}
     for _what in ("none", "one that nobody listens at"):
         assert work(params, True) == {"changed": False, "serves": False}
-        with pytest.raises(QuorumError, match="haproxy does not answer"):
+        with pytest.raises(QuorumError, match="E2530"):
             work(params, False)
         socket.touch()
 
