@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-# This is the documentation of the action plugin of the same name, which does the work on the controller.
+# Documentation only: the action plugin of the same name runs on the controller.
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Prints every package, image, archive and manifest that a cluster of this inventory needs.
-  - Asks registries for the digests of the images, or their mirrors if the inventory has some. A digest is C(unknown) if
-    none of them says it in a few seconds.
-  - Connects to no host.
+  - Queries the registries, or the mirrors in the inventory, for image digests. A digest is C(unknown) if none of them
+    responds with it within a few seconds.
+  - Does not connect to any host.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
   directory:
     description:
-      - Directory on the controller for the lists. Empty means none.
-      - C(images.yml) is for C(skopeo sync --src yaml). C(images.txt), C(packages.txt) and C(files.txt) have a line for
-        each. Lines of C(files.txt) begin with the SHA-256, or with C(unknown).
+      - Directory on the controller for the lists. If empty, no files are written.
+      - C(images.yml) is for C(skopeo sync --src yaml). C(images.txt), C(packages.txt) and C(files.txt) have one item
+        per line. Lines of C(files.txt) start with the SHA-256, or with C(unknown).
     type: path
     default: ''
 notes:
@@ -31,7 +31,7 @@ notes:
 """
 
 EXAMPLES = r"""
-- name: List what a mirror must have
+- name: List the downloads for an air-gapped installation
   quorum.kubernetes.cluster_downloads:
     directory: /srv/mirror/lists
   run_once: true

@@ -1,36 +1,36 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-# This is the documentation of the action plugin of the same name, which does the work on the controller.
+# Documentation only: the action plugin of the same name runs on the controller.
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_plan
-short_description: Check the hosts and plan what each of them has to do
+short_description: Run preflight checks and plan the changes for each host
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Takes the inventory and the facts of M(quorum.kubernetes.kubeadm_info) from all hosts, registered as
+  - Reads the inventory and each host's result of M(quorum.kubernetes.kubeadm_info), registered as
     C(__preflight_info).
   - Checks the hosts (operating system, memory, clocks, ports, addresses). If a cluster exists, checks that the
-    inventory changes nothing that cannot be changed. Prints every error and warning as one line, as
+    inventory changes no immutable setting. Prints every error and warning as one line, as
     M(quorum.kubernetes.validate_inventory) does.
-  - Returns the plan for the rest of the playbook. Connects to no host.
+  - Returns the plan for the rest of the playbook. Does not connect to any host.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
   purpose:
     description:
-      - What the playbook does, which decides what is checked. V(build) adds hosts to the cluster, V(upgrade) changes
-        its version, V(restore) puts data back, V(maintain) does none of these.
+      - The playbook's operation, which selects the checks. V(build) adds hosts to the cluster, V(upgrade) changes
+        its version, V(restore) restores a backup, V(maintain) does none of these.
     type: str
     choices: [build, upgrade, maintain, restore]
     default: build
 """
 
 EXAMPLES = r"""
-- name: Plan what each host has to do
+- name: Plan the changes for each host
   quorum.kubernetes.cluster_plan:
   run_once: true
   register: __preflight_plan
@@ -38,7 +38,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 findings:
-  description: The warnings, one line each. With errors the task fails.
+  description: The warnings, one line each. Any error fails the task.
   returned: success
   type: list
   elements: str
@@ -48,63 +48,193 @@ allowed:
   type: list
   elements: str
 plan:
-  description: The settings of the cluster, and what each host has to do.
+  description: The cluster-wide settings and the plan for each host. Roles read it as C(quorum_plan).
   returned: success
   type: dict
-  contains:
-    first_control_plane:
-      description: The control plane through which the cluster is asked and changed.
-      type: str
-    initialized:
-      description: Whether a cluster exists.
-      type: bool
-    endpoint:
-      description: The API's endpoint as host:port.
-      type: str
-    endpoint_kind:
-      description: The kind of the endpoint, V(user), V(vip), V(load_balancer), V(local) or V(direct).
-      type: str
-    admin_endpoint:
-      description: The endpoint of the administrator's kubeconfig.
-      type: str
-    admin_host:
-      description: The control plane whose kubeconfig the administrator gets.
-      type: str
-    api_server_sans:
-      description: More names for the API servers' certificates.
-      type: list
-      elements: str
-    ca_cert_hash:
-      description: SHA-256 of the cluster CA's public key, null if there is no cluster.
-      type: str
+  contains:  # written by `make docs` from module_utils/plan/model.py; do not edit
+    first_control_plane: {type: str, description: "The control plane that queries and changes the cluster."}
+    initialized: {type: bool, description: "Whether a cluster exists."}
+    is_new: {type: bool, description: "Whether no control plane holds any cluster state, not even restored data."}
+    can_check_cluster: {type: bool, description: "Whether check mode can query the cluster."}
+    restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
+    repair:
+      type: dict
+      description: "Options for restoring deleted kubeadm objects."
+      contains:
+        unmanaged_network: {type: bool, description: "Whether the user manages the CNI, which may replace kube-proxy."}
+        joins: {type: bool, description: "Whether a node joins in this run."}
+    endpoint: {type: str, description: "API endpoint, as C(host:port)."}
+    endpoint_kind: {type: str, description: "V(user), V(vip), V(load_balancer), V(local) or V(direct)."}
+    former_endpoints: {type: list, elements: str, description: "Old API endpoints that the cluster still refers to."}
+    admin_endpoint: {type: str, description: "API endpoint in the admin kubeconfig."}
+    admin_host: {type: str, description: "The control plane from which the admin kubeconfig is fetched."}
+    api_server_sans: {type: list, elements: str, description: "Additional SANs of the API server certificates."}
+    configuration: {type: list, elements: dict, description: "kubeadm configuration that all nodes share."}
+    ca_cert_hash: {type: str, description: "SHA-256 of the cluster CA's public key, null without a cluster."}
     images:
-      description: Images that are pulled before kubeadm runs, for C(control_plane) and C(worker).
       type: dict
+      description: "Images that are pulled before kubeadm runs."
+      contains:
+        control_plane: {type: list, elements: str, description: "Images for control planes."}
+        worker: {type: list, elements: str, description: "Images for workers."}
     load_balancer:
-      description: Settings of haproxy and keepalived.
       type: dict
+      description: "haproxy and keepalived settings."
+      contains:
+        hosts: {type: list, elements: str, description: "Hosts that run haproxy."}
+        backends:
+          type: list
+          elements: dict
+          description: "The API servers."
+          contains:
+            name: {type: str, description: "Node name."}
+            address: {type: str, description: "Node IP, empty if unknown."}
+            port: {type: int, description: "API server port."}
+        bind_address: {type: str, description: "Address that haproxy listens on, empty for all."}
+        bind_port: {type: int, description: "Port that haproxy listens on."}
+        vip: {type: str, description: "Virtual IP, empty if there is none."}
+        vip_router_id: {type: int, description: "VRRP router ID."}
+        vip_hosts:
+          type: dict
+          description: "keepalived settings, by host."
+          contains:
+            vip_interface: {type: str, description: "Interface that gets the virtual IP."}
+            vip_prefix: {type: int, description: "Prefix length of the virtual IP."}
+            priority: {type: int, description: "VRRP priority."}
+            address: {type: str, description: "Source address of VRRP packets."}
+            peers: {type: list, elements: str, description: "Addresses of the other load balancers."}
+        before:
+          type: dict
+          description: "Old listeners that stay until the endpoint has moved, by host."
+          contains:
+            binds: {type: list, elements: str, description: "haproxy's bind addresses."}
+            addresses: {type: list, elements: str, description: "keepalived's virtual IPs."}
+        unneeded: {type: dict, description: "Services that only an old endpoint needed, by host."}
+    flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
+    flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
+    calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
     etcd:
-      description: >-
-        Whether etcd is external, its version, its members and their URLs, and the hosts with a timer for snapshots.
       type: dict
+      description: "etcd topology, version and members."
+      contains:
+        external: {type: bool, description: "Whether etcd is external rather than stacked."}
+        version: {type: str, description: "Version of external etcd and of the etcd tools."}
+        members:
+          type: list
+          elements: dict
+          description: "The hosts in the group C(etcd)."
+          contains:
+            host: {type: str, description: "Inventory hostname."}
+            name: {type: str, description: "Member name."}
+            address: {type: str, description: "IP address, empty if unknown."}
+            client_url: {type: str, description: "Client URL."}
+            peer_url: {type: str, description: "Peer URL."}
+        endpoints: {type: list, elements: str, description: "Client URLs of external etcd."}
+        snapshot_hosts: {type: list, elements: str, description: "Hosts that need or have a snapshot timer."}
     versions:
-      description: Versions and the names derived from them.
       type: dict
+      description: "Component versions."
+      contains:
+        kubernetes: {type: str, description: "Kubernetes version, without the C(v)."}
+        minor: {type: str, description: "Kubernetes minor version, such as C(1.37)."}
+        flannel: {type: str, description: "flannel version."}
+        calico: {type: str, description: "Calico version."}
+        cilium: {type: str, description: "Cilium version."}
+        helm: {type: str, description: "Helm version."}
+        etcd: {type: str, description: "Image tag of stacked etcd."}
+        coredns: {type: str, description: "Image tag of CoreDNS."}
+        pause: {type: str, description: "Image tag of pause."}
+        sandbox_image: {type: str, description: "Full name of the pause image."}
     nodes:
-      description: Labels and taints of every node.
       type: list
       elements: dict
-    rollout_order:
-      description: The hosts that are in service, in the order in which changed host settings are rolled out.
-      type: list
-      elements: str
-    postponed:
-      description: >-
-        Hosts whose changed settings wait for the next run, because this run replaces a lost control plane, or because
-        C(--limit) leaves out all control planes.
-      type: list
-      elements: str
-    hosts:
-      description: For each host its node name, addresses, roles, state and action.
+      description: "Labels and taints of the nodes that this run reached."
+      contains:
+        name: {type: str, description: "Node name."}
+        labels: {type: dict, description: "Labels from the inventory."}
+        taints: {type: list, elements: dict, description: "Taints from the inventory."}
+        control_plane_taint: {type: bool, description: "Whether a control plane is tainted. Not set for workers."}
+    left_to_hand_over:
       type: dict
+      description: "Final steps that are needed. Empty unless the purpose is V(build)."
+      contains:
+        nodes:
+          type: list
+          elements: dict
+          description: "Nodes whose labels or taints differ from the inventory."
+          contains:
+            name: {type: str, description: "Node name."}
+            labels: {type: dict, description: "Labels from the inventory."}
+            taints: {type: list, elements: dict, description: "Taints from the inventory."}
+            control_plane_taint: {type: bool, description: "Whether a control plane is tainted. Not set for workers."}
+        tokens: {type: bool, description: "Whether there may be bootstrap tokens to delete."}
+        admin: {type: str, description: "Identifies the admin kubeconfig, so that a current copy is not fetched again."}
+        changed: {type: list, elements: str, description: "Nodes whose last heartbeat may be older than this run's
+          change."}
+    kubelets: {type: dict, description: "IPs allowed in kubelet serving certificates, by node name."}
+    control_planes_take_pods: {type: bool, description: "Whether any control plane runs ordinary pods."}
+    hosts:
+      type: dict
+      description: "The plan for each host, by inventory hostname."
+      contains:
+        node_name: {type: str, description: "Name of the Node object."}
+        node_ip: {type: str, description: "First node IP, empty if unknown."}
+        node_ips: {type: list, elements: str, description: "Node IPs, one for each IP family."}
+        roles: {type: list, elements: str, description: "Some of V(control_plane), V(worker), V(load_balancer) and
+          V(etcd)."}
+        is_node: {type: bool, description: "Whether the host is a control plane or a worker."}
+        has_load_balancer: {type: bool, description: "Whether the host runs haproxy."}
+        state: {type: str, description: "Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown)."}
+        action: {type: str, description: "V(init), V(join_control_plane), V(join_worker), V(change_control_plane),
+          V(change_worker), V(none)."}
+        groups: {type: list, elements: str, description: "The C(quorum_*) groups by which later plays select the host."}
+        clean: {type: bool, description: "Whether to clean up an incomplete init or join first."}
+        forget_member: {type: bool, description: "Whether to remove a stale etcd member of this name first."}
+        schedulable: {type: bool, description: "Whether the host runs ordinary pods."}
+        version: {type: str, description: "Kubelet version if it is older than the cluster's, otherwise empty."}
+        os:
+          type: dict
+          description: "Operating system, empty if unknown."
+          contains:
+            id: {type: str, description: "Distribution, such as C(debian)."}
+            codename: {type: str, description: "Release codename."}
+        router_interfaces: {type: list, elements: str, description: "Interfaces that rely on IPv6 router
+          advertisements."}
+        packages:
+          type: list
+          elements: dict
+          description: "Additional packages to install."
+          contains:
+            name: {type: str, description: "Package name."}
+        containerd_version: {type: str, description: "apt pattern for containerd.io, empty if the variable applies."}
+        allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
+        sysctls: {type: dict, description: "Additional kernel parameters."}
+        images: {type: list, elements: str, description: "Images that the host needs."}
+        missing_images: {type: list, elements: str, description: "Images that the host still has to pull."}
+        rollout:
+          type: dict
+          description: "How changed host settings are rolled out."
+          contains:
+            step: {type: str, description: "V(none), V(stage) or V(apply)."}
+            tier: {type: str, description: "V(worker) or V(server), empty if the host is not in service."}
+            probes:
+              type: dict
+              description: "Health checks of the host."
+              contains:
+                load_balancer: {type: bool, description: "Whether the host runs haproxy."}
+                node_name: {type: str, description: "The node that must be Ready."}
+                services: {type: list, elements: str, description: "Cluster IPs and ports that the node must reach."}
+                api_server: {type: str, description: "The host's API server, as C(host:port)."}
+                api_server_peers: {type: list, elements: str, description: "The other API servers."}
+                load_balancer_peers: {type: list, elements: str, description: "The other load balancers."}
+            keeps_runtime: {type: bool, description: "Whether containerd's configuration is left unchanged."}
+        documents: {type: list, elements: dict, description: "kubeadm configuration for the action."}
+        no_proxy: {type: str, description: "Value of C(no_proxy), empty without an HTTP proxy."}
+    rollout_order: {type: list, elements: str, description: "Hosts in service, in the order in which they get changed
+      host settings."}
+    changes: {type: dict, description: "Components whose configuration differs from the inventory, by host."}
+    change_order: {type: list, elements: str, description: "Control planes, in the order in which they are
+      reconfigured."}
+    postponed: {type: list, elements: str, description: "Hosts whose changes wait, as a control plane is replaced or
+      none is within C(--limit)."}
 """

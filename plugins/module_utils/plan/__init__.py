@@ -1,4 +1,4 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Plans what each host has to do, from the inventory and the state of every host."""
+"""Computes the plan from the inventory and the facts of all hosts. Nothing in this package does I/O."""

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What add-ons need of the cluster; pure."""
+"""The kubelet settings, ports and certificates that add-ons need."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
 from .facts import Facts, mapping, strings, text
 
-#: The kubelet's setting for a certificate that the cluster's CA signs.
+#: The kubelet setting that requests a serving certificate which the cluster's CA signs.
 SIGNED = "serverTLSBootstrap"
 _SIGNED_FLAG = "rotate-server-certificates"
 
 
 def chosen(inventory: Inventory) -> dict[str, Mapping[str, object]]:
-    """The files of the add-ons that the inventory chooses. Another check reports unknown names."""
+    """The definitions of the add-ons in kube_addons. A check reports unknown names."""
     return {name: inventory.addons[name] for name in inventory.strings("kube_addons") if name in inventory.addons}
 
 
 def kubelet_settings(inventory: Inventory) -> dict[str, object]:
-    """Settings of the kubelet that an add-on needs."""
+    """The kubelet settings that the enabled add-ons need."""
     return {SIGNED: True} if any(addon.get("checks_kubelets") for addon in chosen(inventory).values()) else {}
 
 
@@ -38,19 +38,19 @@ def requests_certificates(inventory: Inventory) -> bool:
 
 
 def installed(facts: Facts | None) -> tuple[str, ...]:
-    """The add-ons of this collection that the cluster has."""
+    """The managed add-ons that are installed in the cluster."""
     return strings((facts.cluster or {}).get("addons")) if facts else ()
 
 
 def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
-    """The ports of this host on which pods of add-ons serve clients. With load-balancer they have another address."""
+    """The host ports of the gateway add-on. With the load-balancer add-on it uses a Service IP instead."""
     names = inventory.strings("kube_addons")
-    is_open = "gateway" in names and "load-balancer" not in names
-    return (80, 443) if is_open and inventory.takes_pods(host) else ()
+    uses_host_ports = "gateway" in names and "load-balancer" not in names
+    return (80, 443) if uses_host_ports and inventory.takes_pods(host) else ()
 
 
 def groups(inventory: Inventory, host: str, own: Facts | None, is_first: bool) -> dict[str, bool]:
-    """Which of Ansible's groups the host is in: where add-ons and tools come or go, and what signs for kubelets."""
+    """The host's membership in the groups that manage tools, add-ons and the approval of kubelet certificates."""
     has_tools = bool(inventory.strings("kube_tools") or (own and own.tools))
     return {
         "tools": has_tools and inventory.is_control_plane(host),
@@ -61,9 +61,9 @@ def groups(inventory: Inventory, host: str, own: Facts | None, is_first: bool) -
 
 
 def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str], list[str]]) -> dict[str, list[str]]:
-    """The addresses of each node by its name, for which its kubelet may get a certificate; {} if nobody needs one.
+    """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
-    `addresses` gives those of a host. Where it has none (a node outside the inventory, an unreachable host), the Node's
+    `addresses` returns a host's node IPs. If there are none (the node is unreachable or not in the inventory), its
     InternalIP is used. A kubelet writes that field itself, so it counts only if it identifies nothing else.
     """
     if not requests_certificates(inventory):
@@ -83,7 +83,7 @@ def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str
 
 
 def _api_names(inventory: Inventory, first: Facts | None) -> set[str]:
-    """Names and addresses under which clients trust a certificate of the cluster's CA to be the API server's."""
+    """The API server's names and addresses. A kubelet certificate for one of them could impersonate it."""
     names = [endpoint_host(inventory.text("kube_api_endpoint")), inventory.text("kube_api_vip")]
     names += inventory.strings("kube_cert_extra_sans")
     if first:

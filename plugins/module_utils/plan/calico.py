@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The address that Calico uses between nodes; pure."""
+"""The address that Calico uses between nodes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def autodetection(inventory: Inventory, first: Facts | None) -> str:
     """Calico's IP_AUTODETECTION_METHOD, "" for its own default. `first` is the first control plane.
 
     That default takes the last interface, which may be a storage network or a VPN. But a running Calico keeps its
-    method, because another one may move its traffic to another network.
+    method, because a change may move its traffic to another network.
     """
     network = mapping(first.cluster or {}, "network") if first else {}
     current = text(network, "autodetection") if text(network, "calico") else NODE_ADDRESS

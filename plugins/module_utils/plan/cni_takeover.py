@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the role network would change in a CNI that somebody else installed, and the inventory that keeps it; pure."""
+"""Finds the settings of an unmanaged CNI that the network role would change, and the variables that keep them."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..core import versions
 from ..inventory.model import Inventory
+from ..kubeadm.documents import merge
 from ..kubeadm.network_facts import CILIUM_VALUES
 from .facts import mapping, text
 
@@ -17,9 +18,9 @@ _VALUES = "kube_cilium_values"
 
 
 class Change(NamedTuple):
-    """A `setting` that runs with the value `running`. `variable` is "" if no variable can keep it.
+    """A `setting` whose current value is `running`.
 
-    Otherwise it is kept by `value` at the `path` of keys in that variable.
+    To keep it, set `value` at the key `path` in `variable`. If no variable can keep it, `variable` is "".
     """
 
     setting: str
@@ -51,14 +52,13 @@ def described(found: list[Change]) -> str:
 def advice(found: list[Change]) -> str:
     """The inventory lines that keep the settings."""
     if not all(one.variable for one in found):
-        return "set kube_network_plugin: none to keep it as it is"
-    variables: dict[str, Any] = {}
-    for one in found:
-        *parents, key = (one.variable, *one.path)
-        level = variables
-        for parent in parents:
-            level = level.setdefault(parent, {})
-        level[key] = one.value
+        return "set kube_network_plugin: none to leave the CNI unmanaged"
+    variables: dict[str, object] = {}
+    for change in found:
+        value = change.value
+        for key in reversed((change.variable, *change.path)):
+            value = {key: value}
+        variables = merge(variables, value)
     return "merge into the inventory " + " and ".join(f"`{name}: {json.dumps(one)}`" for name, one in variables.items())
 
 
@@ -85,8 +85,8 @@ def as_text(value: object) -> str:
 def _cilium(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
     families = {network.version for network in inventory.pod_networks()}
     mtu = inventory.number("kube_network_mtu")
-    # What roles/network/vars/cilium.yml sets.
-    of_role = {
+    # The values that roles/network/vars/cilium.yml sets.
+    role_values = {
         "ipam": "kubernetes",
         "enable-ipv4": 4 in families,
         "enable-ipv6": 6 in families,
@@ -97,12 +97,12 @@ def _cilium(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Chang
     }
     for key, (path, default) in CILIUM_VALUES.items():
         running = settings.get(key)
-        if running and running != as_text(cilium_value(inventory, path, of_role.get(key, default))):
+        if running and running != as_text(cilium_value(inventory, path, role_values.get(key, default))):
             yield Change(key, running, _VALUES, _typed(running, default), tuple(path.split(".")))
 
 
 def _typed(running: str, default: object) -> object:
-    """A value of the ConfigMap in the type that the chart's schema asks for."""
+    """A ConfigMap value, converted to the type that the chart's schema requires."""
     if isinstance(default, bool):
         return running == "true"
     if isinstance(default, int) and running.isdigit():

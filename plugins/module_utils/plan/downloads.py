@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The images and files that hosts download for an inventory; pure."""
+"""The images and files that hosts download for an inventory."""
 
 from __future__ import annotations
 
@@ -15,30 +15,27 @@ from ..host.images import Image, image_of
 from ..inventory.model import Inventory
 from . import addons, cluster
 from . import images as plan_images
+from .facts import sequence
 
 _IMAGE = re.compile(r"""^[ -]*image: *["']?([^\s"'#]+)""", re.MULTILINE)
 _ARCHITECTURES = ("amd64", "arm64")
 
 
 class File(NamedTuple):
-    """A file, and its SHA-256 in hexadecimal digits; "" if that is not known before the download."""
+    """A file and its SHA-256 in hex, which is "" if it is not known before the download."""
 
     url: str
     sha256: str
 
 
 def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
-    """All images. `manifests` are the texts of the pod network's, if the user has their own."""
+    """All images. `manifests` are the contents of kube_network_manifests."""
     found = [
         *plan_images.everything(inventory),
         *(name for text in manifests for name in _IMAGE.findall(text)),
-        *(str(name) for addon in addons.chosen(inventory).values() for name in _list(addon["images"])),
+        *(str(name) for addon in addons.chosen(inventory).values() for name in sequence(addon["images"])),
     ]
     return list(dict.fromkeys(map(image_of, found)))
-
-
-def _list(value: object) -> list[object]:
-    return value if isinstance(value, list) else []
 
 
 def files(inventory: Inventory) -> list[File]:
@@ -61,26 +58,26 @@ def files(inventory: Inventory) -> list[File]:
 
 
 def _etcd(inventory: Inventory) -> list[File]:
-    version = str(cluster.external_etcd(inventory, {})["version"])
+    version = cluster.etcd_version(inventory)
     url = release.address(inventory.text("kube_etcd_archive_url"), version, "{arch}")
     checksum = inventory.text("kube_etcd_archive_checksum")
     return _archives(url, checksum, lambda arch: release.KNOWN.get((version, arch), ""))
 
 
 def _archives(url: str, checksum: str, known: Callable[[str], str]) -> list[File]:
-    """An archive for each architecture, because only the hosts know theirs.
+    """An archive for each architecture, because no host is queried for its own.
 
-    If the inventory has a checksum, or an address for one architecture, there is one archive.
+    There is only one archive if the inventory sets a checksum, or a URL without `{arch}`.
     """
     found = [File(url.replace("{arch}", arch), known(arch)) for arch in _ARCHITECTURES]
     if not checksum and "{arch}" in url:
         return found
-    own = _sha256(url, checksum) if checksum else ""
-    return [file for file in found if file.sha256 == own][:1] or [File(found[0].url, own)]
+    pinned = _sha256(url, checksum) if checksum else ""
+    return [file for file in found if file.sha256 == pinned][:1] or [File(found[0].url, pinned)]
 
 
 def _sha256(url: str, checksum: str) -> str:
     try:
         return charts.digest(charts.Archive(url, checksum))
-    except QuorumError:  # the run that downloads it says what is missing
+    except QuorumError:  # the run that downloads the file reports the missing checksum
         return ""

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The endpoint of the Kubernetes API. The inventory decides which of five kinds it is."""
+"""The Kubernetes API endpoint. The inventory determines which of five kinds it is."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from ..core.addresses import join_host_port
 from ..inventory.model import Inventory, parse_address
+from .model import Backend
 
 USER = "user"
 VIP = "vip"
@@ -33,30 +34,30 @@ class BadPort(ValueError):
 
 
 def split_host_port(value: str) -> tuple[str, int]:
-    """Read ``name:6443``, ``10.0.0.1:6443`` or ``[fd00::1]:6443``.
+    """Parse ``name:6443``, ``10.0.0.1:6443`` or ``[fd00::1]:6443``.
 
     Raises BadPort for an invalid port, and ValueError for anything else that is wrong.
     """
     if "/" in value:
-        raise ValueError("must be host:port, without scheme and path")
+        raise ValueError("must be host:port, without a scheme or path")
     if "," in value:
-        raise ValueError("must be one host:port, that of your load balancer")
+        raise ValueError("must be a single host:port, the address of your load balancer")
     host, colon, port = value.rpartition(":")
     if not colon or not host:
         raise ValueError("must be host:port")
     if host.startswith("[") and host.endswith("]"):
         host = host[1:-1]
         if ":" not in host:
-            raise ValueError("only an IPv6 address stands in brackets")
+            raise ValueError("has brackets, which are only for an IPv6 address")
     elif ":" in host:
-        raise ValueError("an IPv6 address must stand in brackets, [address]:port")
+        raise ValueError("an IPv6 address must be in brackets, as [address]:port")
     if not (port.isascii() and port.isdigit()) or not 1 <= int(port) <= 65535:
-        raise BadPort("has no port: a port must be 1-65535")
+        raise BadPort("has no valid port: a port must be 1-65535")
     return host, int(port)
 
 
 def kind_of(inventory: Inventory) -> str:
-    """Which kind of endpoint the inventory asks for."""
+    """The kind of endpoint that the inventory configures."""
     if inventory.text("kube_api_endpoint"):
         return USER
     if inventory.load_balancers:
@@ -67,39 +68,40 @@ def kind_of(inventory: Inventory) -> str:
 def decide(inventory: Inventory, addresses: Mapping[str, str], first: str) -> Endpoint:
     """The endpoint of the cluster.
 
-    `addresses` has the known node addresses by host, `first` is the first control plane. If the address is not known
+    `addresses` has the known node IPs by host, `first` is the first control plane. If the address is not known
     yet, the endpoint's host is "". Raises ValueError if kube_api_endpoint is not host:port.
     """
     kind = kind_of(inventory)
     if kind == USER:
-        host, port = split_host_port(inventory.text("kube_api_endpoint"))
-        return Endpoint(kind, host, port)
-    if kind == VIP:
-        return Endpoint(kind, inventory.text("kube_api_vip"), inventory.number("kube_load_balancer_port"))
+        return Endpoint(kind, *split_host_port(inventory.text("kube_api_endpoint")))
+    if kind == DIRECT:
+        return Endpoint(kind, addresses.get(first, ""), inventory.number("kube_api_port"))
     if kind == LOAD_BALANCER:
-        address = addresses.get(inventory.load_balancers[0], "")
-        return Endpoint(kind, address, inventory.number("kube_load_balancer_port"))
-    if kind == LOCAL:
-        return Endpoint(kind, "127.0.0.1", inventory.number("kube_local_load_balancer_port"))
-    return Endpoint(kind, addresses.get(first, ""), inventory.number("kube_api_port"))
+        return Endpoint(kind, addresses.get(inventory.load_balancers[0], ""), haproxy_port(inventory, kind))
+    return Endpoint(kind, inventory.text("kube_api_vip") if kind == VIP else "127.0.0.1", haproxy_port(inventory, kind))
 
 
-def administrators_host(inventory: Inventory, asked: Container[str]) -> str:
-    """The control plane whose kubeconfig the administrator gets, "" if none was asked.
+def haproxy_port(inventory: Inventory, kind: str) -> int:
+    """The port that haproxy listens on for this kind of endpoint."""
+    return inventory.number("kube_local_load_balancer_port" if kind == LOCAL else "kube_load_balancer_port")
 
-    It is the first of the group, even if that one has yet to join. So every run fetches the same file.
+
+def admin_host(inventory: Inventory, reached: Container[str]) -> str:
+    """The control plane from which the admin kubeconfig is fetched, "" if none was reached.
+
+    It is the first in the group, even if that one has yet to join, so that every run fetches the same file.
     """
-    return next((host for host in inventory.control_planes if host in asked), "")
+    return next((host for host in inventory.control_planes if host in reached), "")
 
 
-def administrators(inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str) -> Endpoint:
-    """The endpoint in the administrator's kubeconfig: the cluster's, unless that one is local to every node."""
+def for_admin(inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str) -> Endpoint:
+    """The endpoint in the admin kubeconfig: the cluster's, unless that one is local to every node."""
     if endpoint.kind != LOCAL:
         return endpoint
     return Endpoint(DIRECT, addresses.get(host, ""), inventory.number("kube_api_port"))
 
 
-def backends(inventory: Inventory, addresses: Mapping[str, str]) -> list[dict[str, object]]:
+def backends(inventory: Inventory, addresses: Mapping[str, str]) -> list[Backend]:
     """The API servers for haproxy, in the order of the group. All are listed before they exist (kubeadm#1353)."""
     port = inventory.number("kube_api_port")
     return [

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The interface that flannel uses between nodes; pure."""
+"""The interface that flannel uses between nodes."""
 
 from __future__ import annotations
 
@@ -10,27 +10,27 @@ from ..inventory.model import Inventory
 from .facts import Facts, mapping, strings, text
 
 OWN_ADDRESS = "$(NODE_IP)"
-"""The interface with the node's own address. Role network sets this variable for each of flannel's pods."""
+"""Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
 
 
 def found(first: Facts | None) -> dict[str, object]:
-    """The flannel of the living cluster, {} if there is none. `first` is the first control plane."""
+    """The facts about the installed flannel, {} if there is none. `first` is the first control plane."""
     return mapping(first.cluster or {}, "flannel") if first else {}
 
 
 def interface(inventory: Inventory, addresses: Mapping[str, str], first: Facts | None) -> str:
-    """What flannel's flag `iface` gets, "" for the interface with the default route.
+    """The value of flannel's --iface, "" for the interface with the default route.
 
-    The default route may go through a NAT that gives all hosts the same address. But a flannel that began with the
+    The default route may go through a NAT that gives all hosts the same address. But a running flannel that uses the
     default route keeps it, because another argument would restart all its pods, unless nodes share the address.
-    `addresses` are the hosts' first node addresses, `first` is the first control plane.
+    `addresses` are the hosts' first node IPs, `first` is the first control plane.
     """
     chosen = inventory.text("kube_flannel_interface")
-    # For two families flannel looks up an interface by its IPv4 address alone.
+    # With dual stack, flannel looks up an interface by its IPv4 address alone.
     by_ipv6 = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
     if chosen or by_ipv6:
         return chosen
     running = found(first).get("arguments")
     used = [address for node in (first.cluster_nodes if first else []) if (address := text(node, "flannel_ip"))]
-    keeps = running is not None and not any(flag.startswith("--iface") for flag in strings(running))
-    return "" if keeps and len(used) == len(set(used)) else OWN_ADDRESS
+    uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in strings(running))
+    return "" if uses_default_route and len(used) == len(set(used)) else OWN_ADDRESS

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The images that a cluster needs, and their registries; pure."""
+"""The images that a cluster needs, and their registries."""
 
 from __future__ import annotations
 
@@ -9,23 +9,23 @@ from collections.abc import Mapping
 from ..core import versions
 from ..inventory.model import Inventory
 from .facts import mapping, text
+from .model import Images, Versions
 
 _KUBERNETES_REGISTRY = "registry.k8s.io"
 
-
-# The tags of Cilium's Envoy and certgen by the version of Cilium, from the values of its chart.
+# The Envoy and certgen image tags for each Cilium version, from the default values of its chart.
 _CILIUM_ENVOY = {"1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359"}
 _CILIUM_CERTGEN = {"1.20.5": "v0.4.14"}
 
 
 def _pod_network(inventory: Inventory) -> list[str]:
-    """The images of the pod network that run on every node, as far as they are known."""
+    """The CNI images that run on every node, as far as they are known."""
     plugin = inventory.text("kube_network_plugin")
     if plugin == "flannel":
         image = inventory.text("kube_flannel_image").replace("{version}", inventory.text("kube_flannel_version"))
         return [image, inventory.text("kube_flannel_cni_plugin_image")]
     if plugin == "calico":
-        # Later releases have other images than cni, which would then be pulled when its pod starts.
+        # Later releases replace the cni image. Their images are pulled when the pod starts.
         names = ("node", "cni") if inventory.text("kube_calico_version").startswith("3.32.") else ("node",)
         return [f"quay.io/calico/{name}:v{inventory.text('kube_calico_version')}" for name in names]
     return _cilium(inventory) if plugin == "cilium" else []
@@ -35,16 +35,20 @@ def _cilium(inventory: Inventory) -> list[str]:
     version, values = inventory.text("kube_cilium_version"), inventory.mapping("kube_cilium_values")
     envoy = mapping(values, "envoy")
     found = [
-        _of_chart(mapping(values, "image"), "quay.io/cilium/cilium", f"v{version}"),
-        _of_chart(mapping(mapping(values, "operator"), "image"), "quay.io/cilium/operator", f"v{version}", "-generic"),
+        _chart_image(mapping(values, "image"), "quay.io/cilium/cilium", f"v{version}"),
+        _chart_image(
+            mapping(mapping(values, "operator"), "image"), "quay.io/cilium/operator", f"v{version}", "-generic"
+        ),
     ]
     if envoy.get("enabled") is not False:
-        found.append(_of_chart(mapping(envoy, "image"), "quay.io/cilium/cilium-envoy", _CILIUM_ENVOY.get(version, "")))
+        found.append(
+            _chart_image(mapping(envoy, "image"), "quay.io/cilium/cilium-envoy", _CILIUM_ENVOY.get(version, ""))
+        )
     return [image for image in found if not image.endswith(":")]
 
 
 def _on_some_nodes(inventory: Inventory) -> list[str]:
-    """The images of the pod network that a node only pulls when such a pod comes to it."""
+    """The CNI images that a node pulls only when such a pod is scheduled on it."""
     plugin, values = inventory.text("kube_network_plugin"), inventory.mapping("kube_cilium_values")
     if plugin == "calico":
         return [f"quay.io/calico/kube-controllers:v{inventory.text('kube_calico_version')}"]
@@ -53,22 +57,22 @@ def _on_some_nodes(inventory: Inventory) -> list[str]:
     version, relay = inventory.text("kube_cilium_version"), mapping(mapping(values, "hubble"), "relay")
     certgen = mapping(mapping(values, "certgen"), "image")
     found = [
-        _of_chart(mapping(relay, "image"), "quay.io/cilium/hubble-relay", f"v{version}"),
-        _of_chart(certgen, "quay.io/cilium/certgen", _CILIUM_CERTGEN.get(version, "")),
+        _chart_image(mapping(relay, "image"), "quay.io/cilium/hubble-relay", f"v{version}"),
+        _chart_image(certgen, "quay.io/cilium/certgen", _CILIUM_CERTGEN.get(version, "")),
     ]
     return [image for image in found if not image.endswith(":")]
 
 
-def _of_chart(image: Mapping[str, object], repository: str, tag: str, kind: str = "") -> str:
-    """An image as the chart puts it together from its values."""
+def _chart_image(image: Mapping[str, object], repository: str, tag: str, kind: str = "") -> str:
+    """The image name that the Cilium chart builds from these values."""
     name = f"{text(image, 'repository') or repository}{kind}{text(image, 'suffix')}"
     return text(image, "override") or f"{name}:{text(image, 'tag') or tag}"
 
 
-def sandbox(inventory: Inventory, parts: versions.Components) -> str:
+def sandbox(inventory: Inventory, components: versions.Components) -> str:
     """The pause image. containerd and kubeadm must use the same one."""
     chosen = inventory.text("kube_sandbox_image")
-    return chosen or f"{repository(inventory)}/pause:{parts.pause}"
+    return chosen or f"{repository(inventory)}/pause:{components.pause}"
 
 
 def repository(inventory: Inventory) -> str:
@@ -77,52 +81,52 @@ def repository(inventory: Inventory) -> str:
     return custom or inventory.text("kube_image_repository")
 
 
-def _coredns(inventory: Inventory, parts: versions.Components) -> str:
-    """As kubeadm's GetDNSImage: only in Kubernetes' own registry the path has a second `coredns`."""
+def _coredns(inventory: Inventory, components: versions.Components) -> str:
+    """As in kubeadm's GetDNSImage, the path has a second `coredns` only in registry.k8s.io."""
     dns = mapping(inventory.mapping("kube_cluster_configuration"), "dns")
     registry = text(dns, "imageRepository") or repository(inventory)
     path = "coredns/coredns" if registry == _KUBERNETES_REGISTRY else "coredns"
-    return "{}/{}:{}".format(registry, path, text(dns, "imageTag") or parts.coredns)
+    return "{}/{}:{}".format(registry, path, text(dns, "imageTag") or components.coredns)
 
 
-def _etcd(inventory: Inventory, parts: versions.Components) -> str:
+def _etcd(inventory: Inventory, components: versions.Components) -> str:
     local = mapping(mapping(inventory.mapping("kube_cluster_configuration"), "etcd"), "local")
     registry = text(local, "imageRepository") or repository(inventory)
-    return "{}/etcd:{}".format(registry, text(local, "imageTag") or parts.etcd)
+    return "{}/etcd:{}".format(registry, text(local, "imageTag") or components.etcd)
 
 
-def wanted(inventory: Inventory) -> dict[str, list[str]]:
+def wanted(inventory: Inventory) -> Images:
     """The images that control planes and workers need. All hosts pull them at the same time before kubeadm runs.
 
-    CoreDNS and the pod network run on any node. The lists are empty if the table does not have the version.
+    CoreDNS and the CNI may run on any node. The lists are empty for an unknown Kubernetes version.
     """
     version = versions.parse(inventory.text("kube_version"))
-    parts = versions.components(version) if version else None
-    if version is None or parts is None:
+    components = versions.components(version) if version else None
+    if version is None or components is None:
         return {"control_plane": [], "worker": []}
     registry = repository(inventory)
     everywhere = [
         f"{registry}/kube-proxy:v{version}",
-        sandbox(inventory, parts),
-        _coredns(inventory, parts),
+        sandbox(inventory, components),
+        _coredns(inventory, components),
         *_pod_network(inventory),
     ]
     control_plane = [
         f"{registry}/{name}:v{version}" for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
     ]
     if not inventory.etcd_hosts:
-        control_plane.append(_etcd(inventory, parts))
+        control_plane.append(_etcd(inventory, components))
     return {"control_plane": control_plane + everywhere, "worker": everywhere}
 
 
 def everything(inventory: Inventory) -> list[str]:
-    """All images of Kubernetes and of the pod network, each once."""
+    """All Kubernetes and CNI images, without duplicates."""
     found = [*wanted(inventory)["control_plane"], *_pod_network(inventory), *_on_some_nodes(inventory)]
     return list(dict.fromkeys(found))
 
 
 def unknown(inventory: Inventory) -> list[str]:
-    """Where the images stand that `everything` lacks, because the collection does not know these versions."""
+    """Where to look up the images that `everything` lacks because their version is unknown."""
     plugin, kubernetes = inventory.text("kube_network_plugin"), inventory.text("kube_version")
     calico, cilium = inventory.text("kube_calico_version"), inventory.text("kube_cilium_version")
     found = []
@@ -135,10 +139,10 @@ def unknown(inventory: Inventory) -> list[str]:
     return found
 
 
-def version_data(inventory: Inventory) -> dict[str, object]:
-    """Versions and the names derived from them."""
+def component_versions(inventory: Inventory) -> Versions:
+    """The versions of all components."""
     version = versions.parse(inventory.text("kube_version"))
-    parts = versions.components(version) if version else None
+    components = versions.components(version) if version else None
     return {
         "kubernetes": str(version) if version else "",
         "minor": version.line if version else "",
@@ -146,8 +150,8 @@ def version_data(inventory: Inventory) -> dict[str, object]:
         "calico": inventory.text("kube_calico_version"),
         "cilium": inventory.text("kube_cilium_version"),
         "helm": inventory.text("kube_helm_version"),
-        "etcd": parts.etcd if parts else "",
-        "coredns": parts.coredns if parts else "",
-        "pause": parts.pause if parts else "",
-        "sandbox_image": sandbox(inventory, parts) if parts else inventory.text("kube_sandbox_image"),
+        "etcd": components.etcd if components else "",
+        "coredns": components.coredns if components else "",
+        "pause": components.pause if components else "",
+        "sandbox_image": sandbox(inventory, components) if components else inventory.text("kube_sandbox_image"),
     }

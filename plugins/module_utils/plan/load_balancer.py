@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""haproxy and keepalived: which hosts run them, and with which settings; pure."""
+"""haproxy and keepalived: which hosts run them, and with which settings."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ from ..core.addresses import join_host_port
 from ..inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
 from .facts import Facts, mapping, strings
+from .model import Listeners, LoadBalancer, VipHost
 
-_HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes the fail-over fast
-# What this collection writes itself.
-_OWN = (
+_HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes failover fast
+# The configuration sections that this collection manages.
+_MANAGED = (
     "frontend kube_api_clients",
     "frontend kube_api",
     "backend kube_api",
@@ -28,7 +29,7 @@ def hosts(inventory: Inventory, kind: str) -> list[str]:
 
 
 def of_others(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, list[str]]:
-    """What haproxy and keepalived of this host serve beside the cluster's API, by program."""
+    """The haproxy and keepalived sections on this host that serve something other than the Kubernetes API."""
     if host not in facts or host not in hosts(inventory, endpoint.kind_of(inventory)):
         return {}
     servers = _api_servers(inventory, facts)
@@ -36,21 +37,23 @@ def of_others(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> di
 
     def is_api(name: str) -> bool:
         proxy = mapping(proxies, name)
-        sends, uses = strings(proxy.get("servers")), strings(proxy.get("uses"))
-        if name in _OWN or not (sends or uses):
-            return name in _OWN or proxy.get("stats") is True
-        return servers.issuperset(sends) and all(is_api(f"backend {one}") for one in uses)
+        targets, backends = strings(proxy.get("servers")), strings(proxy.get("uses"))
+        if name in _MANAGED or not (targets or backends):
+            return name in _MANAGED or proxy.get("stats") is True
+        return servers.issuperset(targets) and all(is_api(f"backend {backend}") for backend in backends)
 
     found = {"haproxy": [name for name in proxies if not is_api(name)]}
     vip = inventory.text("kube_api_vip")
     if vip and host in inventory.load_balancers:
-        others = [name for name, addresses in instances.items() if name not in _OWN and strings(addresses) != (vip,)]
+        others = [
+            name for name, addresses in instances.items() if name not in _MANAGED and strings(addresses) != (vip,)
+        ]
         found["keepalived"] = others
     return {program: names for program, names in found.items() if names}
 
 
 def _api_servers(inventory: Inventory, facts: Mapping[str, Facts]) -> set[str]:
-    """Every host:port under which haproxy may know an API server."""
+    """Every host:port by which haproxy's configuration may refer to an API server."""
     names = set()
     for host in inventory.control_planes:
         names |= {host, inventory.node_name(host), inventory.plain_text(host, "ansible_host")}
@@ -59,38 +62,40 @@ def _api_servers(inventory: Inventory, facts: Mapping[str, Facts]) -> set[str]:
 
 
 def settings(
-    inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapping[str, str], kind: str
-) -> dict[str, object]:
-    """The settings of haproxy and keepalived."""
-    local = kind == endpoint.LOCAL
-    port = "kube_local_load_balancer_port" if local else "kube_load_balancer_port"
-    vip = inventory.text("kube_api_vip")
+    inventory: Inventory,
+    facts: Mapping[str, Facts],
+    addresses: Mapping[str, str],
+    before: dict[str, Listeners],
+    unneeded: dict[str, list[str]],
+) -> LoadBalancer:
+    """The haproxy and keepalived settings. `before` and `unneeded` describe an old API endpoint."""
+    kind, vip = endpoint.kind_of(inventory), inventory.text("kube_api_vip")
     return {
         "hosts": hosts(inventory, kind),
         "backends": endpoint.backends(inventory, addresses),
-        "bind_address": "127.0.0.1" if local else "",
-        "bind_port": inventory.number(port),
+        "bind_address": "127.0.0.1" if kind == endpoint.LOCAL else "",
+        "bind_port": endpoint.haproxy_port(inventory, kind),
         "vip": vip,
         "vip_router_id": inventory.number("kube_api_vip_router_id"),
         "vip_hosts": _vip_hosts(inventory, facts, addresses) if vip else {},
+        "before": before,
+        "unneeded": unneeded,
     }
 
 
-def _vip_hosts(
-    inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapping[str, str]
-) -> dict[str, dict[str, object]]:
-    """The settings of keepalived on each load balancer. The first of the group has the highest priority."""
-    result: dict[str, dict[str, object]] = {}
+def _vip_hosts(inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapping[str, str]) -> dict[str, VipHost]:
+    """The keepalived settings of each load balancer. The first in the group has the highest priority."""
+    result: dict[str, VipHost] = {}
     sources = {
         host: vrrp_address(inventory, host, addresses.get(host, ""), facts.get(host)) or addresses.get(host, "")
         for host in inventory.load_balancers
     }
-    for place, host in enumerate(inventory.load_balancers):
+    for index, host in enumerate(inventory.load_balancers):
         interface, prefix = vip_interface(inventory, host, addresses.get(host, ""), facts.get(host))
         result[host] = {
             "vip_interface": interface,
             "vip_prefix": prefix,
-            "priority": _HIGHEST_PRIORITY - place,
+            "priority": _HIGHEST_PRIORITY - index,
             "address": sources[host],
             "peers": [sources[peer] for peer in inventory.load_balancers if peer != host],
         }
@@ -98,15 +103,15 @@ def _vip_hosts(
 
 
 def vrrp_address(inventory: Inventory, host: str, address: str, facts: Facts | None) -> str:
-    """The address from which a load balancer sends VRRP. It must be of the virtual IP's family; "" if there is none.
+    """The address from which a load balancer sends VRRP. It has the virtual IP's family; "" if there is none.
 
-    It is the node address, or else another declared one, or else one of the virtual IP's interface.
+    In order of preference: the node IP, another declared address, an address on the virtual IP's interface.
     """
     vip = parse_address(inventory.text("kube_api_vip"))
     interface, _prefix = vip_interface(inventory, host, address, facts)
     found = [one for one in (facts.addresses if facts else ()) if one.interface == interface]
-    shared = [line.partition("/")[0] for line in strings(facts.load_balancer.get("addresses"))] if facts else []
-    others = [one.address for one in found if one.ip and not one.ip.is_link_local and one.address not in shared]
+    vips = [line.partition("/")[0] for line in strings(facts.load_balancer.get("addresses"))] if facts else []
+    others = [one.address for one in found if one.ip and not one.ip.is_link_local and one.address not in vips]
     for candidate in (address, *inventory.declared_addresses(host), *others):
         parsed = parse_address(candidate)
         if vip and parsed and parsed.version == vip.version and parsed != vip:
@@ -115,26 +120,26 @@ def vrrp_address(inventory: Inventory, host: str, address: str, facts: Facts | N
 
 
 def vip_interface(inventory: Inventory, host: str, address: str, facts: Facts | None) -> tuple[str, int]:
-    """The interface and prefix length for the virtual address on one load balancer.
+    """The interface and prefix length for the virtual IP on one load balancer.
 
-    The interface is the chosen one, or else the one with the node address. The prefix length is that of the interface's
-    subnet with the virtual address, or else that of a single address (32 or 128).
+    The interface is the configured one, or else the one with the node IP. The prefix length is that of the interface's
+    subnet with the virtual IP, or else that of a single address (32 or 128).
     """
-    wanted = parse_address(inventory.text("kube_api_vip"))
-    carrier = facts.interface_of(address) if facts else None
-    interface = inventory.text("kube_api_vip_interface", host) or (carrier.interface if carrier else "")
-    if wanted is None:
+    vip = parse_address(inventory.text("kube_api_vip"))
+    node_ip = facts.interface_of(address) if facts else None
+    interface = inventory.text("kube_api_vip_interface", host) or (node_ip.interface if node_ip else "")
+    if vip is None:
         return interface, 0
     for candidate in facts.addresses if facts else ():
         if (
             candidate.interface == interface
-            and candidate.ip != wanted
-            and in_subnet(str(wanted), candidate.address, candidate.prefix)
+            and candidate.ip != vip
+            and in_subnet(str(vip), candidate.address, candidate.prefix)
         ):
             return interface, candidate.prefix
-    return interface, wanted.max_prefixlen
+    return interface, vip.max_prefixlen
 
 
 def has_vip_on_nodes(inventory: Inventory) -> bool:
-    """Whether keepalived runs on a node, where much else is prepared that may take long or fail."""
+    """Whether keepalived runs on a node, whose other preparation may be slow or fail."""
     return bool(inventory.text("kube_api_vip")) and any(host in inventory.nodes for host in inventory.load_balancers)

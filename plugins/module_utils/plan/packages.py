@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which packages each host gets, and in which versions; pure."""
+"""The packages that each host needs, and their versions."""
 
 from __future__ import annotations
 
@@ -12,22 +12,19 @@ from ..host import apparmor
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE, NONE
 from .facts import Facts
+from .model import Package
 
 CONTAINERD = "containerd.io"
 CONTAINERD_VARIABLE = "kube_containerd_version"
 
 
-def of_host(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, object]:
-    """The part of a host's plan that depends on its installed packages."""
-    return {
-        "containerd_version": containerd_line(inventory, facts, host),
-        "allow_downgrade": allows_downgrade(facts.get(host)),
-        "sysctls": {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {},
-    }
+def sysctls(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, int]:
+    """The kernel parameters that the host's containerd version needs."""
+    return {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {}
 
 
-def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[dict[str, str]]:
-    """The packages for haproxy and keepalived, and nftables, with which reset.yml removes the tables of kube-proxy."""
+def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[Package]:
+    """The additional packages of a host. reset.yml needs nftables to remove kube-proxy's tables."""
     needed = {
         "haproxy": host in balancers,
         "keepalived": bool(inventory.text("kube_api_vip")) and host in inventory.load_balancers,
@@ -42,7 +39,7 @@ def installed(own: Facts | None, package: str) -> versions.Version | None:
 
 
 def allows_downgrade(own: Facts | None) -> bool:
-    """Whether newer packages are replaced without asking: only on a host that has no part of a cluster."""
+    """Whether packages may be downgraded: only on a host without any cluster state."""
     return own is not None and own.state == NONE
 
 
@@ -54,7 +51,7 @@ def containerd_pattern(inventory: Inventory, facts: Mapping[str, Facts], host: s
 def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> str:
     """The pattern that replaces the default of kube_containerd_version on this host; "" if the variable applies.
 
-    The default is for new clusters: when it moves, no running containerd may restart. A node that is added gets the
+    The default is for new clusters: a new default must not restart a running containerd. A new node gets the release
     line of the control planes, which is also the one that an air-gapped site has mirrored.
     """
     if inventory.has(host, CONTAINERD_VARIABLE):
@@ -70,7 +67,7 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str)
 
 
 def kept_containerd(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> versions.Version | None:
-    """The installed containerd.io, if the inventory asks for no version and the desired Kubernetes supports it."""
+    """The installed containerd.io, if the inventory pins no version and the desired Kubernetes supports it."""
     own, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
     found = installed(own, CONTAINERD)
     if own and own.state == COMPLETE and not own.packages:  # dpkg-query failed, which is no reason for an upgrade

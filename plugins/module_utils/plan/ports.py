@@ -9,14 +9,14 @@ from typing import NamedTuple
 
 from ..inventory.model import Inventory
 
-CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load balancers", "hosts of etcd"
+CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load balancers", "etcd hosts"
 
 
 class Flow(NamedTuple):
     """Hosts of one kind listen, and hosts of other kinds connect.
 
-    `port` is a number or the variable that has it. VRRP is a protocol without ports, and has 0. `addon` is the add-on
-    without which nobody connects.
+    `port` is a number or the name of a variable; 0 for VRRP, which has no ports. If `addon` is set, the flow exists
+    only with that add-on.
     """
 
     port: int | str
@@ -34,8 +34,8 @@ FLOWS = (
     Flow(2379, "tcp", "etcd", ETCD, (CONTROL_PLANES,)),
     Flow(2380, "tcp", "etcd", ETCD, (ETCD,)),
     Flow(10250, "tcp", "kubelet", NODES, (CONTROL_PLANES,)),
-    Flow(10250, "tcp", "kubelet, with the add-on metrics-server", NODES, (NODES,), "metrics-server"),
-    *(Flow(7946, one, "MetalLB, the add-on load-balancer", NODES, (NODES,), "load-balancer") for one in ("tcp", "udp")),
+    Flow(10250, "tcp", "kubelet, with the metrics-server add-on", NODES, (NODES,), "metrics-server"),
+    *(Flow(7946, one, "MetalLB, the load-balancer add-on", NODES, (NODES,), "load-balancer") for one in ("tcp", "udp")),
     Flow(8472, "udp", "flannel or Cilium", NODES, (NODES,)),
     Flow(4789, "udp", "Calico", NODES, (NODES,)),
     Flow(4240, "tcp", "Cilium", NODES, (NODES,)),
@@ -54,7 +54,7 @@ def kinds(inventory: Inventory) -> dict[str, tuple[str, ...]]:
 
 
 def flows(inventory: Inventory) -> Iterator[Flow]:
-    """The flows of this cluster, with the numbers of their ports."""
+    """The flows that this cluster uses, with port variables resolved to numbers."""
     plugin = inventory.text("kube_network_plugin")
     unused: set[int | str] = set() if inventory.text("kube_api_vip") else {0}
     cilium = {4240, 8472, *([4244] if inventory.flag("kube_cilium_hubble") else [])}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which of kubeadm's objects cluster.yml has to restore; pure."""
+"""Which of kubeadm's objects cluster.yml has to restore."""
 
 from __future__ import annotations
 
@@ -11,30 +11,31 @@ from ..kubeadm import cluster_objects
 from ..kubeadm.cluster_objects import ADMIN_BINDING, ClusterObject
 from ..kubeadm.host_state import COMPLETE
 from .facts import Facts, mapping, strings
+from .model import Repair
 
 
 def failed_queries(own: Facts) -> dict[str, str]:
-    """The reason of each query to its API server or etcd that failed on a control plane."""
+    """The error of each API server or etcd query that failed on a control plane."""
     return {name: str(reason) for name, reason in mapping(own.cluster or {}, "failed").items()}
 
 
 def is_locked_out(own: Facts) -> bool:
-    """Whether the API server refuses admin.conf, so that it is unknown what else is missing."""
+    """Whether the API server denies access to admin.conf. Other missing objects cannot be detected then."""
     return cluster_objects.is_forbidden([failed_queries(own).get("nodes", "")])
 
 
 def disabled(inventory: Inventory) -> list[str]:
-    """The phases of the add-ons that the inventory turns off."""
+    """The kubeadm add-on phases that the inventory disables."""
     return cluster_objects.disabled(inventory.mapping("kube_cluster_configuration"))
 
 
 def has_unmanaged_network(inventory: Inventory) -> bool:
-    """Whether the CNI is the administrator's own, which may replace kube-proxy."""
+    """Whether the user manages the CNI, which may replace kube-proxy."""
     return inventory.text("kube_network_plugin") in ("manifests", "none")
 
 
 def objects(inventory: Inventory, facts: Mapping[str, Facts], first: str) -> list[ClusterObject]:
-    """What has to be restored, according to the first control plane. An unfinished kubeadm init creates all of it."""
+    """The objects to restore, according to the first control plane. An incomplete kubeadm init creates them itself."""
     own = facts.get(first)
     if own is None or own.state != COMPLETE:
         return []
@@ -46,8 +47,8 @@ def objects(inventory: Inventory, facts: Mapping[str, Facts], first: str) -> lis
     )
 
 
-def options(inventory: Inventory, facts: Mapping[str, Facts]) -> dict[str, bool]:
-    """What the module kubeadm_repair needs to know besides kubeadm's configuration."""
+def options(inventory: Inventory, facts: Mapping[str, Facts]) -> Repair:
+    """The options of kubeadm_repair, other than the kubeadm configuration."""
     return {"unmanaged_network": has_unmanaged_network(inventory), "joins": _joins(inventory, facts)}
 
 

@@ -1,0 +1,213 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The plan that cluster_plan returns. Roles read `Plan` as `quorum_plan`, and their `HostPlan` as `quorum_host`.
+
+The comment after each field is its documentation: `make docs` copies it into the RETURN of cluster_plan.
+"""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+
+class EtcdMember(TypedDict):
+    """A member of external etcd."""
+
+    host: str  # Inventory hostname.
+    name: str  # Member name.
+    address: str  # IP address, empty if unknown.
+    client_url: str  # Client URL.
+    peer_url: str  # Peer URL.
+
+
+class Etcd(TypedDict):
+    """The etcd cluster."""
+
+    external: bool  # Whether etcd is external rather than stacked.
+    version: str  # Version of external etcd and of the etcd tools.
+    members: list[EtcdMember]  # The hosts in the group C(etcd).
+    endpoints: list[str]  # Client URLs of external etcd.
+    snapshot_hosts: list[str]  # Hosts that need or have a snapshot timer.
+
+
+class Backend(TypedDict):
+    """An API server behind haproxy."""
+
+    name: str  # Node name.
+    address: str  # Node IP, empty if unknown.
+    port: int  # API server port.
+
+
+class VipHost(TypedDict):
+    """The keepalived settings of one load balancer."""
+
+    vip_interface: str  # Interface that gets the virtual IP.
+    vip_prefix: int  # Prefix length of the virtual IP.
+    priority: int  # VRRP priority.
+    address: str  # Source address of VRRP packets.
+    peers: list[str]  # Addresses of the other load balancers.
+
+
+class Listeners(TypedDict):
+    """The ports and virtual IPs of one load balancer."""
+
+    binds: list[str]  # haproxy's bind addresses.
+    addresses: list[str]  # keepalived's virtual IPs.
+
+
+class LoadBalancer(TypedDict):
+    """The haproxy and keepalived settings."""
+
+    hosts: list[str]  # Hosts that run haproxy.
+    backends: list[Backend]  # The API servers.
+    bind_address: str  # Address that haproxy listens on, empty for all.
+    bind_port: int  # Port that haproxy listens on.
+    vip: str  # Virtual IP, empty if there is none.
+    vip_router_id: int  # VRRP router ID.
+    vip_hosts: dict[str, VipHost]  # keepalived settings, by host.
+    before: dict[str, Listeners]  # Old listeners that stay until the endpoint has moved, by host.
+    unneeded: dict[str, list[str]]  # Services that only an old endpoint needed, by host.
+
+
+class Versions(TypedDict):
+    """Component versions. Those that kubeadm chooses are empty for an unknown Kubernetes release."""
+
+    kubernetes: str  # Kubernetes version, without the C(v).
+    minor: str  # Kubernetes minor version, such as C(1.37).
+    flannel: str  # flannel version.
+    calico: str  # Calico version.
+    cilium: str  # Cilium version.
+    helm: str  # Helm version.
+    etcd: str  # Image tag of stacked etcd.
+    coredns: str  # Image tag of CoreDNS.
+    pause: str  # Image tag of pause.
+    sandbox_image: str  # Full name of the pause image.
+
+
+class Images(TypedDict):
+    """The images that nodes pull before kubeadm runs."""
+
+    control_plane: list[str]  # Images for control planes.
+    worker: list[str]  # Images for workers.
+
+
+class Node(TypedDict, total=False):
+    """The desired state of a Node object, as kube_node takes it."""
+
+    name: str  # Node name.
+    labels: dict[str, str]  # Labels from the inventory.
+    taints: list[dict[str, object]]  # Taints from the inventory.
+    control_plane_taint: bool  # Whether a control plane is tainted. Not set for workers.
+
+
+class Handover(TypedDict, total=False):
+    """The final steps that a run needs."""
+
+    nodes: list[Node]  # Nodes whose labels or taints differ from the inventory.
+    tokens: bool  # Whether there may be bootstrap tokens to delete.
+    admin: str  # Identifies the admin kubeconfig, so that a current copy is not fetched again.
+    changed: list[str]  # Nodes whose last heartbeat may be older than this run's change.
+
+
+class Repair(TypedDict):
+    """Options of kubeadm_repair."""
+
+    unmanaged_network: bool  # Whether the user manages the CNI, which may replace kube-proxy.
+    joins: bool  # Whether a node joins in this run.
+
+
+class OperatingSystem(TypedDict, total=False):
+    """Fields of /etc/os-release."""
+
+    id: str  # Distribution, such as C(debian).
+    codename: str  # Release codename.
+
+
+class Package(TypedDict):
+    """A package of the distribution."""
+
+    name: str  # Package name.
+
+
+class Probes(TypedDict, total=False):
+    """The health checks of a host during a rollout."""
+
+    load_balancer: bool  # Whether the host runs haproxy.
+    node_name: str  # The node that must be Ready.
+    services: list[str]  # Cluster IPs and ports that the node must reach.
+    api_server: str  # The host's API server, as C(host:port).
+    api_server_peers: list[str]  # The other API servers.
+    load_balancer_peers: list[str]  # The other load balancers.
+
+
+class HostRollout(TypedDict):
+    """A host's part in the rollout of host settings."""
+
+    step: str  # V(none), V(stage) or V(apply).
+    tier: str  # V(worker) or V(server), empty if the host is not in service.
+    probes: Probes  # Health checks of the host.
+    keeps_runtime: bool  # Whether containerd's configuration is left unchanged.
+
+
+class HostPlan(TypedDict):
+    """The plan for one host."""
+
+    node_name: str  # Name of the Node object.
+    node_ip: str  # First node IP, empty if unknown.
+    node_ips: list[str]  # Node IPs, one for each IP family.
+    roles: list[str]  # Some of V(control_plane), V(worker), V(load_balancer) and V(etcd).
+    is_node: bool  # Whether the host is a control plane or a worker.
+    has_load_balancer: bool  # Whether the host runs haproxy.
+    state: str  # Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown).
+    action: str  # V(init), V(join_control_plane), V(join_worker), V(change_control_plane), V(change_worker), V(none).
+    groups: list[str]  # The C(quorum_*) groups by which later plays select the host.
+    clean: bool  # Whether to clean up an incomplete init or join first.
+    forget_member: bool  # Whether to remove a stale etcd member of this name first.
+    schedulable: bool  # Whether the host runs ordinary pods.
+    version: str  # Kubelet version if it is older than the cluster's, otherwise empty.
+    os: OperatingSystem  # Operating system, empty if unknown.
+    router_interfaces: list[str]  # Interfaces that rely on IPv6 router advertisements.
+    packages: list[Package]  # Additional packages to install.
+    containerd_version: str  # apt pattern for containerd.io, empty if the variable applies.
+    allow_downgrade: bool  # Whether packages may be downgraded.
+    sysctls: dict[str, int]  # Additional kernel parameters.
+    images: list[str]  # Images that the host needs.
+    missing_images: list[str]  # Images that the host still has to pull.
+    rollout: HostRollout  # How changed host settings are rolled out.
+    documents: list[dict[str, object]]  # kubeadm configuration for the action.
+    no_proxy: str  # Value of C(no_proxy), empty without an HTTP proxy.
+
+
+class Plan(TypedDict):
+    """The plan for the cluster."""
+
+    first_control_plane: str  # The control plane that queries and changes the cluster.
+    initialized: bool  # Whether a cluster exists.
+    is_new: bool  # Whether no control plane holds any cluster state, not even restored data.
+    can_check_cluster: bool  # Whether check mode can query the cluster.
+    restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
+    repair: Repair  # Options for restoring deleted kubeadm objects.
+    endpoint: str  # API endpoint, as C(host:port).
+    endpoint_kind: str  # V(user), V(vip), V(load_balancer), V(local) or V(direct).
+    former_endpoints: list[str]  # Old API endpoints that the cluster still refers to.
+    admin_endpoint: str  # API endpoint in the admin kubeconfig.
+    admin_host: str  # The control plane from which the admin kubeconfig is fetched.
+    api_server_sans: list[str]  # Additional SANs of the API server certificates.
+    configuration: list[dict[str, object]]  # kubeadm configuration that all nodes share.
+    ca_cert_hash: str | None  # SHA-256 of the cluster CA's public key, null without a cluster.
+    images: Images  # Images that are pulled before kubeadm runs.
+    load_balancer: LoadBalancer  # haproxy and keepalived settings.
+    flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
+    flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
+    calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
+    etcd: Etcd  # etcd topology, version and members.
+    versions: Versions  # Component versions.
+    nodes: list[Node]  # Labels and taints of the nodes that this run reached.
+    left_to_hand_over: Handover  # Final steps that are needed. Empty unless the purpose is V(build).
+    kubelets: dict[str, list[str]]  # IPs allowed in kubelet serving certificates, by node name.
+    control_planes_take_pods: bool  # Whether any control plane runs ordinary pods.
+    hosts: dict[str, HostPlan]  # The plan for each host, by inventory hostname.
+    rollout_order: list[str]  # Hosts in service, in the order in which they get changed host settings.
+    changes: dict[str, list[str]]  # Components whose configuration differs from the inventory, by host.
+    change_order: list[str]  # Control planes, in the order in which they are reconfigured.
+    postponed: list[str]  # Hosts whose changes wait, as a control plane is replaced or none is within C(--limit).
