@@ -1,5 +1,5 @@
 ---
-# What differs from the inventory on living nodes changes here, before new ones join.
+# Applies changed settings to existing nodes, before new ones join.
 
 # In check mode the play for all workers shows the same change.
 - name: Try new kubelet settings on one worker
@@ -19,7 +19,7 @@
         __worker_part: kubelet
 
 # One at a time: its static pods restart, also etcd, and the others must be healthy meanwhile.
-- name: Change living control planes
+- name: Reconfigure existing control planes
   hosts: >-
     {{ hostvars[groups['quorum_change_control_plane'][0]].quorum_plan.change_order
        | select('in', groups['quorum_change_control_plane']) if groups['quorum_change_control_plane'] | default([]) else [] }}
@@ -28,14 +28,14 @@
   any_errors_fatal: true
   serial: 1
   tasks:
-    - name: Change what differs
+    - name: Apply the changed settings
       ansible.builtin.import_role:
         name: quorum.kubernetes.control_plane
         tasks_from: change
       vars:
         control_plane_documents: "{{ quorum_host.documents }}"
 
-- name: Store nothing that a lost control plane does not have
+- name: Stop if a control plane was lost before its change
   ansible.builtin.import_playbook: together.yml
   vars:
     __followers: "{{ groups['quorum_change_control_plane'] | default([]) }}"
@@ -47,22 +47,22 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Store it for joins and upgrades
+    - name: Update kubeadm's ConfigMaps
       ansible.builtin.import_role:
         name: quorum.kubernetes.control_plane
         tasks_from: keep
       vars:
         control_plane_documents: "{{ quorum_plan.configuration }}"
 
-# After the certificates of all control planes: any of them may answer at the endpoint.
-- name: Let the kubeconfigs of living control planes name the endpoint
+# After the certificates of all control planes: any of them may serve the endpoint.
+- name: Point the control planes' kubeconfigs at the endpoint
   hosts: "{{ groups['quorum_move_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   serial: 1
   tasks:
-    - name: Change what differs
+    - name: Update the kubeconfigs
       ansible.builtin.import_role:
         name: quorum.kubernetes.control_plane
         tasks_from: move
@@ -70,7 +70,7 @@
         control_plane_documents: "{{ quorum_plan.configuration }}"
 
 # In batches, so that a setting that breaks a kubelet stops the run before it reaches all workers.
-- name: Change living workers
+- name: Reconfigure existing workers
   hosts: "{{ groups['quorum_change_worker'] | default([]) }}"
   gather_facts: false
   become: true

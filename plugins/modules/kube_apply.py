@@ -14,7 +14,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), also to fields that other
     managers have set.
-  - Asks the API server first what would change (C(kubectl diff)), and applies nothing if nothing would.
+  - First queries the API server for what would change (C(kubectl diff)), and applies nothing if nothing would.
   - >-
     A change that replaces working pods of a DaemonSet or Deployment starts with one canary pod, on a worker if
     possible, and the module waits for the rollout on all nodes that are up. If a pod fails, it restores the previous
@@ -23,7 +23,7 @@ description:
     The previous objects stay in the Secret C(kube-system/quorum-rollback-NAME) until the rollout is verified, so the
     next run finishes or rolls back an interrupted change. If the kubeconfig may not write that Secret, or the
     compressed objects exceed 1 MiB, only the run itself can roll back.
-  - A manifest that it downloads has a known SHA-256 digest, and stays in C(/var/cache/quorum.kubernetes).
+  - A downloaded manifest is verified by its SHA-256 digest and cached in C(/var/cache/quorum.kubernetes).
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
@@ -55,22 +55,22 @@ options:
     elements: str
     default: []
   url:
-    description: Address of a manifest to download. It is applied before O(manifests) and O(objects).
+    description: URL of a manifest to download. It is applied before O(manifests) and O(objects).
     type: str
     default: ""
   checksum:
-    description: Checksum of this manifest as C(sha256:HEX). The collection knows those of some releases.
+    description: Checksum of this manifest as C(sha256:HEX). The collection has the checksums of some releases built in.
     type: str
     default: ""
   patches:
-    description: Parts of objects in this manifest, with their names, that are merged into them (strategic merge).
+    description: Strategic merge patches for objects in this manifest. Each names its object.
     type: list
     elements: dict
     default: []
   new:
     description: >-
-      Whether the cluster cannot have any of it yet. Then nobody asks first what would change, and a control plane uses
-      its own API server.
+      Whether the cluster is new, so that none of the objects can exist. The diff is then skipped, and a control plane
+      uses its own API server.
     type: bool
     default: false
   proxy:
@@ -80,10 +80,10 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Asks the API server what would change. Without a cluster, everything would.
+    description: Runs C(kubectl diff). Without a cluster, reports everything as changed.
   diff_mode:
     support: full
-    description: Shows the API server's answer.
+    description: Shows the output of C(kubectl diff).
 """
 
 EXAMPLES = r"""
@@ -111,7 +111,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 applied:
-  description: The answer of kubectl for each object.
+  description: The output of kubectl for each object.
   returned: when something was applied
   type: list
   elements: str
@@ -129,22 +129,22 @@ from ..module_utils.api.transaction import Transaction, exclusive
 from ..module_utils.core import paths
 from ..module_utils.core.addresses import server_url
 from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.host import proxy
-from ..module_utils.kubeadm import disk_facts
+from ..module_utils.kubeadm import pod_manifest
 
 REQUEST_SECONDS = 30
 
 
 def server(params: Json, disk: Disk) -> str | None:
-    """This host's API server for a new cluster, whose virtual address comes some seconds later. Else the endpoint."""
-    api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
+    """This host's API server in a new cluster, whose virtual IP comes up a few seconds later; else None."""
+    api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
     return server_url(*api) if api and params["kubeconfig"] == paths.ADMIN_CONF else None
 
 
-def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
-    """Apply what differs. In check mode nothing new stays on the host."""
+def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
+    """Apply what differs. Check mode caches nothing on the host."""
     text = apply.stream(params["objects"], params["manifests"])
     if not (text or params["url"]):
         return {"changed": False}

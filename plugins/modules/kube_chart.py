@@ -15,7 +15,7 @@ description:
   - Renders a chart with C(helm template), and applies what differs as M(quorum.kubernetes.kube_apply) does. Helm keeps
     no release in the cluster.
   - Downloads helm and the chart, verifies their SHA-256 digests, and keeps both in C(/var/cache/quorum.kubernetes).
-  - Leaves the hooks of the chart out.
+  - Skips the chart's hooks.
   - >-
     The chart sees the cluster's API versions. If it cannot be rendered without the cluster, or if it generates Cilium's
     certificates, it is rendered with C(--dry-run=server), so that C(lookup) works.
@@ -34,11 +34,11 @@ options:
     type: str
     required: true
   url:
-    description: Address of the chart's archive.
+    description: URL of the chart's archive.
     type: str
     required: true
   checksum:
-    description: Checksum of this archive as C(sha256:HEX). The collection knows those of some releases.
+    description: Checksum of this archive as C(sha256:HEX). The collection has the checksums of some releases built in.
     type: str
     default: ""
   values:
@@ -50,11 +50,11 @@ options:
     type: str
     required: true
   helm_url:
-    description: Address of the archive with helm. C({arch}) is filled in.
+    description: URL of the archive with helm. C({arch}) is filled in.
     type: str
     required: true
   helm_checksum:
-    description: Checksum of this archive as C(sha256:HEX). The collection knows those of some releases.
+    description: Checksum of this archive as C(sha256:HEX). The collection has the checksums of some releases built in.
     type: str
     default: ""
   timeout:
@@ -71,7 +71,7 @@ options:
     default: true
   overwrite:
     description: >-
-      Whether to change values in the ConfigMaps of an installation that somebody else made, for example with
+      Whether to change values in the ConfigMaps of an installation that was made another way, such as with
       C(helm install). If not, the module fails before its first change and names the keys.
     type: bool
     default: true
@@ -82,10 +82,10 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Asks the API server what would change. Without a cluster, everything would.
+    description: Runs C(kubectl diff). Without a cluster, reports everything as changed.
   diff_mode:
     support: full
-    description: Shows the API server's answer.
+    description: Shows the output of C(kubectl diff).
 """
 
 EXAMPLES = r"""
@@ -102,7 +102,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 applied:
-  description: The answer of kubectl for each object.
+  description: The output of kubectl for each object.
   returned: when something was applied
   type: list
   elements: str
@@ -132,7 +132,7 @@ REQUEST_SECONDS = 30
 
 
 def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -> Json:
-    """Apply what differs. In check mode nothing new stays on the host."""
+    """Apply what differs. Check mode caches nothing on the host."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": True, "diff": {"prepared": f"+ the objects of {params['url']}\n"}}
     with tempfile.TemporaryDirectory() as scratch:

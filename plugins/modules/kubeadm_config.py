@@ -8,33 +8,33 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_config
-short_description: Change the configuration of a living cluster, one host at a time
+short_description: Change the configuration of a running cluster, one host at a time
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Changes arguments and mounts of static pods, names in the API server's certificate, and the kubelet's configuration
-    and flags, with kubeadm's own phases if it has one. Settings that are right already stay, so an interrupted run can
+  - Changes arguments and mounts of static pods, SANs of the API server's certificate, and the kubelet's configuration
+    and flags, with kubeadm's phases where they exist. Correct settings are left alone, so an interrupted run can
     be repeated.
-  - Waits until each changed part works, and for the kubelet until it has renewed the node's lease. If a part crashes or
+  - Waits until each changed part works, and for the kubelet until it has renewed the node's Lease. If a part crashes or
     does not come up, its previous file is restored and verified, and the module fails with the component's reason.
   - The previous file stays in C(/etc/kubernetes/tmp/quorum-previous) until then. After an interruption the next call
     verifies the change or rolls it back.
   - Refuses to drop flags and mounts that were added to a manifest by hand, see O(overwrite), and to start etcd on
     another data directory.
-  - Before anything names another endpoint, an API server of this cluster must answer there.
-  - Removes arguments, mounts and names that were set earlier and are no longer wanted. Settings of the kubelet and of
-    kube-proxy, and flags in C(kubeadm-flags.env), that are not wanted return to their defaults, whoever has set them.
+  - Before a kubeconfig is pointed at a new endpoint, an API server of this cluster must be reachable there.
+  - Removes arguments, mounts and SANs that were set earlier and are no longer in O(documents). Other settings of the
+    kubelet and kube-proxy, and other flags in C(kubeadm-flags.env), are reset to their defaults, whoever set them.
     The file C(/etc/default/kubelet) is left alone.
 options:
   documents:
     description: >-
-      kubeadm's documents, as P(quorum.kubernetes.kubeadm_documents#filter) makes them for C(init). The module reads
+      kubeadm's configuration for C(init), from P(quorum.kubernetes.kubeadm_documents#filter). The module reads
       ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration.
     type: list
     elements: dict
     required: true
   kubelet_extra_args:
-    description: Further flags of this host's kubelet, each with C(name) and C(value).
+    description: Extra flags of this host's kubelet, each with C(name) and C(value).
     type: list
     elements: dict
     default: []
@@ -44,7 +44,7 @@ options:
         nodes read it.
       - V(cluster) stores kubeadm's configuration in the cluster, for joins and upgrades, and changes kube-proxy. Use it
         on a control plane after all control planes were changed.
-      - V(kubeconfigs) lets the kubeconfigs of a control plane name the endpoint. Use it after V(cluster). On workers
+      - V(kubeconfigs) points the kubeconfigs of a control plane at the endpoint. Use it after V(cluster). On workers
         V(host) does it.
       - V(kubelet) changes only this host's kubelet, and does not read or store anything in the cluster. Use it to try a
         setting on a worker before V(host) on the control planes.
@@ -63,7 +63,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be changed.
+    description: Reports what would be changed.
   diff_mode:
     support: full
     description: Shows the settings that are added and removed, for each part.
@@ -104,7 +104,7 @@ from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand, failure
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import lost_data
@@ -118,6 +118,7 @@ from ..module_utils.kubeadm import (
     kubelet,
     manifests,
     manual_changes,
+    pod_manifest,
     static_pods,
 )
 from ..module_utils.kubeadm.drift import Configuration
@@ -127,13 +128,13 @@ from ..module_utils.kubeadm.verification import KUBELET_UNIT, Verifier
 
 KUBEADM_SECONDS = 300
 RUNNING_SECONDS = 900  # to wait for commands that an interrupted run has left running
-ENDPOINT_SECONDS = 60.0  # a virtual address and its load balancers may just have started
+ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 HOST = "host"
 CLUSTER = "cluster"
 KUBECONFIGS = "kubeconfigs"
 KUBELET = "kubelet"
 UNVERIFIED = "unverified"
-KUBELET_FIX = "look at: journalctl -u kubelet"
+KUBELET_FIX = "read its log: journalctl -u kubelet"
 
 # kubeadm's phases for ConfigMaps and static pods.
 UPLOADS = {
@@ -153,10 +154,10 @@ KUBELET_FILES = {
     "kubelet.conf": paths.KUBELET_CONF,
 }
 # On the same file system as the certificates, so that a finished one is moved in one step.
-# It serves all components. With this name, a folder that an earlier release has left goes too.
+# All components use it. The name is that of an earlier release, so that its leftovers are removed too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
 # For a worker. Without an address kubeadm needs a default route, which an air-gapped host may lack.
-NO_API_SERVER = ("192.0.2.1", disk_facts.DEFAULT_PORT)
+NO_API_SERVER = ("192.0.2.1", pod_manifest.DEFAULT_API_PORT)
 GENERATED = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
 
 
@@ -208,72 +209,72 @@ class Host:
         self._journal.end(part)
         return "verified"
 
-    def change(self, part: str, wanted: Configuration) -> None:
-        """Change one part and wait until it works; `wanted` is the configuration to store in the cluster."""
+    def change(self, part: str, desired: Configuration) -> None:
+        """Change one part and wait until it works; `desired` is the configuration to store in the cluster."""
         if part == drift.PROXY_MAP:
-            self._proxy(wanted)
+            self._proxy(desired)
         elif part == kubeconfigs.CLUSTER_INFO:
-            self._cluster_info(wanted)
+            self._cluster_info(desired)
         elif part in kubeconfigs.FILES:
-            self._kubeconfig(part, wanted)
+            self._kubeconfig(part, desired)
         elif part in drift.KEPT:
-            self._phase(UPLOADS[part], wanted, f"--kubeconfig={paths.ADMIN_CONF}")
+            self._phase(UPLOADS[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
         elif part == drift.CERTIFICATE:
-            self._certificate(wanted)
-            lacks, fix = partial(self._certificate_lacks, wanted), "look at the log of the API server on this host"
-            wait_until(lacks, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
+            self._certificate(desired)
+            pending, fix = partial(self._missing_sans, desired), "read the API server's log on this host"
+            wait_until(pending, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
         elif part == drift.KUBELET:
             self._kubelet(part, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
         elif part == drift.KUBELET_FLAGS:
             # kubeadm writes this file during a join, and has no phase for it.
-            flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), wanted.kubelet_args)
+            flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), desired.kubelet_args)
             self._kubelet(part, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
         else:
-            self._static_pod(part, wanted)
+            self._static_pod(part, desired)
 
-    def try_kubelet(self, wanted: Configuration) -> None:
+    def try_kubelet(self, desired: Configuration) -> None:
         """Give the kubelet a configuration that the cluster has not stored yet, so that no other node can read it.
 
-        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker lacks.
+        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker pending.
         """
         scratch = self._disk.path(SCRATCH)
-        elsewhere = replace(wanted, cluster={**wanted.cluster, "certificatesDir": scratch}, proxy={})
+        elsewhere = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
         text = self._dry_run(["kubelet-start"], "config.yaml", elsewhere)
         self._kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
 
-    def await_endpoint(self, wanted: Configuration) -> None:
-        """Wait until an API server of this cluster answers at the endpoint, as clients will find it there."""
-        address = urlsplit(kubeconfigs.url(wanted.cluster))
-        name, port = address.hostname or "", str(address.port or disk_facts.DEFAULT_PORT)
+    def await_endpoint(self, desired: Configuration) -> None:
+        """Wait until an API server of this cluster is reachable at the endpoint."""
+        address = urlsplit(kubeconfigs.url(desired.cluster))
+        name, port = address.hostname or "", str(address.port or pod_manifest.DEFAULT_API_PORT)
 
-        def lacks() -> list[str]:
+        def pending() -> list[str]:
             reason = cluster_facts.readyz(name, port, self._disk.path(paths.CA_CERTIFICATE))
-            return [f"{address.netloc} is no endpoint of this cluster: {reason}"] if reason else []
+            return [f"{address.netloc} does not reach an API server of this cluster: {reason}"] if reason else []
 
-        fix = "let it lead to the API servers, or correct the endpoint; the old one still works; then run again"
-        wait_until(lacks, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
+        fix = "route it to the API servers or correct the endpoint, and run again; the old endpoint still works"
+        wait_until(pending, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
 
-    def _static_pod(self, name: str, wanted: Configuration) -> None:
-        """Give a static pod its new manifest. Nothing ends before kubeadm has shown that it can make it."""
-        # The kubelet asks the API server who may read its pods, and caches the answer for five minutes. So ask it once
-        # before the change: then it still answers if the new setting stops the API server.
+    def _static_pod(self, name: str, desired: Configuration) -> None:
+        """Give a static pod its new manifest. Nothing is stopped before a dry run of kubeadm has succeeded."""
+        # The kubelet authorizes requests through the API server, and caches the result for five minutes. So query it
+        # before the change: then it still responds if the new setting stops the API server.
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
             kubelet.pods(self._disk)
         if name == drift.ETCD:
             lost_data.protect(self._disk)
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-        generated = self._dry_run(PHASES[name], f"{name}.yaml", wanted)
+        generated = self._dry_run(PHASES[name], f"{name}.yaml", desired)
         previous = self._disk.read(paths.manifest(name))
         if name == drift.ETCD:
             actual, new = map(lost_data.log_folder, (previous, generated))
             manual_changes.refuse_moved_data(manual_changes.MovedData(actual, new) if actual != new else None)
         # Recorded first: whatever an interruption leaves in the manifest must not be taken for a manual change.
-        applied, settings = self._journal.applied().get(name, []), drift.component_settings(wanted.cluster, name)
+        applied, settings = self._journal.applied().get(name, []), drift.component_settings(desired.cluster, name)
         self._journal.record(name, [*applied, *settings])
         self._journal.begin(name, previous)
         try:
-            self._replace(name, lambda: self._phase(PHASES[name], wanted))
+            self._replace(name, lambda: self._phase(PHASES[name], desired))
         except QuorumError as error:
             self._roll_back(name, error)
             self._journal.record(name, applied)
@@ -302,44 +303,44 @@ class Host:
                 # If the API server was down for long, pods stay NotReady until the kubelet's back-off has ended.
                 kubelet.restart(self._runner)
         except QuorumError as error:
-            seen = f"{cause.seen}; the rollback failed too: {error.seen}"
+            message = f"{cause.seen}; the rollback failed too: {error.seen}"
             fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
-            raise QuorumError("E2579", seen, fix) from error
+            raise QuorumError("E2579", message, fix) from error
         finally:
             if self._disk.read(path) == self._journal.previous(part):
                 self._journal.end(part)
 
-    def _cluster_info(self, wanted: Configuration) -> None:
-        """Let hosts that join learn the endpoint. The controller manager signs the ConfigMap again for each token."""
+    def _cluster_info(self, desired: Configuration) -> None:
+        """Publish the endpoint for joining hosts. The controller manager signs the ConfigMap again for each token."""
         kubectl = Kubectl(self._runner)
-        found = (kubectl.get("configmap", kubeconfigs.CLUSTER_INFO, "kube-public") or {}).get("data") or {}
-        text = kubeconfigs.with_server(found.get("kubeconfig") or "", kubeconfigs.url(wanted.cluster))
+        found = (kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}).get("data") or {}
+        text = kubeconfigs.with_server(found.get("kubeconfig") or "", kubeconfigs.url(desired.cluster))
         kubectl.patch("configmap", kubeconfigs.CLUSTER_INFO, {"data": {"kubeconfig": text}}, "kube-public", "merge")
 
-    def _kubeconfig(self, name: str, wanted: Configuration) -> None:
-        """Write a kubeconfig that names the endpoint. It appears whole or not at all, because it has a key."""
+    def _kubeconfig(self, name: str, desired: Configuration) -> None:
+        """Point a kubeconfig at the endpoint. The write is atomic, because the file may hold the only copy of a key."""
         path = kubeconfigs.FILES[name]
-        text = kubeconfigs.with_server(self._disk.read(path), kubeconfigs.url(wanted.cluster))
+        text = kubeconfigs.with_server(self._disk.read(path), kubeconfigs.url(desired.cluster))
         write = [["cp", self._command.config_path, f"{path}.new"], ["mv", f"{path}.new", path]]
         if path == paths.KUBELET_CONF:
             self._kubelet(name, write, text)
         else:
             self._script(write, text)
 
-    def _certificate(self, wanted: Configuration) -> None:
-        """Make a new certificate for the API server, which notices it without a restart.
+    def _certificate(self, desired: Configuration) -> None:
+        """Issue a new certificate for the API server, which reloads it without a restart.
 
-        kubeadm keeps an existing certificate, so the new one is made in a directory that only has the CA.
+        kubeadm keeps an existing certificate, so the new one is created in a directory that only has the CA.
         """
         scratch, pki = self._disk.path(SCRATCH), self._disk.path(paths.PKI)
-        elsewhere = replace(wanted, cluster={**wanted.cluster, "certificatesDir": scratch})
+        elsewhere = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch})
         kubeadm = ["kubeadm", "init", "phase", "certs", "apiserver", f"--config={self._command.config_path}"]
         links = [["ln", "-s", f"{pki}/{name}", scratch] for name in ("ca.crt", "ca.key")]
         moves = [["mv", f"{scratch}/apiserver.{end}", pki] for end in ("key", "crt")]
         self._with_scratch([*links, kubeadm, *moves], self._text(elsewhere))
 
     def _kubelet(self, part: str, write: Sequence[Sequence[str]], config: str = "") -> None:
-        """Write a file of the kubelet, restart the kubelet and wait until it has renewed the node's lease.
+        """Write a file of the kubelet, restart the kubelet and wait until it has renewed the node's Lease.
 
         One command does both and continues if this module is killed. Otherwise the next run would find the new file,
         and not know that the kubelet has not read it.
@@ -354,17 +355,17 @@ class Host:
             raise rolled_back(error) from error
         self._journal.end(part)
 
-    def _proxy(self, wanted: Configuration) -> None:
+    def _proxy(self, desired: Configuration) -> None:
         """Change the configuration of kube-proxy and restart its pods, node by node.
 
         kubeadm only prints the ConfigMap. It would also replace the DaemonSet, which starts a rollout of its own.
         """
         kubeadm = ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}"]
         printing = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED))}"
-        texts = self._generate([["sh", "-c", printing]], wanted).split("\n---")  # the last one has no line of its own
+        texts = self._generate([["sh", "-c", printing]], desired).split("\n---")  # the last one has no line of its own
         found = Kubectl(self._runner).yaml_to_json([text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"])
         if not found:
-            raise QuorumError("E2571", "kubeadm printed no ConfigMap for kube-proxy", "report this as a defect")
+            raise QuorumError("E2571", "kubeadm printed no ConfigMap for kube-proxy", "report this as a bug")
         self._kube_proxy.change(found[0]["data"])
 
     def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
@@ -377,29 +378,29 @@ class Host:
         begin = [["trap", shlex.join(remove), "EXIT"], remove, ["mkdir", "-p", "-m", "700", scratch]]
         self._script([*begin, *steps], config)
 
-    def _phase(self, phase: Sequence[str], wanted: Configuration, *options: str) -> None:
+    def _phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
-        self._run(argv, self._text(wanted))
+        self._run(argv, self._text(desired))
 
-    def _dry_run(self, phase: Sequence[str], file: str, wanted: Configuration) -> str:
+    def _dry_run(self, phase: Sequence[str], file: str, desired: Configuration) -> str:
         """A file that a phase of `kubeadm init` would write. kubeadm validates the configuration for that."""
         scratch = self._disk.path(SCRATCH)
         kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
         keep = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED)]
-        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], keep], wanted)
+        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], keep], desired)
 
-    def _generate(self, steps: Sequence[Sequence[str]], wanted: Configuration) -> str:
+    def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration) -> str:
         """What these steps write to GENERATED."""
         try:
-            self._with_scratch(steps, self._text(wanted))
+            self._with_scratch(steps, self._text(desired))
             return self._disk.read(GENERATED)
         finally:
             self._disk.remove(GENERATED)
 
-    def _text(self, wanted: Configuration) -> str:
+    def _text(self, desired: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
         init = documents.of_node(on_disk.node_name, on_disk.api or NO_API_SERVER)
-        found = [init, *(one for one in (wanted.cluster, wanted.kubelet, wanted.proxy) if one)]
+        found = [init, *(one for one in (desired.cluster, desired.kubelet, desired.proxy) if one)]
         return documents.to_text(lost_data.with_existing_patches(self._disk, found))
 
     def _run(self, argv: list[str], config: str) -> None:
@@ -408,9 +409,9 @@ class Host:
         if not outcome.ok:
             raise failure(title, outcome, self._command.log_path, "E2571")
 
-    def _certificate_lacks(self, wanted: Configuration) -> list[str]:
-        lacking = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), wanted)
-        return [f"the certificate that the API server shows has no {name}" for name in lacking]
+    def _missing_sans(self, desired: Configuration) -> list[str]:
+        missing = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), desired)
+        return [f"the certificate that the API server presents pending the SAN {name}" for name in missing]
 
     def _restart_kubelet(self) -> None:
         run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)
@@ -421,7 +422,7 @@ def rolled_back(error: QuorumError) -> QuorumError:
     return QuorumError(error.code, f"{error.seen}; the previous file was restored and works", error.fix)
 
 
-def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Json:
+def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Result:
     """Change what differs and return the module's result. Workers have no `kubectl`, because they store nothing."""
     # First, because the interrupted change may have stopped the only API server.
     unverified = {part: "pending" if check_mode else host.resume(part) for part in host.unverified()}
@@ -433,55 +434,57 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
     """Change what differs, and return the changes by part."""
-    wanted = drift.of_documents(params["documents"])
-    wanted = replace(wanted, kubelet_args=params["kubelet_extra_args"])
+    desired = drift.of_documents(params["documents"])
+    desired = replace(desired, kubelet_args=params["kubelet_extra_args"])
     if params["part"] == KUBELET:
-        return try_kubelet(wanted, check_mode, host)
-    kept = config_facts.kept(kubectl) if kubectl else Configuration()
-    maps = drift.kept_changes(kept, wanted)
+        return try_kubelet(desired, check_mode, host)
+    stored = config_facts.kept(kubectl) if kubectl else Configuration()
+    maps = drift.kept_changes(stored, desired)
     if params["part"] == CLUSTER:
         changes = maps
     elif params["part"] == KUBECONFIGS:
-        changes = kubeconfigs.differences(host.running().servers, wanted.cluster)
+        changes = kubeconfigs.differences(host.running().servers, desired.cluster)
     else:
         running = host.running()
         # Kubelets read their configuration from the cluster. The rest is stored after all control planes were changed.
         changes = {name: lines for name, lines in maps.items() if name == drift.KUBELET_MAP}
-        changes.update(manual_changes.host_changes(running, kept, wanted, params["overwrite"]))
+        changes.update(manual_changes.host_changes(running, stored, desired, params["overwrite"]))
         if drift.ETCD in changes:
-            manual_changes.refuse_moved_data(manual_changes.moved_data(running, kept))
-        dropped = {name: one for name, one in manual_changes.find(running, kept, wanted).items() if name in changes}
+            manual_changes.refuse_moved_data(manual_changes.moved_data(running, stored))
+        dropped = {name: one for name, one in manual_changes.find(running, stored, desired).items() if name in changes}
         if dropped and not params["overwrite"]:
-            seen = f"manual changes of static pod manifests would be dropped: {manual_changes.describe(dropped)}"
-            raise QuorumError("E2577", seen, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
+            message = f"manual changes of static pod manifests would be dropped: {manual_changes.describe(dropped)}"
+            raise QuorumError("E2577", message, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
     if not check_mode:
-        make(changes, kept, drift.to_store(kept, wanted), host)
+        apply_changes(changes, stored, drift.to_store(stored, desired), host)
     return changes
 
 
-def try_kubelet(wanted: Configuration, check_mode: bool, host: Host) -> dict[str, list[str]]:
+def try_kubelet(desired: Configuration, check_mode: bool, host: Host) -> dict[str, list[str]]:
     """Change only the kubelet's configuration and flags, and return the changes by part."""
-    found = drift.host_changes(host.running(), Configuration(), wanted)
+    found = drift.host_changes(host.running(), Configuration(), desired)
     changes = {part: found[part] for part in (drift.KUBELET, drift.KUBELET_FLAGS) if part in found}
     for part in () if check_mode else changes:
         if part == drift.KUBELET:
-            host.try_kubelet(wanted)
+            host.try_kubelet(desired)
         else:
-            host.change(part, wanted)
+            host.change(part, desired)
     return changes
 
 
-def make(changes: Mapping[str, Sequence[str]], kept: Configuration, to_keep: Configuration, host: Host) -> None:
+def apply_changes(
+    changes: Mapping[str, Sequence[str]], stored: Configuration, desired: Configuration, host: Host
+) -> None:
     """Change these parts, one after another."""
     if any(kubeconfigs.moves(lines) for lines in changes.values()):
-        host.await_endpoint(to_keep)
+        host.await_endpoint(desired)
     for part in changes:
         try:
-            host.change(part, to_keep)
+            host.change(part, desired)
         except QuorumError:
             # Roll the ConfigMap back, so that new nodes do not get a setting that broke this kubelet.
             if part == drift.KUBELET and drift.KUBELET_MAP in changes:
-                host.change(drift.KUBELET_MAP, kept)
+                host.change(drift.KUBELET_MAP, stored)
             raise
 
 
@@ -501,7 +504,7 @@ def main() -> None:
     command = LongCommand(runner)
     is_control_plane = disk.exists(paths.API_SERVER_MANIFEST)
 
-    def work() -> Json:
+    def work() -> Result:
         host = Host(runner, disk, command, module.params["timeout"])
         with command.sequence(RUNNING_SECONDS):
             return run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)

@@ -344,7 +344,7 @@ FAULTS = {
     ),
     "a service selects no pod": Fault(
         "ServiceAnswers",
-        "default/web: no pod has the labels that it selects, app=web",
+        "default/web: no pod matches its selector app=web",
         "cp1",
         KUBECTL + "kubectl create service clusterip web --tcp=80:80",
         KUBECTL + "kubectl delete service web",

@@ -7,18 +7,18 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Result
 from .kubectl import FIELD_MANAGER, Kubectl, is_not_found
 from .objects import in_output
+from .schema import Workload, of_kind
 
 # kubectl diff: 0 is no difference, 1 is a difference, more is an error.
 RC_DIFFERENT = 1
 
-# A custom resource is served a few seconds after its definition was applied, and taken when its webhook answers.
+# A custom resource is served a few seconds after its definition was applied, and accepted once its webhook responds.
 NOT_SERVED_YET = (
     "no matches for kind",
     "the server could not find the requested resource",
@@ -31,7 +31,7 @@ PAUSE_SECONDS = 2.0
 SERVER_SIDE = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MANAGER}", "-f", "-"]
 
 
-def stream(objects: Sequence[Json], manifests: Sequence[str]) -> str:
+def stream(objects: Sequence[Mapping[str, object]], manifests: Sequence[str]) -> str:
     """One stream for kubectl: first the manifests (YAML or JSON), then the objects; "" if there are none."""
     parts = [text.strip("\n") for text in manifests if text.strip()]
     # For a List kubectl would fetch the schemas of the whole API, which takes seconds in a new cluster.
@@ -54,15 +54,15 @@ def difference(kubectl: Kubectl, text: str) -> str:
     raise QuorumError("E2201", f"kubectl diff failed: {result.reason()}")
 
 
-def dry_run(kubectl: Kubectl, items: Sequence[Json]) -> list[Json]:
-    """The objects as they would be after an apply. Raises QuorumError if the API server rejects one."""
+def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
+    """DaemonSets and Deployments as they would be after an apply. Raises QuorumError if one is rejected."""
     if not items:
         return []
     result = kubectl.run(["apply", "--dry-run=server", "-o", "json", *SERVER_SIDE], stdin=stream(items, []))
     if not result.ok:
-        seen = f"the API server rejects the change, and nothing was applied: {result.reason()}"
-        raise QuorumError("E2765", seen, "correct the objects and run again")
-    return in_output(result)
+        message = f"the API server rejects the change, and nothing was applied: {result.reason()}"
+        raise QuorumError("E2765", message, "correct the objects and run again")
+    return of_kind(in_output(result), Workload, "DaemonSet", "Deployment")
 
 
 def apply(
@@ -72,9 +72,9 @@ def apply(
     sleep: Callable[[float], None] = time.sleep,
     patience: float = SERVE_SECONDS,
 ) -> list[str]:
-    """Apply the objects; return kubectl's answer, one line ``kind/name action`` for each object.
+    """Apply the objects; return kubectl's output, one line ``kind/name action`` for each object.
 
-    Objects that the cluster does not take yet may need `patience` seconds.
+    It retries for `patience` seconds while a CustomResourceDefinition or a webhook is not served yet.
     """
     deadline = clock() + patience
     while True:

@@ -16,22 +16,23 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.waiter import wait_until
+from ..host import tcp
 from ..host.overlay import CLOSED_PORT
-from . import apply, rollout, service_path
+from . import apply, rollout
 from .kubectl import Kubectl
+from .nodes import CONTROL_PLANE_LABEL
+from .schema import WorkloadSpec
 
 #: How long the canary must stay ready. A pod without a readiness probe is ready until it crashes.
 MIN_READY_SECONDS = 5
 #: The part of a DaemonSet's spec that keeps its controller from replacing pods.
-HOLD = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
+HOLD: WorkloadSpec = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
 PROBE_SECONDS = 20.0
 PROBE_NAMESPACE, PROBE_POD = "kube-system", "quorum-network-probe"
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 
 
-def probe_pod(node: str) -> Json:
+def probe_pod(node: str) -> dict[str, object]:
     """A pod that needs no image: its container never starts, but its sandbox gets an address and answers packets."""
     return {
         "apiVersion": "v1",
@@ -102,13 +103,13 @@ class Canary:
     def _observe(self) -> rollout.State:
         return rollout.observe(self.kubectl, rollout.DAEMON_SET, self.namespace, self.name)
 
-    def _candidates(self, state: rollout.State) -> list[rollout.Pod]:
+    def _candidates(self, state: rollout.State) -> list[rollout.Replica]:
         """The pods on nodes that are up: workers before control planes, and then the node with the fewest pods."""
-        labels = {node["metadata"]["name"]: node["metadata"].get("labels") or {} for node in self.kubectl.list("nodes")}
+        labels = {node["metadata"]["name"]: node["metadata"].get("labels") or {} for node in self.kubectl.nodes()}
         listing = ["get", "pods", "--all-namespaces", "--no-headers", "-o", "custom-columns=:.spec.nodeName"]
         load = Counter(self.kubectl.checked(listing).stdout.split())
         found = [pod for pod in state.pods if pod.node in labels and pod.node not in state.down]
-        return sorted(found, key=lambda pod: (_CONTROL_PLANE in labels[pod.node], load[pod.node], pod.node))
+        return sorted(found, key=lambda pod: (CONTROL_PLANE_LABEL in labels[pod.node], load[pod.node], pod.node))
 
     def _network_failure(self, node: str) -> str:
         """Why a new pod on the node cannot be reached from this host, "" if it can."""
@@ -128,8 +129,8 @@ class Canary:
         address = (pod.get("status") or {}).get("podIP")
         if not address:
             return ["a new pod gets no IP address"]
-        reason = service_path.unreached(address, CLOSED_PORT)
-        return [] if reason in ("", "refused") else [f"a new pod at {address} is unreachable: {reason}"]
+        reason = tcp.connect(address, CLOSED_PORT)
+        return [] if reason in ("", tcp.REFUSED) else [f"a new pod at {address} is unreachable: {reason}"]
 
 
 def _unobserved(state: rollout.State) -> list[str]:

@@ -51,6 +51,7 @@ class Journal:
 
 
 def _content(item: Json) -> Json:
+    """An object without its status and the metadata that the API server sets."""
     metadata = {key: value for key, value in item["metadata"].items() if key not in _SET_BY_SERVER}
     return {**{key: value for key, value in item.items() if key != "status"}, "metadata": metadata}
 

@@ -15,9 +15,9 @@ from dataclasses import dataclass, field
 
 from ..core import last_words
 from ..core.errors import QuorumError
-from ..core.module import Json
 from . import health, pods
 from .kubectl import Kubectl
+from .schema import ContainerStatus, Node, Object, Pod, PodSpec, Requirement, Term, Workload, condition, of_kind
 
 DAEMON_SET, DEPLOYMENT = "DaemonSet", "Deployment"
 KINDS = (DAEMON_SET, DEPLOYMENT)
@@ -44,10 +44,10 @@ _DEPLOYMENT_REVISION = "deployment.kubernetes.io/revision"
 
 
 @dataclass(frozen=True)
-class Pod:
+class Replica:
     """A pod of the workload. `updated`: it has the workload's current template. `node` is "" before it is scheduled."""
 
-    item: Json
+    item: Pod
     name: str
     node: str
     updated: bool
@@ -55,7 +55,7 @@ class Pod:
     ready: bool
 
     @property
-    def containers(self) -> list[Json]:
+    def containers(self) -> list[ContainerStatus]:
         """The statuses of its init containers and containers."""
         status = self.item.get("status") or {}
         return [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]
@@ -68,36 +68,35 @@ class Pod:
 class State:
     """A workload at one moment. `owner` creates its updated pods; `down` are the nodes that cannot run a pod."""
 
-    workload: Json
-    owner: Json
-    pods: list[Pod]
+    workload: Workload
+    owner: Workload
+    pods: list[Replica]
     down: frozenset[str]
 
     @property
     def observed(self) -> bool:
-        """Whether its controller has seen the last change."""
+        """Whether its controller has reasons the last change."""
         generation = self.workload["metadata"].get("generation", 0)
-        return bool((self.workload.get("status") or {}).get("observedGeneration", 0) >= generation)
+        return (self.workload.get("status") or {}).get("observedGeneration", 0) >= generation
 
 
-def is_on_delete(workload: Json) -> bool:
+def is_on_delete(workload: Workload) -> bool:
     """Whether a DaemonSet's pods are only replaced when somebody deletes them."""
     return (workload["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
 
 
-def is_down(node: Json) -> bool:
+def is_down(node: Node) -> bool:
     """Whether a node cannot run a pod. One that is NotReady only for lack of a pod network can run the CNI's pod."""
-    conditions = (node.get("status") or {}).get("conditions") or []
-    ready: Json = next((one for one in conditions if one.get("type") == "Ready"), {})
+    ready = condition(node.get("status"), "Ready")
     lacks_network = ready.get("status") == "False" and "NetworkPluginNotReady" in ready.get("message", "")
     return ready.get("status") != "True" and not lacks_network
 
 
-def selects(pod_spec: Json, node: Json) -> bool:
+def selects(pod_spec: PodSpec, node: Node) -> bool:
     """Whether a pod's nodeSelector and required node affinity match a node. Gt, Lt and matchFields always match."""
     labels = node["metadata"].get("labels") or {}
 
-    def matches(expression: Json) -> bool:
+    def matches(expression: Requirement) -> bool:
         exists, listed = expression["key"] in labels, labels.get(expression["key"]) in expression.get("values", ())
         outcomes = {"In": listed, "NotIn": not listed, "Exists": exists, "DoesNotExist": not exists}
         return outcomes.get(expression["operator"], True)
@@ -107,25 +106,26 @@ def selects(pod_spec: Json, node: Json) -> bool:
     return has_affinity and (pod_spec.get("nodeSelector") or {}).items() <= labels.items()
 
 
-def _required_terms(pod_spec: Json) -> list[Json]:
+def _required_terms(pod_spec: PodSpec) -> list[Term]:
     affinity = (pod_spec.get("affinity") or {}).get("nodeAffinity") or {}
     return (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []
 
 
 def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     """The workload with its pods. `kind` is DaemonSet or Deployment, in any case."""
-    workload = kubectl.get(kind.lower(), name, namespace)
+    workload = kubectl.workload(kind.lower(), name, namespace)
     if workload is None:
         raise QuorumError("E2760", f"{kind} {namespace}/{name} does not exist", "run cluster.yml again")
     labels = workload["spec"]["selector"].get("matchLabels") or {}
     history = "controllerrevisions" if workload["kind"] == DAEMON_SET else "replicasets"
     items = kubectl.list(f"{history},pods", namespace, ",".join(f"{key}={value}" for key, value in labels.items()))
-    revisions = sorted((one for one in items if one["kind"] != "Pod" and _is_owned(one, [workload])), key=_revision)
+    history_items = of_kind(items, Workload, "ControllerRevision", "ReplicaSet")
+    revisions = sorted((one for one in history_items if _is_owned(one, [workload])), key=_revision)
     newest = revisions[-1] if revisions else workload
     label = "controller-revision-hash" if workload["kind"] == DAEMON_SET else "pod-template-hash"
     current = (newest["metadata"].get("labels") or {}).get(label)
     found = [
-        Pod(
+        Replica(
             item=one,
             name=one["metadata"]["name"],
             node=_node(one),
@@ -133,35 +133,35 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
             terminating=bool(one["metadata"].get("deletionTimestamp")),
             ready=health.pod_ready(one),
         )
-        for one in items
-        if one["kind"] == "Pod" and _is_owned(one, [workload, *revisions]) and not _is_finished(one)
+        for one in of_kind(items, Pod)
+        if _is_owned(one, [workload, *revisions]) and not _is_finished(one)
     ]
-    down = frozenset(node["metadata"]["name"] for node in kubectl.list("nodes") if is_down(node))
+    down = frozenset(node["metadata"]["name"] for node in kubectl.nodes() if is_down(node))
     return State(workload, workload if workload["kind"] == DAEMON_SET else newest, found, down)
 
 
-def _is_owned(item: Json, owners: list[Json]) -> bool:
+def _is_owned(item: Object, owners: list[Workload]) -> bool:
     uids = {owner["metadata"]["uid"] for owner in owners}
     return any(one["uid"] in uids for one in item["metadata"].get("ownerReferences") or [])
 
 
-def _is_finished(pod: Json) -> bool:
+def _is_finished(pod: Pod) -> bool:
     """Evicted pods stay until the garbage collector deletes them."""
     return (pod.get("status") or {}).get("phase") in ("Failed", "Succeeded")
 
 
-def _revision(item: Json) -> int:
+def _revision(item: Workload) -> int:
     return int(item.get("revision") or (item["metadata"].get("annotations") or {}).get(_DEPLOYMENT_REVISION, 0))
 
 
-def _node(pod: Json) -> str:
+def _node(pod: Pod) -> str:
     """Until it is scheduled, a DaemonSet's pod names its node only in its affinity."""
     terms = _required_terms(pod["spec"])
     named = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
     return str(pod["spec"].get("nodeName") or next(iter(named), ""))
 
 
-def failing_container(pod: Pod) -> Json | None:
+def failing_container(pod: Replica) -> ContainerStatus | None:
     """The status of a container that cannot start or crashes repeatedly."""
     for container in pod.containers:
         state = container.get("state") or {}
@@ -171,8 +171,8 @@ def failing_container(pod: Pod) -> Json | None:
     return None
 
 
-def _failure(kubectl: Kubectl, pod: Pod, container: Json) -> str:
-    """Why a container fails. The kubelet's message of a crash says nothing, so its log is read."""
+def _failure(kubectl: Kubectl, pod: Replica, container: ContainerStatus) -> str:
+    """Why a container fails. The kubelet's CrashLoopBackOff message has no cause, so the log is read."""
     state, name = container["state"], container["name"]
     waiting = state.get("waiting") or {"reason": "CrashLoopBackOff"}
     if waiting["reason"] != "CrashLoopBackOff":
@@ -200,13 +200,13 @@ def missing(state: State, available: Collection[str], ignored: Collection[str] =
             live = [pod for pod in live if pod not in unscheduled]
         absent = workload["spec"].get("replicas", 1) - sum(pod.updated for pod in state.pods)
         live = [pod for pod in live if not pod.terminating]
-    lacking = [f"{pod} is not ready" for pod in live if pod.updated and pod.name not in available]
+    pending = [f"{pod} is not ready" for pod in live if pod.updated and pod.name not in available]
     outdated = sum(not pod.updated for pod in live)
-    lacking += [f"{outdated} of {len(live)} pods are not updated"] if outdated else []
-    return lacking + ([f"{absent} pods have not been created"] if absent > 0 else [])
+    pending += [f"{outdated} of {len(live)} pods are not updated"] if outdated else []
+    return pending + ([f"{absent} pods have not been created"] if absent > 0 else [])
 
 
-def blocked_pod(state: State, available: Collection[str], ignored: Collection[str] = ()) -> Pod | None:
+def blocked_pod(state: State, available: Collection[str], ignored: Collection[str] = ()) -> Replica | None:
     """The next pod to replace if nodes that are down use up a DaemonSet's maxUnavailable, which stalls its controller.
 
     There is none while a pod on a node that is up is unavailable.
@@ -229,22 +229,22 @@ def blocked_pod(state: State, available: Collection[str], ignored: Collection[st
 
 @dataclass
 class _Timers:
-    """For how long conditions have held without interruption, by this host's clock: a node's may differ."""
+    """How long conditions have been true without interruption, by this host's clock: a node's may differ."""
 
     clock: Callable[[], float]
     since: dict[str, float] = field(default_factory=dict)
 
     def held(self, keys: Collection[str], seconds: float) -> set[str]:
-        """Those of the conditions that hold now and have held for `seconds`."""
+        """The conditions that have been true for `seconds`."""
         now = self.clock()
         self.since = {key: self.since.get(key, now) for key in keys}
         return {key for key, since in self.since.items() if now - since >= seconds}
 
 
-def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Pod]) -> str:
+def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str:
     """The newest event of a pod that is not ready, else that of the object that cannot create pods."""
-    events = kubectl.list("events", state.workload["metadata"]["namespace"])
-    # Under anti-affinity a replica waits for its place until the one that is starting is ready, so that one goes first.
+    events = kubectl.events(state.workload["metadata"]["namespace"])
+    # Under anti-affinity a replica stays Pending until the starting one is ready, so report the starting one.
     for pod in sorted(waiting, key=lambda pod: not pod.node):
         if event := pods.last_event(events, pod.item["metadata"]):
             return last_words.plain(f"{event} ({pod})")
@@ -253,10 +253,10 @@ def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Pod]) -> str:
 
 
 def _fatal(state: State, down_before: Collection[str]) -> str:
-    """What nodes that are down mean for the rollout, "" if it can go on without them."""
+    """What nodes that are down mean for the rollout, "" if it can continue without them."""
     recreates = (state.workload["spec"].get("strategy") or {}).get("type") == "Recreate"
     for pod in state.pods if state.observed else ():
-        # Going on would take down one node after the other.
+        # Continuing would take down one node after the other.
         if pod.node in state.down and pod.node not in down_before and pod.updated and pod.containers:
             return f"node {pod.node} became NotReady after its pod {pod.name} was updated"
         if pod.node in state.down and recreates and not pod.updated:
@@ -310,24 +310,24 @@ def await_rollout(
 
         if len(updated) - len(waiting) > most_updated:
             most_updated, progress_at = len(updated) - len(waiting), clock()
-        lacking, blocked = missing(state, available, ignored), blocked_pod(state, available, ignored)
-        # Between the deletion of a pod and the creation of its replacement nothing is unavailable, so look twice.
-        confirmed = steady.held(["done"] if not lacking else [blocked.name] if blocked else [], INTERVAL_SECONDS)
-        if (confirmed and not lacking) or (canary and most_updated):
+        pending, blocked = missing(state, available, ignored), blocked_pod(state, available, ignored)
+        # Between the deletion of a pod and the creation of its replacement nothing is unavailable, so observe twice.
+        confirmed = steady.held(["done"] if not pending else [blocked.name] if blocked else [], INTERVAL_SECONDS)
+        if (confirmed and not pending) or (canary and most_updated):
             return
         if confirmed and blocked and not canary:
             kubectl.delete("pod", [blocked.name], namespace)
 
         stalled = clock() - progress_at
-        if lacking and stalled >= min(STALLED_SECONDS, timeout):
+        if pending and stalled >= min(STALLED_SECONDS, timeout):
             reason = _stall_reason(kubectl, state, waiting)
             if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in judged):
                 raise _failed(subject, namespace, reason)
             if stalled >= timeout:
-                seen = "; ".join(filter(None, [*lacking[:3], reason]))
+                reasons = "; ".join(filter(None, [*pending[:3], reason]))
                 raise QuorumError(
                     "E2762",
-                    f"the rollout of {subject} made no progress for {timeout:g} s: {seen}",
+                    f"the rollout of {subject} made no progress for {timeout:g} s: {reasons}",
                     f"see kubectl -n {namespace} describe pods",
                 )
         sleep(INTERVAL_SECONDS * max(1, len(state.pods) // PODS_PER_SECOND))

@@ -1,38 +1,33 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Why a service does not answer: the first broken link between its name and its pods."""
+"""Diagnoses a Service: finds the first broken link between its DNS name and its pods."""
 
 from __future__ import annotations
 
 import difflib
 import re
-import socket
 import time
 from collections.abc import Callable, Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from ..core import last_words
 from ..core.addresses import join_host_port
-from ..core.module import Json
-from ..host import dns
+from ..host import dns, tcp
 from . import pods
 from .health import pod_ready
 from .kubectl import Kubectl
+from .schema import ContainerPort, EndpointSlice, NetworkPolicy, Pod, Service, ServicePort, ServiceSpec, of_kind
 
+unreached = tcp.connect
 KINDS = "services,pods,networkpolicies.networking.k8s.io,endpointslices.discovery.k8s.io"
-CONNECT_SECONDS = 2.0
-#: So many pods are asked. The first that does not answer is enough.
-ASKED = 5
-NAMED = 3
+MAX_PROBED_PODS = 5
+MAX_NAMES_SHOWN = 3
 _NAME = re.compile(r"([a-z0-9-]+/)?[a-z0-9-]+")
 
 
 class Link(NamedTuple):
-    """A link that is broken: what is wrong, on which nodes, and what to do.
-
-    `anywhere`: a fault of any node may be the cause. Otherwise it is how the objects are written.
-    """
+    """A broken link: what is wrong, the fix, and the nodes concerned. With `anywhere`, any node may be the cause."""
 
     wrong: str
     fix: str
@@ -40,200 +35,169 @@ class Link(NamedTuple):
     anywhere: bool = False
 
 
-def examine(kubectl: Kubectl, wanted: str, name_server: str, domain: str) -> Json:
-    """The way to a service, named NAMESPACE/NAME: `way` if it can be gone to its end, otherwise the broken link."""
-    if not _NAME.fullmatch(wanted):
-        link = Link("this cannot be the name of a service", "write it as NAMESPACE/NAME, such as shop/web")
-        return {"name": wanted, "way": ""} | link._asdict()
-    namespace, _slash, name = wanted.rpartition("/")
+class Diagnosis(TypedDict, total=False):
+    """`way` describes the path to a working Service. Otherwise it is "", and the fields of `Link` are set."""
+
+    name: str
+    way: str
+    wrong: str
+    fix: str
+    nodes: tuple[str, ...]
+    anywhere: bool
+
+
+def _broken(name: str, link: Link) -> Diagnosis:
+    return Diagnosis(name=name, way="", wrong=link.wrong, fix=link.fix, nodes=link.nodes, anywhere=link.anywhere)
+
+
+def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Diagnosis:
+    """Diagnose the Service NAMESPACE/NAME."""
+    if not _NAME.fullmatch(service):
+        return _broken(service, Link("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
+    namespace, _slash, name = service.rpartition("/")
     namespace = namespace or "default"
-    found = kubectl.by_kind(KINDS, namespace)
-    services = {one["metadata"]["name"]: one for one in found.get("Service", [])}
-    told: Json = {"name": f"{namespace}/{name}", "way": ""}
+    service, items = f"{namespace}/{name}", kubectl.list(KINDS, namespace)
+    services = {one["metadata"]["name"]: one for one in of_kind(items, Service)}
     if name not in services:
-        elsewhere = kubectl.list("services", fields=f"metadata.name={name}")
-        return told | missing(namespace, name, list(services), elsewhere)._asdict()
+        return _broken(service, _not_found(namespace, name, list(services), kubectl.services(f"metadata.name={name}")))
     spec, full_name = services[name]["spec"], f"{name}.{namespace}.svc.{domain}"
-    behind = [one for one in found.get("Pod", []) if selects(spec.get("selector"), one)]
-    given = addresses(name, found.get("EndpointSlice", []))
-    broken = (
-        objects(spec, found.get("Pod", []), lambda pod: last_said(kubectl, pod))
-        or by_hand(spec, given, name_server)
-        or wire(spec, behind, found.get("NetworkPolicy", []))
-        or named(full_name, name_server)
-        or outside(services[name])
+    backends = [one for one in of_kind(items, Pod) if _selects(spec.get("selector"), one)]
+    endpoints = _endpoints(name, of_kind(items, EndpointSlice))
+    link = (
+        _check_backends(spec, of_kind(items, Pod), lambda pod: _not_ready_reason(kubectl, pod))
+        or _check_selectorless(spec, endpoints, name_server)
+        or _check_connections(spec, backends, of_kind(items, NetworkPolicy))
+        or _check_dns(full_name, name_server)
+        or _check_external_ip(services[name])
     )
-    if broken and spec.get("selector") and not behind:
-        others = pods.refused(kubectl, kubectl.list("events", namespace, fields="type=Warning"), time.time())
-        for one in others[:1]:
-            wrong = f"{broken.wrong}; the API server takes no pod of {one['pod']}: {one['said']}"
-            broken = Link(wrong, f"change what the API server refuses, or {broken.fix}")
-    if broken:
-        return told | broken._asdict()
-    ready = f"{sum(map(pod_ready, behind))} of {len(behind)} pods are ready" if behind else ", ".join(given[:NAMED])
-    return {
-        **told,
-        "way": ", ".join(filter(None, (full_name, spec.get("clusterIP") or spec.get("externalName"), ready))),
-    }
+    if link and spec.get("selector") and not backends:
+        for one in pods.refused(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
+            problem = f"{link.wrong}; the API server rejects the pods of {one['pod']}: {one['said']}"
+            link = Link(problem, f"fix what the API server rejects, or {link.fix}")
+    if link:
+        return _broken(service, link)
+    ready = f"{sum(map(pod_ready, backends))} of {len(backends)} pods are ready" if backends else ""
+    path = full_name, spec.get("clusterIP") or spec.get("externalName"), ready or ", ".join(endpoints[:MAX_NAMES_SHOWN])
+    return {"name": service, "way": ", ".join(filter(None, path))}
 
 
-def missing(namespace: str, name: str, others: Sequence[str], elsewhere: Sequence[Json]) -> Link:
-    """There is no such service, but perhaps one with a similar name, or in another namespace."""
-    places = [f"{one['metadata']['namespace']}/{name}" for one in elsewhere]
-    near = places or difflib.get_close_matches(name, others, 1) or list(others)[:NAMED]
-    there = f"; there is {', '.join(near)}" if near else f"; the namespace {namespace} has none"
-    return Link(f"there is no such service{there}", "correct the name that clients use, or create the service")
+def _not_found(namespace: str, name: str, neighbors: Sequence[str], elsewhere: Sequence[Service]) -> Link:
+    """Suggest a Service of the same name in another namespace, or one with a similar name."""
+    same_name = [f"{one['metadata']['namespace']}/{name}" for one in elsewhere]
+    similar = same_name or difflib.get_close_matches(name, neighbors, 1) or list(neighbors)[:MAX_NAMES_SHOWN]
+    hint = f"did you mean {', '.join(similar)}?" if similar else f"namespace {namespace} has no Services"
+    return Link(f"the Service does not exist; {hint}", "correct the name that clients use, or create the Service")
 
 
-def selects(selector: Mapping[str, str] | None, pod: Json) -> bool:
-    """Whether a selector means this pod, which has not ended."""
+def _selects(selector: Mapping[str, str] | None, pod: Pod) -> bool:
+    """Whether a selector matches a pod that has not terminated."""
     labels = pod["metadata"].get("labels") or {}
-    ended = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
-    return bool(selector) and not ended and (selector or {}).items() <= labels.items()
+    terminated = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
+    return bool(selector) and not terminated and (selector or {}).items() <= labels.items()
 
 
-def objects(spec: Json, all_pods: Sequence[Json], said: Callable[[Json], str]) -> Link | None:
-    """What is wrong with the service, its selector, its pods or its ports, as they are written."""
+def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable[[Pod], str]) -> Link | None:
+    """Check that the selector matches a ready pod, and that this pod has the named target ports."""
     selector = spec.get("selector")
-    if not selector:  # see by_hand
+    if not selector:
         return None
-    behind = [pod for pod in all_pods if selects(selector, pod)]
-    if not behind:
-        given = {
-            f"{key}={(pod['metadata'].get('labels') or {})[key]}"
-            for pod in all_pods
-            for key in selector
-            if key in (pod["metadata"].get("labels") or {})
-        }
-        there = f"; pods there have {', '.join(sorted(given)[:NAMED])}" if given else ""
-        wrong = (
-            f"no pod has the labels that it selects, {', '.join(f'{key}={selector[key]}' for key in selector)}{there}"
-        )
-        return Link(wrong, "correct the selector of the service or the labels of the pods, or start the pods")
-    ready = [pod for pod in behind if pod_ready(pod)]
+    backends = [pod for pod in all_pods if _selects(selector, pod)]
+    if not backends:
+        labels = (pod["metadata"].get("labels") or {} for pod in all_pods)
+        existing = sorted({f"{key}={own[key]}" for own in labels for key in selector if key in own})
+        hint = f"; pods in the namespace have {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
+        problem = f"no pod matches its selector {', '.join(f'{key}={selector[key]}' for key in selector)}{hint}"
+        return Link(problem, "correct the Service's selector or the pods' labels, or start the pods")
+    ready = [pod for pod in backends if pod_ready(pod)]
     if not ready:
-        first = behind[0]
-        wrong = f"none of its {len(behind)} pods is ready: {first['metadata']['name']}: {said(first)}"
-        nodes = tuple(sorted({pod["spec"]["nodeName"] for pod in behind if pod["spec"].get("nodeName")}))
-        return Link(wrong, "mend what the pod says; kubectl describe pod and kubectl logs say more", nodes)
+        problem = f"none of its {len(backends)} pods is ready: {backends[0]['metadata']['name']}: {reason(backends[0])}"
+        nodes = tuple(sorted({pod["spec"]["nodeName"] for pod in backends if pod["spec"].get("nodeName")}))
+        return Link(problem, "inspect the pod with kubectl describe pod and kubectl logs", nodes)
     for port in spec.get("ports") or []:
-        if not number(port, ready[0]):
-            names = [f"{one['name']} ({one['containerPort']})" for one in container_ports(ready[0]) if one.get("name")]
-            wrong = f"no container has a port with the name {port['targetPort']}"
-            return Link(f"{wrong}; there is {', '.join(names) or 'none with a name'}", "correct its targetPort")
+        if not _target_port(port, ready[0]):
+            names = ", ".join(f"{one['name']} ({one['containerPort']})" for one in _ports(ready[0]) if one.get("name"))
+            problem = f"no container has a port named {port['targetPort']}; named ports: {names or 'none'}"
+            return Link(problem, "correct the Service's targetPort")
     return None
 
 
-def addresses(name: str, slices: Sequence[Json]) -> list[str]:
-    """Where a service sends its clients now."""
+def _endpoints(name: str, slices: Sequence[EndpointSlice]) -> list[str]:
+    """The addresses of the Service's ready endpoints."""
     own = [one for one in slices if (one["metadata"].get("labels") or {}).get("kubernetes.io/service-name") == name]
-    ends = [end for one in own for end in one.get("endpoints") or []]
-    return [
-        address
-        for end in ends
-        if (end.get("conditions") or {}).get("ready") is not False
-        for address in end["addresses"]
-    ]
+    endpoints = [endpoint for one in own for endpoint in one.get("endpoints") or []]
+    ready = [one for one in endpoints if (one.get("conditions") or {}).get("ready") is not False]
+    return [address for one in ready for address in one["addresses"]]
 
 
-def by_hand(spec: Json, given: Sequence[str], name_server: str) -> Link | None:
-    """What is wrong with a service that selects no pods: it is another name for something, or has its own endpoints."""
+def _check_selectorless(spec: ServiceSpec, endpoints: Sequence[str], name_server: str) -> Link | None:
+    """A Service without a selector needs an externalName that resolves, or manually created endpoints."""
     if spec.get("selector"):
         return None
     if spec.get("externalName"):
-        return named(str(spec["externalName"]), name_server)
-    fix = "give it a selector, or make an EndpointSlice with the addresses behind it"
-    return None if given else Link("it selects no pods, and nobody has given it other endpoints", fix)
+        return _check_dns(spec["externalName"], name_server)
+    fix = "add a selector, or create an EndpointSlice for it"
+    return None if endpoints else Link("it has no selector and no endpoints", fix)
 
 
-def outside(service: Json) -> Link | None:
-    """Whether a service for clients outside the cluster has an address for them."""
-    balancer = (service.get("status") or {}).get("loadBalancer") or {}
-    if service["spec"].get("type") != "LoadBalancer" or balancer.get("ingress"):
+def _check_external_ip(service: Service) -> Link | None:
+    status = (service.get("status") or {}).get("loadBalancer") or {}
+    if service["spec"].get("type") != "LoadBalancer" or status.get("ingress"):
         return None
-    wrong = "it answers inside the cluster, and nothing gives it an address for clients outside"
-    return Link(
-        wrong, "install a program that serves the type LoadBalancer, such as MetalLB, or use NodePort or an Ingress"
-    )
+    fix = "install a load balancer controller such as MetalLB, or use a NodePort or an Ingress"
+    return Link("it is reachable inside the cluster, but its external IP is pending", fix)
 
 
-def container_ports(pod: Json) -> list[Json]:
-    """The ports that the containers of a pod declare."""
+def _ports(pod: Pod) -> list[ContainerPort]:
     return [port for container in pod["spec"]["containers"] for port in container.get("ports") or []]
 
 
-def number(port: Json, pod: Json) -> int:
-    """The port of the pod behind a port of the service; 0 if it is a name that no container has."""
+def _target_port(port: ServicePort, pod: Pod) -> int:
+    """The pod's port behind a Service port; 0 if it is a name that no container has."""
     target = port.get("targetPort") or port["port"]
-    return (
-        target
-        if isinstance(target, int)
-        else next((int(one["containerPort"]) for one in container_ports(pod) if one.get("name") == target), 0)
-    )
+    if isinstance(target, int):
+        return target
+    return next((one["containerPort"] for one in _ports(pod) if one.get("name") == target), 0)
 
 
-def wire(spec: Json, behind: Sequence[Json], policies: Sequence[Json]) -> Link | None:
-    """Whether pods accept connections, and the address of the service passes them on. Only TCP can be tried."""
+def _check_connections(spec: ServiceSpec, backends: Sequence[Pod], policies: Sequence[NetworkPolicy]) -> Link | None:
+    """Check that the pods and the cluster IP accept connections. Only TCP ports can be probed."""
     for port in [one for one in spec.get("ports") or [] if one.get("protocol", "TCP") == "TCP"]:
-        for pod in [one for one in behind if pod_ready(one)][:ASKED]:
-            place = f"its pod {pod['metadata']['name']}", number(port, pod), (pod["spec"].get("nodeName", ""),)
-            said = unreached(pod["status"]["podIP"], place[1])
-            if said:
-                return closed(*place, said, [one for one in policies if selects_for(one, pod)])
+        for pod in [one for one in backends if pod_ready(one)][:MAX_PROBED_PODS]:
+            if reason := tcp.connect(pod["status"]["podIP"], _target_port(port, pod)):
+                return _unreachable_pod(pod, _target_port(port, pod), reason, policies)
         address = spec.get("clusterIP")
-        if behind and address not in (None, "", "None"):
-            said = unreached(address, port["port"])
-            if said:
-                wrong = f"its pods answer, and its address {join_host_port(address, port['port'])} does not: {said}"
-                fix = "look at the pods of kube-proxy (kubectl -n kube-system logs -l k8s-app=kube-proxy)"
-                return Link(wrong, fix, anywhere=True)
+        if backends and address and address != "None" and (reason := tcp.connect(address, port["port"])):
+            problem = f"its pods are reachable, but its cluster IP {join_host_port(address, port['port'])} is not"
+            fix = "read kube-proxy's logs: kubectl -n kube-system logs -l k8s-app=kube-proxy"
+            return Link(f"{problem}: {reason}", fix, anywhere=True)
     return None
 
 
-def closed(who: str, port: int, nodes: tuple[str, ...], said: str, policies: Sequence[Json]) -> Link:
-    """A pod that is ready and does not accept connections."""
-    if said == "refused":
-        fix = "correct its targetPort, or let the program in the pod listen on this port at all addresses"
-        return Link(f"{who} refuses connections: nothing listens on port {port}", fix, nodes)
-    names = ", ".join(one["metadata"]["name"] for one in policies)
-    fix = f"look whether the NetworkPolicy {names} lets the clients in" if names else "look at the network of the pod"
-    return Link(f"{who} does not answer on port {port}: {said}", fix, nodes)
+def _unreachable_pod(pod: Pod, port: int, reason: str, policies: Sequence[NetworkPolicy]) -> Link:
+    name, nodes = pod["metadata"]["name"], (pod["spec"].get("nodeName", ""),)
+    if reason == tcp.REFUSED:
+        fix = "correct the Service's targetPort, or make the container listen on this port on all addresses"
+        return Link(f"its pod {name} refuses connections: nothing listens on port {port}", fix, nodes)
+    selectors = {one["metadata"]["name"]: (one["spec"].get("podSelector") or {}).get("matchLabels") for one in policies}
+    names = ", ".join(policy for policy, selector in selectors.items() if not selector or _selects(selector, pod))
+    fix = f"check whether NetworkPolicy {names} allows the clients" if names else "check the pod network on its node"
+    return Link(f"its pod {name} is unreachable on port {port}: {reason}", fix, nodes)
 
 
-def selects_for(policy: Json, pod: Json) -> bool:
-    """Whether a NetworkPolicy rules who may connect to this pod."""
-    wanted = (policy["spec"].get("podSelector") or {}).get("matchLabels")
-    return not wanted or selects(wanted, pod)
+def _check_dns(name: str, name_server: str) -> Link | None:
+    reason = dns.unanswered(name_server, name) if name_server else ""
+    problem = f"the cluster DNS does not resolve {name}: {reason}"
+    return Link(problem, "check the CoreDNS pods", anywhere=True) if reason else None
 
 
-def unreached(address: str, port: int) -> str:
-    """Why nothing accepts a connection there, "" if something does."""
-    try:
-        socket.create_connection((address, port), timeout=CONNECT_SECONDS).close()
-    except ConnectionRefusedError:
-        return "refused"
-    except socket.timeout:
-        return "no answer"
-    except OSError as error:
-        return str(error)
-    return ""
-
-
-def named(name: str, name_server: str) -> Link | None:
-    """Whether the cluster's DNS knows the name."""
-    said = dns.unanswered(name_server, name) if name_server else ""
-    wrong = f"the cluster's DNS does not find {name}: {said}"
-    return Link(wrong, "look at the pods of CoreDNS", anywhere=True) if said else None
-
-
-def last_said(kubectl: Kubectl, pod: Json) -> str:
-    """Why a pod is not ready: the last words of a container that ended, else the last event, else its status."""
+def _not_ready_reason(kubectl: Kubectl, pod: Pod) -> str:
+    """The last log line of a crashed container, else the pod's last event, else its status."""
     metadata, status = pod["metadata"], pod.get("status") or {}
     for one in status.get("containerStatuses") or []:
         if (one.get("lastState") or {}).get("terminated") and not one.get("ready"):
             tail = ["logs", "--previous", "--tail=40", "-n", metadata["namespace"], metadata["name"], "-c", one["name"]]
-            words = last_words.of(kubectl.run_once(tail).stdout.splitlines())
+            line = last_words.of(kubectl.run_once(tail).stdout.splitlines())
             code = one["lastState"]["terminated"].get("exitCode")
-            return f"{one['name']} ended with status {code}{': ' if words else ''}{words}"
-    events = kubectl.list("events", metadata["namespace"], fields="type=Warning")
-    return last_words.plain(pods.last_event(events, metadata) or pods.reason(status) or "it has just been started")
+            return f"container {one['name']} exited with code {code}{': ' if line else ''}{line}"
+    events = kubectl.events(metadata["namespace"], "type=Warning")
+    return last_words.plain(pods.last_event(events, metadata) or pods.reason(status) or "it has just started")

@@ -17,11 +17,12 @@ from dataclasses import dataclass
 from functools import partial
 
 from ..core.errors import QuorumError
-from ..core.module import Json
+from ..core.module import Result
 from . import apply, canary, journal, objects, rollout
 from .journal import Journal
 from .kubectl import Kubectl
 from .objects import Reference
+from .schema import Workload, WorkloadSpec
 
 TIMEOUT_SECONDS = 300
 _PACE = ("minReadySeconds", "updateStrategy")
@@ -36,9 +37,9 @@ def exclusive(kubeconfig: str) -> Iterator[None]:
         yield
 
 
-def _held(desired: Json, result: Json) -> Json:
+def _held(desired: Workload, result: Workload) -> Workload:
     """The workload during its canary. `result` is its dry run, which has the defaults."""
-    pace: Json = dict(canary.HOLD) if result["kind"] == rollout.DAEMON_SET else {}
+    pace: WorkloadSpec = canary.HOLD.copy() if result["kind"] == rollout.DAEMON_SET else {}
     pace["minReadySeconds"] = max(canary.MIN_READY_SECONDS, result["spec"].get("minReadySeconds", 0))
     return {**desired, "spec": {**desired["spec"], **pace}}
 
@@ -47,7 +48,7 @@ def _held(desired: Json, result: Json) -> Json:
 class Transaction:
     """One set of objects. Its `name` lets the next run find the journal if this one is killed.
 
-    `timeout` is as in `await_rollout`; with 0 nothing is verified. `patience` is as in `apply`. `verify` gets the
+    `timeout` is as in `await_rollout`; with 0 nothing is verified. `patience` is as in `apply.apply`. `verify` gets the
     workloads that have rolled out, and raises QuorumError if they do not do their job. `verify_traffic` is as in
     `Canary`.
     """
@@ -61,13 +62,13 @@ class Transaction:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
-    def settle(self, text: str, check_mode: bool) -> Json:
+    def settle(self, text: str, check_mode: bool) -> Result:
         """Apply what differs, finish or roll back an interrupted change, and return a module's result."""
         interrupted = journal.load(self.kubectl, self.name)
         changes = apply.difference(self.kubectl, text)
         if interrupted:
             changes += "".join(f"~ finish the interrupted rollout of {one}\n" for one in interrupted.workloads)
-        result: Json = {"changed": bool(changes), "diff": {"prepared": changes}}
+        result: Result = {"changed": bool(changes), "diff": {"prepared": changes}}
         if changes and not check_mode:
             result["applied"] = self._change(text, interrupted)
         return result
@@ -78,7 +79,7 @@ class Transaction:
         running = objects.existing(self.kubectl, [objects.reference(item) for item in workloads])
         results = apply.dry_run(self.kubectl, [item for item in workloads if objects.find(item, running)])
         for result in results:
-            self._enlist(record, result, objects.find(result, running) or result)
+            self._record_workload(record, result, objects.find(result, running) or result)
         stored = interrupted is not None
         if self.timeout and record.workloads:
             # An object with generateName cannot be applied, which kubectl reports.
@@ -95,7 +96,7 @@ class Transaction:
             journal.discard(self.kubectl, self.name)
         return applied
 
-    def _enlist(self, record: Journal, result: Json, live: Json) -> None:
+    def _record_workload(self, record: Journal, result: Workload, live: Workload) -> None:
         """Add a workload to the journal if the change replaces its pods and one of them works."""
         workload = objects.reference(result)
         if workload in record.workloads or result["spec"]["template"] == live["spec"]["template"]:
@@ -107,10 +108,10 @@ class Transaction:
             record.workloads.append(workload)
             record.unready[str(workload)] = [pod.node for pod in pods if not pod.ready]
 
-    def _refuse_eviction(self, daemon_set: Json, serving: set[str]) -> None:
+    def _refuse_eviction(self, daemon_set: Workload, serving: set[str]) -> None:
         """The controller deletes all pods on nodes that no longer match at once, whatever maxUnavailable says."""
         spec, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"]["name"]
-        excluded = {node["metadata"]["name"] for node in self.kubectl.list("nodes") if not rollout.selects(spec, node)}
+        excluded = {node["metadata"]["name"] for node in self.kubectl.nodes() if not rollout.selects(spec, node)}
         lost = sorted(serving & excluded)
         if len(lost) > 1:
             raise QuorumError(
@@ -120,10 +121,10 @@ class Transaction:
                 "correct it, or label the nodes first; if this is intended, patch the DaemonSet with kubectl first",
             )
 
-    def _roll_out(self, desired: list[Json], results: list[Json], workloads: list[Reference]) -> list[str]:
-        """DaemonSets go one after the other, or each would pick its own canary node.
+    def _roll_out(self, desired: list[Workload], results: list[Workload], workloads: list[Reference]) -> list[str]:
+        """Roll out DaemonSets one at a time, or each would disrupt its own canary node.
 
-        Deployments start with the first, which may need them: Cilium's agent waits for the CRDs of its operator.
+        Deployments go with the first DaemonSet, which may need them: Cilium's agent waits for the CRDs of its operator.
         """
         changes = {
             objects.reference(result): (item, result)
@@ -146,7 +147,7 @@ class Transaction:
                     self._await(one, canary=True)
             applied += self._apply([changes[one][0] for one in stage])
             for one in stage:
-                # Somebody else may have set what the canary overwrote. Otherwise this patch changes nothing.
+                # Another field manager may have set what the canary overwrote. Otherwise this patch changes nothing.
                 pace = {key: value for key, value in changes[one][1]["spec"].items() if key in _PACE}
                 self.kubectl.patch(one.kind.lower(), one.name, {"spec": pace}, one.namespace, "merge")
             for one in stage:
@@ -160,21 +161,21 @@ class Transaction:
         try:
             journal.restore(self.kubectl, record)
         except QuorumError as error:
-            seen = f"{cause.seen.rstrip('.')}. The rollback failed too: {error.seen}"
-            return QuorumError("E2764", seen, "correct the change and run again")
+            message = f"{cause.seen.rstrip('.')}. The rollback failed too: {error.seen}"
+            return QuorumError("E2764", message, "correct the change and run again")
         if stored:
             journal.discard(self.kubectl, self.name)
         try:
             for one in record.workloads:
                 self._await(one, ignored=record.unready[str(one)])
         except QuorumError as error:
-            seen = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
-            return QuorumError("E2767", seen, "run check.yml, and repair the pod or node that is named last")
-        seen = f"{cause.seen.rstrip('.')}. The change was rolled back"
+            message = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
+            return QuorumError("E2767", message, "run check.yml, and repair the pod or node that is named last")
+        message = f"{cause.seen.rstrip('.')}. The change was rolled back"
         fix = cause.fix if cause.code == "E2769" else "correct the setting that caused it and run again"
-        return QuorumError("E2763", seen, fix)
+        return QuorumError("E2763", message, fix)
 
-    def _apply(self, items: Sequence[Json]) -> list[str]:
+    def _apply(self, items: Sequence[Workload]) -> list[str]:
         text = apply.stream(items, [])
         return apply.apply(self.kubectl, text, self.clock, self.sleep, self.patience) if text else []
 

@@ -52,7 +52,7 @@ def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iter
 
 
 def save(disk: Disk, checkpoint: Checkpoint) -> None:
-    """Write it for root alone, since the files may have passwords."""
+    """Write it readable by root only, since the files may contain passwords."""
     path = disk.path(HOST_CHECKPOINT)
     files.replace(path, json.dumps(asdict(checkpoint)).encode(), lambda _new: None)
 
@@ -77,13 +77,13 @@ def load(disk: Disk) -> Checkpoint | None:
 
 
 def discard(disk: Disk) -> None:
-    """Forget the checkpoint."""
+    """Delete the checkpoint."""
     disk.remove(HOST_CHECKPOINT)
     disk.remove_if_empty(os.path.dirname(HOST_CHECKPOINT))
 
 
 def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpoint) -> None:
-    """Put everything back. What can be restored is, even if a step fails; then the first error is raised."""
+    """Restore the checkpoint. All steps run even if one fails; then the first error is raised."""
     old = [one for one in checkpoint.files if one.content is not None]
     versions = [apt.Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
     errors: list[QuorumError] = []

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A network as a pod has it, made by the node's own CNI plugins, to ask from there what pods reach.
+"""A temporary network namespace, set up by the node's CNI plugins, from which to test what pods can reach.
 
-No container is needed for it, so no image either, and the kubelet never sees it. It is gone afterwards. An address that
-a killed run has kept is given back by the next one (https://github.com/containernetworking/cni/blob/main/SPEC.md).
+It needs no container and no image, and the kubelet never sees it. An IP address that a killed run left allocated is
+released by the next run (https://github.com/containernetworking/cni/blob/main/SPEC.md).
 """
 
 from __future__ import annotations
@@ -15,98 +15,109 @@ import os
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Any
+from typing import TypedDict, TypeVar
 
 from ..core import last_words
 from ..core.disk import Disk
-from ..core.module import Json
 from ..core.runner import Runner
 
 NAME = "quorum-check"
 CONFIGURATIONS, PLUGINS = "/etc/cni/net.d", "/opt/cni/bin"
 SECONDS = 8
-#: Plugins that give every pod the same network. Others ask the API who the pod is, and this one is nobody.
+#: Plugins that treat all pods alike. Others look the pod up in the API, where this one does not exist.
 PLAIN = ("flannel", "bridge", "ptp")
 _CLONE_NEWNET = 0x40000000
 
 
+_T = TypeVar("_T")
+
+
+class Network(TypedDict, total=False):
+    """A CNI network configuration list, or one of its plugins."""
+
+    name: str
+    cniVersion: str
+    type: str
+    plugins: list[Network]
+
+
 class NoNetworkError(Exception):
-    """The node gives a pod no network; the text is what the plugin said."""
+    """The pod network could not be set up. The message is the plugin's error."""
 
 
-def configuration(disk: Disk) -> Json:
-    """The network that the container runtime gives to pods: the first file in the order of names; {} if none is."""
+def configuration(disk: Disk) -> Network:
+    """The CNI configuration that the container runtime uses: the first file by name; {} if there is none."""
     names = sorted(name for name in disk.names(CONFIGURATIONS) if name.endswith((".conflist", ".conf")))
-    found: Json = json.loads(disk.read(f"{CONFIGURATIONS}/{names[0]}")) if names else {}
+    found: Network = json.loads(disk.read(f"{CONFIGURATIONS}/{names[0]}")) if names else {}
     return found if "plugins" in found or not found else {**found, "plugins": [found]}
 
 
 def possible(disk: Disk) -> bool:
-    """Whether this node's network takes a pod that the API does not know."""
+    """Whether this node's CNI accepts a pod that does not exist in the API."""
     return bool({plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(PLAIN))
 
 
 @contextmanager
 def network(runner: Runner, disk: Disk) -> Iterator[str]:
     """The path of a network namespace that is connected like a pod's. Raises NoNetworkError."""
-    wanted, handle = configuration(disk), namespace()
+    config, handle = configuration(disk), namespace()
     path = f"/proc/{os.getpid()}/fd/{handle}"
     try:
-        _disconnect(runner, wanted, path)
-        _call(runner, wanted, "ADD", path)
+        _disconnect(runner, config, path)
+        _call(runner, config, "ADD", path)
         yield path
     finally:
-        _disconnect(runner, wanted, path)
+        _disconnect(runner, config, path)
         os.close(handle)
 
 
 def namespace() -> int:
-    """A handle of a new network namespace. It has no name, for which `ip netns` would leave a mount on the host."""
+    """The file descriptor of a new network namespace. It is unnamed, because `ip netns` would leave a mount behind."""
 
     def make() -> int:
         _checked("unshare", _CLONE_NEWNET)
         return os.open("/proc/thread-self/ns/net", os.O_RDONLY)
 
-    made: int | None = _apart(make)
-    if made is None:
-        raise NoNetworkError("the kernel makes no network namespace")
-    return made
+    descriptor = _in_thread(make)
+    if descriptor is None:
+        raise NoNetworkError("cannot create a network namespace")
+    return descriptor
 
 
-def _disconnect(runner: Runner, wanted: Json, path: str) -> None:
-    with suppress(NoNetworkError):  # there may be only a part of a connection, or none
-        _call(runner, wanted, "DEL", path)
+def _disconnect(runner: Runner, config: Network, path: str) -> None:
+    with suppress(NoNetworkError):  # the setup may be partial or absent
+        _call(runner, config, "DEL", path)
 
 
-def _call(runner: Runner, wanted: Json, command: str, path: str) -> None:
-    """Call the plugins one after the other, each with the result of the one before."""
+def _call(runner: Runner, config: Network, command: str, path: str) -> None:
+    """Call the chain of plugins, each with the result of the previous one."""
     variables = {"CNI_COMMAND": command, "CNI_CONTAINERID": NAME, "CNI_IFNAME": "eth0", "CNI_PATH": PLUGINS}
-    common = {"name": wanted["name"], "cniVersion": wanted.get("cniVersion", "0.3.1")}
-    before: Json = {}
-    for plugin in wanted["plugins"] if command == "ADD" else reversed(wanted["plugins"]):
+    common = {"name": config["name"], "cniVersion": config.get("cniVersion", "0.3.1")}
+    previous: dict[str, object] = {}
+    for plugin in config["plugins"] if command == "ADD" else reversed(config["plugins"]):
         done = runner.run(
             [f"{PLUGINS}/{plugin['type']}"],
-            stdin=json.dumps({**plugin, **common, **before}),
+            stdin=json.dumps({**plugin, **common, **previous}),
             env={**variables, "CNI_NETNS": path},
             timeout=SECONDS,
         )
         if not done.ok:
-            raise NoNetworkError(_said(plugin["type"], done.stdout) or done.reason())
-        before = {"prevResult": json.loads(done.stdout)} if done.stdout.strip() else {}
+            raise NoNetworkError(_error_message(plugin["type"], done.stdout) or done.reason())
+        previous = {"prevResult": json.loads(done.stdout)} if done.stdout.strip() else {}
 
 
-def _said(plugin: str, text: str) -> str:
-    """What a plugin answers when it fails."""
+def _error_message(plugin: str, text: str) -> str:
+    """The error message in the output of a plugin."""
     try:
-        return last_words.plain(f"the CNI plugin {plugin} says: {json.loads(text)['msg']}")
+        return last_words.plain(f"CNI plugin {plugin} failed: {json.loads(text)['msg']}")
     except (ValueError, KeyError, TypeError):
         return ""
 
 
-def inside(path: str, job: Callable[[], Any]) -> Any:
-    """The result of a job in a network namespace, in which everything is that it starts."""
+def inside(path: str, job: Callable[[], _T]) -> _T | None:
+    """Run a job, and all that it starts, in a network namespace. Returns None if it fails."""
 
-    def run() -> Any:
+    def run() -> _T:
         handle = os.open(path, os.O_RDONLY)
         try:
             _checked("setns", handle, _CLONE_NEWNET)
@@ -114,12 +125,12 @@ def inside(path: str, job: Callable[[], Any]) -> Any:
             os.close(handle)
         return job()
 
-    return _apart(run)
+    return _in_thread(run)
 
 
-def _apart(job: Callable[[], Any]) -> Any:
-    """The result of a job in a thread of its own, which alone changes its namespace. None if it fails."""
-    results: list[Any] = []
+def _in_thread(job: Callable[[], _T]) -> _T | None:
+    """Run a job in its own thread, because a namespace is per thread. Returns None if it fails or times out."""
+    results: list[_T] = []
     thread = threading.Thread(target=lambda: results.append(job()), daemon=True)
     thread.start()
     thread.join(SECONDS)
@@ -127,7 +138,7 @@ def _apart(job: Callable[[], Any]) -> Any:
 
 
 def _checked(call: str, *arguments: int) -> None:
-    """A call of the C library that returns 0."""
+    """Call a libc function, and raise OSError unless it returns 0."""
     library = ctypes.CDLL(None, use_errno=True)
     if getattr(library, call)(*arguments):
         raise OSError(ctypes.get_errno(), call)

@@ -7,7 +7,6 @@ from __future__ import annotations
 import contextlib
 import http.client
 import json
-import socket
 import ssl
 import tempfile
 import time
@@ -15,14 +14,13 @@ import uuid
 from collections.abc import Callable, Sequence
 from datetime import datetime, timezone
 from functools import partial
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from ..core import last_words, paths
 from ..core.addresses import join_host_port
 from ..core.disk import Disk
-from ..core.module import Json
 from ..core.runner import Runner
-from . import balancer_files, images, pod_probe, services
+from . import balancer_files, images, pod_probe, services, tcp
 
 REQUEST_SECONDS = 3.0
 RELOAD_SECONDS = 0.5
@@ -31,6 +29,21 @@ API_SERVER, HAPROXY = "API server", "haproxy"
 # A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without that.
 LEASE_SECONDS = 40.0
 _HOST_NETWORK = 2  # NamespaceMode NODE of the CRI
+
+
+class Options(TypedDict):
+    """The `rollout` option of host_setup."""
+
+    step: str
+    cri_socket: str
+    image: str
+    node_name: str
+    services: list[str]
+    api_server: str
+    api_server_peers: list[str]
+    load_balancer: bool
+    load_balancer_peers: list[str]
+    timeout: int
 
 
 class Probe(NamedTuple):
@@ -50,8 +63,8 @@ def _timeless(name: str, check: Callable[[], str], vital: bool = False) -> Probe
     return Probe(name, lambda _since: check(), vital)
 
 
-def of_host(runner: Runner, disk: Disk, rollout: Json, changed: Sequence[str]) -> list[Probe]:
-    """The probes for the `rollout` option of host_setup, the cheapest first. `changed` are the paths that change."""
+def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]) -> list[Probe]:
+    """The probes of this host, the cheapest first. `changed` are the paths that change."""
     found = []
     if rollout["cri_socket"]:
         crictl = images.crictl(rollout["cri_socket"])
@@ -76,15 +89,15 @@ def of_host(runner: Runner, disk: Disk, rollout: Json, changed: Sequence[str]) -
 
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
     """containerd serves the CRI. It also starts if its CRI plugin does not load, and only its log says why."""
-    answer = runner.run([*crictl, "version"], timeout=15)
-    if answer.ok:
+    result = runner.run([*crictl, "version"], timeout=15)
+    if result.ok:
         return ""
     log = ["journalctl", "_SYSTEMD_UNIT=containerd.service", "--lines=200", "--output=cat", "--quiet"]
     since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()
     # Plugins that depend on the broken one fail after it.
     cause = next((line for line in since_start if "failed to load plugin" in line and ".cri" in line), "")
     logged = cause.partition('error="')[2].rpartition('" id=')[0].replace("\\", "") or last_words.of(since_start)
-    return f"the CRI does not respond: {last_words.plain(logged or answer.reason())}"
+    return f"the CRI does not respond: {last_words.plain(logged or result.reason())}"
 
 
 def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
@@ -117,7 +130,7 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
 
 
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
-    """Mirrors, proxy and credentials lead to the registry. The image is present, so only its manifest is fetched."""
+    """The registry is reachable with the mirrors, proxy and credentials. The image is present, so only its manifest is fetched."""
     pulled = runner.run([*crictl, "pull", image], timeout=20)
     return "" if pulled.ok else last_words.plain(pulled.reason())
 
@@ -136,32 +149,35 @@ def service(runner: Runner, disk: Disk, address: str) -> str:
 
 def _connect(address: str) -> str:
     host, _colon, port = address.rpartition(":")
+    return tcp.connect(host.strip("[]"), int(port), REQUEST_SECONDS)
+
+
+def parse_renew_time(text: str) -> float:
+    """A Lease's renewTime in epoch seconds of its node's clock; 0 if it is missing or malformed."""
     try:
-        socket.create_connection((host.strip("[]"), int(port)), timeout=REQUEST_SECONDS).close()
-    except OSError as error:
-        return str(error)
-    return ""
+        return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%fZ").replace(tzinfo=timezone.utc).timestamp()
+    except ValueError:
+        return 0.0
 
 
 def lease(runner: Runner, node: str, since: float) -> str:
     """The kubelet has renewed its Lease. It writes the time of this host's clock there."""
     kubectl = ["kubectl", f"--kubeconfig={paths.KUBELET_CONF}", "--request-timeout=5s", "--namespace=kube-node-lease"]
-    answer = runner.run([*kubectl, "get", "lease", node, "--output=jsonpath={.spec.renewTime}"], timeout=30)
-    if not answer.ok:
-        return answer.reason()
-    try:
-        renewed = datetime.strptime(answer.stdout, "%Y-%m-%dT%H:%M:%S.%fZ").replace(tzinfo=timezone.utc).timestamp()
-    except ValueError:
+    result = runner.run([*kubectl, "get", "lease", node, "--output=jsonpath={.spec.renewTime}"], timeout=30)
+    if not result.ok:
+        return result.reason()
+    renewed = parse_renew_time(result.stdout)
+    if not renewed:
         return "it has no renewTime"
     is_new = renewed >= max(since, time.time() - LEASE_SECONDS)
-    return "" if is_new else f"the kubelet has not renewed it since {answer.stdout}"
+    return "" if is_new else f"the kubelet has not renewed it since {result.stdout}"
 
 
 def haproxy(disk: Disk) -> str:
-    """haproxy leads to a ready API server on every address in its configuration."""
+    """haproxy forwards to a ready API server on every address in its configuration."""
     binds = balancer_files.read(disk)["binds"]
     if not binds:
-        return "it has no frontend of this collection"
+        return "its configuration has no frontend written by this collection"
     addresses = (join_host_port(_local(bind.rpartition(":")[0]), bind.rpartition(":")[2]) for bind in binds)
     return next(filter(None, map(api_ready, addresses)), "")
 

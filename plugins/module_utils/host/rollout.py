@@ -20,7 +20,7 @@ from .probes import Probe
 
 INTERVAL = 1.0
 BASELINE_ATTEMPTS = 2
-"""A probe may meet an endpoint that has just gone, or the kubelet that removes its sandbox."""
+"""A probe may hit an endpoint that was just removed, or the kubelet may remove its sandbox."""
 
 
 def failures(probes: Sequence[Probe]) -> dict[str, str]:
@@ -59,7 +59,7 @@ class Change:
 
 @dataclass(frozen=True)
 class Rollout:
-    """`peers`: for the name of a probe, the same probe of the other hosts with this job. `timeout` is in seconds."""
+    """`peers`: for the name of a probe, the same probe for the other hosts with that role. `timeout` is in seconds."""
 
     probes: Sequence[Probe]
     peers: Mapping[str, Sequence[Callable[[], str]]]
@@ -68,11 +68,11 @@ class Rollout:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
-    def baseline(self, owed: Collection[str] = ()) -> Baseline:
-        """Run the probes before a change. `owed` are those that passed before an earlier, unfinished change."""
+    def baseline(self, passed_earlier: Collection[str] = ()) -> Baseline:
+        """Run the probes before a change. `passed_earlier` are those that passed before an earlier, unfinished change."""
         failed = failures(self.probes)
         passing = [probe for probe in self.probes if probe.name not in failed]
-        return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in owed])
+        return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in passed_earlier])
 
     def run(self, change: Change, baseline: Baseline | None = None) -> list[str]:
         """Make the change and return warnings. After a QuorumError the host is as before, unless it says otherwise."""
@@ -96,8 +96,8 @@ class Rollout:
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"this host has the last healthy {name}, so it was not changed. The others, {error.seen}",
-                    "bring another one back, or take it out of the inventory, and run again",
+                    f"this host has the last healthy {name}, so it was not changed. The others still fail {error.seen}",
+                    "repair another one, or remove it from the inventory, and run again",
                 ) from error
 
     def _without_peer(self, name: str) -> str:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a host records about changes of its configuration, so that a later run can finish, undo or recognise them."""
+"""Records configuration changes on a host, so that a later run can finish, roll back or recognize them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..host import files
 
-# Outside the directory of manifests, where the kubelet would run a copy. reset.yml empties kubeadm's directory.
+# Outside the static pod directory, where the kubelet would run a copy. reset.yml empties kubeadm's directory.
 PREVIOUS = f"{paths.KUBEADM_SCRATCH}/quorum-previous"
 APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
 
@@ -26,7 +26,7 @@ class Journal:
         self._disk = disk
 
     def unverified(self) -> list[str]:
-        """The parts whose change has begun, and was neither verified nor rolled back."""
+        """The parts whose change was started but neither verified nor rolled back."""
         return [name for name in self._disk.names(PREVIOUS) if not name.startswith(".")]
 
     def begin(self, part: str, previous: str) -> None:

@@ -7,17 +7,27 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from typing import TypedDict
 
 from ..api import canary, rollout
 from ..api.kubectl import Kubectl
+from ..api.schema import Strategy, WorkloadSpec
 from ..core.errors import QuorumError
-from ..core.module import Json
 from .drift import PROXY_MAP
 from .journal import Journal
 
 NAMESPACE, NAME = "kube-system", "kube-proxy"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+
+
+class Previous(TypedDict, total=False):
+    """What the journal stores of the ConfigMap and the DaemonSet."""
+
+    data: dict[str, str]
+    restarted_at: str | None
+    min_ready: int | None
+    strategy: Strategy | None
 
 
 class KubeProxy:
@@ -37,14 +47,15 @@ class KubeProxy:
         self._sleep = sleep
         self._clock = clock
 
-    def change(self, data: Json) -> None:
+    def change(self, data: Mapping[str, str]) -> None:
         """Give the ConfigMap this data and restart the pods. After a failure both are as before."""
-        config_map, daemon_set = (self._kubectl.get(kind, NAME, NAMESPACE) for kind in ("configmap", "daemonset"))
+        config_map = self._kubectl.config_map(NAME, NAMESPACE)
+        daemon_set = self._kubectl.workload("daemonset", NAME, NAMESPACE)
         if daemon_set is None:  # no pod reads it
             self._set_data(data)
             return
         spec = daemon_set["spec"]
-        previous = {
+        previous: Previous = {
             "data": (config_map or {}).get("data") or {},
             "restarted_at": (spec["template"]["metadata"].get("annotations") or {}).get(RESTARTED_AT),
             "min_ready": spec.get("minReadySeconds"),
@@ -61,8 +72,8 @@ class KubeProxy:
             try:
                 self.roll_back()
             except QuorumError as second:
-                seen = f"{error.seen}; the rollback failed too: {second.seen}"
-                raise QuorumError("E2579", seen, "run cluster.yml again, which repeats the rollback") from error
+                message = f"{error.seen}; the rollback failed too: {second.seen}"
+                raise QuorumError("E2579", message, "run cluster.yml again, which repeats the rollback") from error
             fix = "the previous configuration was restored and kube-proxy runs again; correct the setting and run again"
             raise QuorumError(error.code, error.seen, fix) from error
         self._finish()
@@ -76,17 +87,18 @@ class KubeProxy:
         self._roll_out(previous["data"], previous["restarted_at"])
         self._finish()
 
-    def _roll_out(self, data: Json, restarted_at: str | None) -> None:
+    def _roll_out(self, data: Mapping[str, str], restarted_at: str | None) -> None:
         previous = self._previous()
         # kube-proxy has no readiness probe. Otherwise a pod that crashes counts as available, and the next one goes.
-        pace = {"minReadySeconds": max(previous["min_ready"] or 0, canary.MIN_READY_SECONDS)}
-        strategy = {"updateStrategy": previous["strategy"]} if previous.get("strategy") else {}
-        self._write(data, restarted_at, {**pace, **strategy})
+        pace: WorkloadSpec = {"minReadySeconds": max(previous["min_ready"] or 0, canary.MIN_READY_SECONDS)}
+        if strategy := previous.get("strategy"):
+            pace["updateStrategy"] = strategy
+        self._write(data, restarted_at, pace)
         rollout.await_rollout(
             self._kubectl, rollout.DAEMON_SET, NAMESPACE, NAME, self._timeout, clock=self._clock, sleep=self._sleep
         )
 
-    def _write(self, data: Json, restarted_at: str | None, pace: Json) -> None:
+    def _write(self, data: Mapping[str, str], restarted_at: str | None, pace: WorkloadSpec) -> None:
         self._set_data(data)
         self._patch({**pace, "template": {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}})
 
@@ -94,12 +106,12 @@ class KubeProxy:
         self._patch({"minReadySeconds": self._previous()["min_ready"]})
         self._journal.end(PROXY_MAP)
 
-    def _previous(self) -> Json:
-        previous: Json = json.loads(self._journal.previous(PROXY_MAP))
+    def _previous(self) -> Previous:
+        previous: Previous = json.loads(self._journal.previous(PROXY_MAP))
         return previous
 
-    def _set_data(self, data: Json) -> None:
+    def _set_data(self, data: Mapping[str, str]) -> None:
         self._kubectl.patch("configmap", NAME, {"data": data}, NAMESPACE, "merge")
 
-    def _patch(self, spec: Json) -> None:
+    def _patch(self, spec: Mapping[str, object]) -> None:
         self._kubectl.patch("daemonset", NAME, {"spec": spec}, NAMESPACE, "merge")

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Lets control planes that join at the same time add their members of etcd one after the other.
+"""Makes control planes that join in parallel add their etcd members one at a time.
 
-etcd takes one learner at a time, and kubeadm would ask until it is taken. But each refused request stays in etcd's log.
-If etcd 3.7 restarts before its next snapshot, it takes each for a peer, and calls these without end (applyConfChange in
-etcdserver/server.go). That costs two members half a processor each.
+etcd accepts one learner at a time, and kubeadm would retry until it is accepted. But each rejected request stays in the
+raft log. If etcd 3.7 restarts before its next snapshot, it treats each as a peer and dials it forever (applyConfChange
+in etcdserver/server.go). That costs two members half a CPU each.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..core.errors import QuorumError
 from ..etcd import client as etcd_client
 
-#: Parts of kubeadm's phase control-plane-prepare that need no turn. They make the certificate with which etcd is asked.
-#: The join uses their files.
+#: Subphases of kubeadm's control-plane-prepare that run before the wait. They create the client certificate for
+#: querying etcd, and the join reuses their files.
 EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
 TURN_SECONDS = 300.0
 POLL_SECONDS = 0.25
@@ -30,23 +30,23 @@ def wait_for(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> None:
-    """Wait until the members at these addresses vote. QuorumError if one does not in time.
+    """Wait until the members at these addresses are voting members. Raises QuorumError on a timeout.
 
-    The first of them is asked, because a new member often answers only 7 s after it began to vote. kubeadm uses this
-    time, and then waits for its answer before it adds the next one (its phase check-etcd).
+    The first address is queried, because a new member often responds only 7 s after its promotion. kubeadm works during
+    that time, and its phase check-etcd waits for the response before it adds the next member.
     """
     for address in addresses:
         deadline = clock() + TURN_SECONDS
         while not _votes(gateway, addresses[0], address):
             if clock() >= deadline:
-                wrong = f"this host has not joined, because etcd on {address} does not vote after {TURN_SECONDS:g} s"
-                raise QuorumError("E2125", wrong, "correct what the run says of that control plane, and run again")
+                message = f"this host did not join: etcd on {address} is not a voting member after {TURN_SECONDS:g} s"
+                raise QuorumError("E2125", message, "fix the error reported for that control plane and run again")
             sleep(POLL_SECONDS)
 
 
-def _votes(gateway: etcd_client.Gateway, asked: str, address: str) -> bool:
+def _votes(gateway: etcd_client.Gateway, queried: str, address: str) -> bool:
     try:
-        members = etcd_client.read_members(gateway, etcd_client_url(asked))
+        members = etcd_client.read_members(gateway, etcd_client_url(queried))
     except QuorumError:
         return False
     return any(etcd_peer_url(address) in one.peer_urls and not one.learner for one in members)

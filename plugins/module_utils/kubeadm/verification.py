@@ -9,19 +9,20 @@ import contextlib
 import http.client
 import json
 import re
-from collections.abc import Callable, Sequence
-from datetime import datetime, timezone
+from collections.abc import Callable
+from typing import cast
 
 from ..api import heartbeats, nodes
 from ..api.kubectl import Kubectl
+from ..api.schema import Pod
 from ..core import last_words, paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Runner
 from ..core.waiter import wait_until
-from ..host import services
+from ..host import probes, services
 from . import crashes, disk_facts, drift, kubelet, static_pods
+from .static_pods import CriContainer
 
 KUBELET_UNIT = "kubelet.service"
 # A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
@@ -43,12 +44,6 @@ def is_crash_loop(restarts: int, exit_code: int, reason: str) -> bool:
     return restarts >= (TRANSIENT_RESTARTS if transient else 1)
 
 
-def renewed_at(lease: Json | None) -> float:
-    """When a node's lease was renewed, in epoch seconds of that node's clock; 0 if it never was."""
-    text = ((lease or {}).get("spec") or {}).get("renewTime")
-    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%fZ").replace(tzinfo=timezone.utc).timestamp() if text else 0.0
-
-
 class Verifier:
     """Observes this host. Its methods raise E2574 after a crash and E2572 after `timeout` seconds."""
 
@@ -66,10 +61,10 @@ class Verifier:
         """Wait until a component serves with its manifest. Containers that are older than the file do not count."""
         text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
         if not text:
-            raise QuorumError("E2572", f"the manifest of the component {name} is empty", FIX)
-        (manifest,) = self._kubectl.yaml_to_json([text])
+            raise QuorumError("E2572", f"the manifest of {name} is empty", FIX)
+        manifest = cast("Pod", self._kubectl.yaml_to_json([text])[0])
         try:
-            self._wait(lambda: self._pod_lacks(name, manifest, since), 0.5)
+            self._wait(lambda: self._pod_pending(name, manifest, since), 0.5)
         except QuorumError as error:
             container = self._container(name, since) if error.code == "E2572" else None
             logged = self._exit(container)[1] if container else ""
@@ -80,19 +75,19 @@ class Verifier:
     def node_is_ready(self) -> bool:
         """Whether the API reports this node as Ready."""
         with contextlib.suppress(QuorumError):
-            node = self._kubectl.get("node", disk_facts.read(self._disk).node_name)
-            return bool(node and nodes.summary(node)["ready"])
+            node = self._kubectl.node(disk_facts.read(self._disk).node_name)
+            return bool(node and nodes.is_ready(node))
         return False
 
     def kubelet(self, ready: bool) -> None:
-        """Wait until the running kubelet is healthy and has renewed the node's lease; with `ready`, also for that."""
+        """Wait until the running kubelet is healthy and has renewed the node's Lease; with `ready`, also Ready."""
         self._sleep(KUBELET_SETTLE_SECONDS)
-        self._wait(lambda: self._kubelet_lacks(ready), 1.0)
+        self._wait(lambda: self._kubelet_pending(ready), 1.0)
 
-    def _wait(self, lacks: Callable[[], list[str]], interval: float) -> None:
-        wait_until(lacks, list, self._timeout, "E2572", FIX, interval, self._clock, self._sleep)
+    def _wait(self, pending: Callable[[], list[str]], interval: float) -> None:
+        wait_until(pending, list, self._timeout, "E2572", FIX, interval, self._clock, self._sleep)
 
-    def _pod_lacks(self, name: str, manifest: Json, since: float) -> list[str]:
+    def _pod_pending(self, name: str, manifest: Pod, since: float) -> list[str]:
         container = self._container(name, since)
         state = container.get("state") if container else ""
         if container and state == "CONTAINER_EXITED":
@@ -106,15 +101,15 @@ class Verifier:
             serves = state == "CONTAINER_RUNNING" and kubelet.answers(manifest, name)
             return [] if serves else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
 
-    def _container(self, name: str, since: float) -> Json | None:
+    def _container(self, name: str, since: float) -> CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
         listed = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
-        found: Sequence[Json] = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
+        found = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
         newest = max(found, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
-    def _exit(self, container: Json) -> tuple[int, str]:
-        """A container's exit code, and the most telling line of its log, else the runtime's message."""
+    def _exit(self, container: CriContainer) -> tuple[int, str]:
+        """A container's exit code, and the most relevant line of its log, else the runtime's message."""
         shown = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
         try:
             status = json.loads(shown.stdout)["status"]
@@ -123,7 +118,7 @@ class Verifier:
         logged = last_words.of(crashes.log_lines(self._disk.tail(str(status.get("logPath") or ""))))
         return int(status.get("exitCode") or 0), logged or last_words.plain(str(status.get("message") or ""))
 
-    def _kubelet_lacks(self, ready: bool) -> list[str]:
+    def _kubelet_pending(self, ready: bool) -> list[str]:
         shown = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
         if {"SubState=auto-restart", "SubState=failed"}.intersection(shown.split()):
             raise QuorumError("E2574", f"the kubelet crashed: {services.last_said(self._runner, 'kubelet')}", FIX)
@@ -134,7 +129,7 @@ class Verifier:
         try:
             lease = self._kubectl.get("lease", disk_facts.read(self._disk).node_name, heartbeats.NAMESPACE)
         except QuorumError as error:
-            return [f"the node's lease cannot be read: {error.seen}"]
-        if not started_at or renewed_at(lease) <= started_at:
-            return ["the kubelet has not renewed the node's lease since it started"]
+            return [f"the node's Lease cannot be read: {error.seen}"]
+        if not started_at or probes.parse_renew_time((lease or {}).get("spec", {}).get("renewTime", "")) <= started_at:
+            return ["the kubelet has not renewed the node's Lease since it started"]
         return ["the node is NotReady"] if ready and not self.node_is_ready() else []

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which hosts take part in a rollout of host settings, in which order, and what shows that each still works; pure."""
+"""Which hosts take part in a rollout of host settings, in which order, and which probes verify each of them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..kubeadm.host_state import COMPLETE
 from .facts import Facts, strings
 
 WORKER, SERVER = "worker", "server"
-# kubeadm's places of the Services `kubernetes` and `kube-dns` in the service CIDR, and their ports.
+# kubeadm's offsets of the Services `kubernetes` and `kube-dns` in the service CIDR, and their ports.
 _SERVICES = ((1, 443), (10, 53))
 
 
@@ -56,7 +56,7 @@ class Rollout:
         return host in self.moving or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
 
     def order(self) -> list[str]:
-        """Workers, load balancers, control planes. The holder of the virtual IP is the last of its kind."""
+        """Workers, load balancers, control planes. The holder of the virtual IP is the last of its group."""
         hosts = [host for host in self.inventory.hosts if self.in_service(host)]
         return sorted(
             hosts,
@@ -97,15 +97,15 @@ class Rollout:
     def _services(self) -> list[str]:
         networks = parse_networks(self.inventory.text("kube_service_subnet"))[:1]
         return [
-            join_host_port(str(network[place]), port)
+            join_host_port(str(network[offset]), port)
             for network in networks
-            for place, port in _SERVICES
-            if place < network.num_addresses
+            for offset, port in _SERVICES
+            if offset < network.num_addresses
         ]
 
     @cached_property
     def _api_servers(self) -> dict[str, str]:
-        """Those that clients count on. One that the run did not reach is among them; one that joins is not."""
+        """The API servers that clients rely on: unreachable ones count, joining ones do not."""
         port = self.inventory.number("kube_api_port")
         return {
             host: join_host_port(self.addresses[host], port)

@@ -1,6 +1,6 @@
 # If static pods restart, the other control planes must be healthy, and load balancers send no requests here meanwhile.
 ---
-# Before the gates of leave.yml, which a component that crashes since then would never pass.
+# Before the gates of leave.yml, which a component that the interrupted change broke would never pass.
 - name: Change | Verify an interrupted change, or roll it back
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
@@ -8,15 +8,15 @@
     timeout: "{{ control_plane_gate_timeout }}"
   when: "'unverified' in __control_plane_changes"
 
-- name: Change | Take it out of service
+- name: Change | Take the control plane out of service
   ansible.builtin.include_tasks: leave.yml
   vars:
     __control_plane_may_repair: true
   when: control_plane_restarts | bool
 
-- name: Change | Change it
+- name: Change | Reconfigure the control plane
   block:
-    - name: Change | Let kubeadm write what differs
+    - name: Change | Apply the changed settings
       quorum.kubernetes.kubeadm_config:
         documents: "{{ control_plane_documents }}"
         kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
@@ -31,6 +31,6 @@
         nodes_ready: ["{{ control_plane_node_name }}"]
         timeout: "{{ control_plane_gate_timeout }}"
   always:
-    - name: Change | Put it back into service
+    - name: Change | Put the control plane back into service
       ansible.builtin.include_tasks: come_back.yml
       when: control_plane_restarts | bool

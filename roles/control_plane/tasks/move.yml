@@ -1,5 +1,5 @@
 ---
-- name: Move | Let the kubeconfigs of this control plane name the endpoint
+- name: Move | Point this control plane's kubeconfigs at the endpoint
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
     part: kubeconfigs

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import service_path
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import tcp
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_transaction import content, settle
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, KilledError, daemon_set
 
@@ -21,7 +21,7 @@ def cni(image):
 @pytest.fixture
 def cluster(monkeypatch):
     made = Cluster(*cni("v1"))
-    monkeypatch.setattr(service_path, "unreached", made.connect)
+    monkeypatch.setattr(tcp, "connect", made.connect)
     return made
 
 
@@ -58,7 +58,7 @@ def test_a_good_change_leaves_no_probe_pod(cluster):
 
 
 def test_a_network_that_was_unreachable_before_does_not_block_a_change(cluster, monkeypatch):
-    monkeypatch.setattr(service_path, "unreached", lambda *_address: "timed out")
+    monkeypatch.setattr(tcp, "connect", lambda *_address: "timed out")
     settle(cluster, cni("v2"))
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
 

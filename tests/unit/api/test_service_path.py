@@ -36,13 +36,15 @@ def examine(
     monkeypatch: pytest.MonkeyPatch,
     *objects: Json,
     closed: str = "",
-    said: str = "refused",
+    said: str = "connection refused",
     dns: str = "",
     name: str = "shop/web",
     runner: FakeRunner | None = None,
 ) -> Json:
     """Go to the service through a network where one address does not answer."""
-    monkeypatch.setattr(service_path, "unreached", lambda address, port: said if f"{address}:{port}" == closed else "")
+    monkeypatch.setattr(
+        service_path.tcp, "connect", lambda address, port: said if f"{address}:{port}" == closed else ""
+    )
     monkeypatch.setattr(service_path.dns, "unanswered", lambda _server, _name: dns)
     runner = runner or FakeRunner()
     runner.on(f"kubectl get {service_path.KINDS}", Result(0, json.dumps({"items": objects})))
@@ -74,7 +76,7 @@ def test_a_service_without_pods_of_its_own(monkeypatch: pytest.MonkeyPatch) -> N
 
 def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
     wanted = service(type="LoadBalancer")
-    assert "inside the cluster, and nothing gives it" in str(examine(monkeypatch, wanted, pod("a"))["wrong"])
+    assert "external IP is pending" in str(examine(monkeypatch, wanted, pod("a"))["wrong"])
     wanted["status"] = {"loadBalancer": {"ingress": [{"ip": "192.0.2.7"}]}}
     assert examine(monkeypatch, wanted, pod("a"))["way"]
 
@@ -82,30 +84,30 @@ def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize(
     ("objects", "options", "wrong"),
     [
-        ([service(selector=None)], {}, "it selects no pods, and nobody has given it other endpoints"),
+        ([service(selector=None)], {}, "no selector and no endpoints"),
         (
             [service(selector=None, externalName="db.example.com")],
             {"dns": "no such name"},
-            "the cluster's DNS does not find db.example.com: no such name",
+            "db.example.com: no such name",
         ),
-        ([], {"name": "a/shop/web"}, "this cannot be the name of a service"),
-        ([service()], {"name": "shop/wep"}, "there is no such service; there is web"),
-        ([service()], {"name": "shop/cart"}, "there is no such service; there is store/cart"),
-        ([], {}, "there is no such service; the namespace shop has none"),
+        ([], {"name": "a/shop/web"}, "not a valid Service name"),
+        ([service()], {"name": "shop/wep"}, "did you mean web?"),
+        ([service()], {"name": "shop/cart"}, "store/cart"),
+        ([], {}, "shop has no Services"),
         (
             [service(), pod("a", label="wep")],
             {},
-            "no pod has the labels that it selects, app=web; pods there have app=wep",
+            "app=web; pods in the namespace have app=wep",
         ),
         (
             [service(), pod("a", phase="Failed")],
             {},
-            "no pod has the labels that it selects, app=web; pods there have app=web",
+            "app=web; pods in the namespace have app=web",
         ),
         (
             [service(ports=[{"port": 80, "targetPort": "web"}]), pod("a")],
             {},
-            "no container has a port with the name web; there is http (8080)",
+            "named web; named ports: http (8080)",
         ),
         (
             [service(ports=[{"port": 80}]), pod("a")],
@@ -115,14 +117,14 @@ def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
         (
             [service(), pod("a")],
             {"closed": "10.244.1.1:8080", "said": "no answer"},
-            "its pod a does not answer on port 8080",
+            "pod a is unreachable on port 8080",
         ),
         (
             [service(), pod("a")],
             {"closed": "10.96.0.9:80"},
-            "its pods answer, and its address 10.96.0.9:80 does not: refused",
+            "cluster IP 10.96.0.9:80",
         ),
-        ([service(), pod("a")], {"dns": "no answer"}, "DNS does not find web.shop.svc.cluster.local: no answer"),
+        ([service(), pod("a")], {"dns": "no answer"}, "web.shop.svc.cluster.local: no answer"),
     ],
 )
 def test_the_first_broken_link(
@@ -137,8 +139,8 @@ def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch
     refused = [{"pod": "shop/web", "said": "exceeded quota: small"}]
     monkeypatch.setattr(service_path.pods, "refused", lambda *_unused: refused)
     found = examine(monkeypatch, service())
-    assert str(found["wrong"]).endswith("app=web; the API server takes no pod of shop/web: exceeded quota: small")
-    assert str(found["fix"]).startswith("change what the API server refuses")
+    assert str(found["wrong"]).endswith("shop/web: exceeded quota: small")
+    assert "API server" in str(found["fix"])
 
 
 def test_a_policy_that_may_keep_clients_away_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -147,14 +149,14 @@ def test_a_policy_that_may_keep_clients_away_is_named(monkeypatch: pytest.Monkey
 
     policies = policy("others", app="db"), policy("all")
     found = examine(monkeypatch, service(), pod("a"), *policies, closed="10.244.1.1:8080", said="no answer")
-    assert "the NetworkPolicy all lets" in str(found["fix"])
+    assert "NetworkPolicy all " in str(found["fix"])
 
 
-def test_a_pod_that_is_not_ready_has_its_last_words(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_pod_that_is_not_ready_has_its_last_log_line(monkeypatch: pytest.MonkeyPatch) -> None:
     ended = {"name": "web", "ready": False, "lastState": {"terminated": {"exitCode": 3}}}
     runner = FakeRunner().on("kubectl logs --previous", Result(0, "starting\nfatal: no database\n"))
     found = examine(monkeypatch, service(), pod("a", ready=False, containerStatuses=[ended]), runner=runner)
-    assert found["wrong"] == "none of its 1 pods is ready: a: web ended with status 3: fatal: no database"
+    assert found["wrong"] == "none of its 1 pods is ready: a: container web exited with code 3: fatal: no database"
     assert found["nodes"] == ("w1",)
     said = {"reason": "Unhealthy", "message": "Readiness probe failed: status 500"}
     event = {"lastTimestamp": "1", "involvedObject": {"namespace": "shop", "name": "a"}, **said}

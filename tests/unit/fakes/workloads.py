@@ -116,8 +116,8 @@ class Cluster:
         return {pod["spec"]["nodeName"]: _image(pod) for pod in own}
 
     def connect(self, address: str, _port: int) -> str:
-        """What `service_path.unreached` says of a probe pod, whose address is the name of its node."""
-        return "timed out" if self.images().get(address) == "isolating" else "refused"
+        """What `tcp.connect` says of a probe pod, whose address is the name of its node."""
+        return "timed out" if self.images().get(address) == "isolating" else "connection refused"
 
     def _is_up(self, pod: Json) -> bool:
         return self.nodes[pod["spec"]["nodeName"]] == "True"

@@ -1,0 +1,21 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Probes a TCP port."""
+
+from __future__ import annotations
+
+import socket
+
+REFUSED = "connection refused"
+
+
+def connect(address: str, port: int, timeout: float = 2.0) -> str:
+    """Why no connection can be opened, "" if one can. REFUSED still shows that packets get there and back."""
+    try:
+        socket.create_connection((address, port), timeout=timeout).close()
+    except ConnectionRefusedError:
+        return REFUSED
+    except OSError as error:
+        return str(error)
+    return ""
