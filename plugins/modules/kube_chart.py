@@ -124,14 +124,14 @@ from ..module_utils.api import addons, apply, charts, objects
 from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.api.transaction import Transaction, exclusive
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import proxy
 
 REQUEST_SECONDS = 30
 
 
-def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -> Json:
+def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -> Result:
     """Apply what differs. Check mode caches nothing on the host."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": True, "diff": {"prepared": f"+ the objects of {params['url']}\n"}}

@@ -235,7 +235,7 @@ class Host:
     def try_kubelet(self, desired: Configuration) -> None:
         """Give the kubelet a configuration that the cluster has not stored yet, so that no other node can read it.
 
-        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker pending.
+        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker lacks.
         """
         scratch = self._disk.path(SCRATCH)
         elsewhere = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
@@ -411,7 +411,7 @@ class Host:
 
     def _missing_sans(self, desired: Configuration) -> list[str]:
         missing = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), desired)
-        return [f"the certificate that the API server presents pending the SAN {name}" for name in missing]
+        return [f"the certificate that the API server presents lacks the SAN {name}" for name in missing]
 
     def _restart_kubelet(self) -> None:
         run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)

@@ -75,7 +75,7 @@ class State:
 
     @property
     def observed(self) -> bool:
-        """Whether its controller has reasons the last change."""
+        """Whether its controller has observed the last change."""
         generation = self.workload["metadata"].get("generation", 0)
         return (self.workload.get("status") or {}).get("observedGeneration", 0) >= generation
 
@@ -151,7 +151,8 @@ def _is_finished(pod: Pod) -> bool:
 
 
 def _revision(item: Workload) -> int:
-    return int(item.get("revision") or (item["metadata"].get("annotations") or {}).get(_DEPLOYMENT_REVISION, 0))
+    annotations = item["metadata"].get("annotations") or {}
+    return item.get("revision") or int(annotations.get(_DEPLOYMENT_REVISION, "0"))
 
 
 def _node(pod: Pod) -> str:

@@ -15,9 +15,9 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
+from typing import TypedDict
 
 from ..core.errors import QuorumError
-from ..core.module import Result
 from . import apply, canary, journal, objects, rollout
 from .journal import Journal
 from .kubectl import Kubectl
@@ -26,6 +26,14 @@ from .schema import Workload, WorkloadSpec
 
 TIMEOUT_SECONDS = 300
 _PACE = ("minReadySeconds", "updateStrategy")
+
+
+class Outcome(TypedDict, total=False):
+    """A module's result. `applied` has kubectl's line for each object, and is absent if nothing was applied."""
+
+    changed: bool
+    diff: dict[str, str]
+    applied: list[str]
 
 
 @contextlib.contextmanager
@@ -62,13 +70,13 @@ class Transaction:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
-    def settle(self, text: str, check_mode: bool) -> Result:
+    def settle(self, text: str, check_mode: bool) -> Outcome:
         """Apply what differs, finish or roll back an interrupted change, and return a module's result."""
         interrupted = journal.load(self.kubectl, self.name)
         changes = apply.difference(self.kubectl, text)
         if interrupted:
             changes += "".join(f"~ finish the interrupted rollout of {one}\n" for one in interrupted.workloads)
-        result: Result = {"changed": bool(changes), "diff": {"prepared": changes}}
+        result = Outcome(changed=bool(changes), diff={"prepared": changes})
         if changes and not check_mode:
             result["applied"] = self._change(text, interrupted)
         return result

@@ -28,6 +28,7 @@ SANDBOX = "quorum-probe"
 API_SERVER, HAPROXY = "API server", "haproxy"
 # A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without that.
 LEASE_SECONDS = 40.0
+FORWARDING = {"IPv4": "/proc/sys/net/ipv4/ip_forward", "IPv6": "/proc/sys/net/ipv6/conf/all/forwarding"}
 _HOST_NETWORK = 2  # NamespaceMode NODE of the CRI
 
 
@@ -66,6 +67,10 @@ def _timeless(name: str, check: Callable[[], str], vital: bool = False) -> Probe
 def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]) -> list[Probe]:
     """The probes of this host, the cheapest first. `changed` are the paths that change."""
     found = []
+    # Before any sandbox, because the CNI plugin bridge turns forwarding on again and would hide the fault.
+    for family, path in FORWARDING.items() if rollout["node_name"] else ():
+        if disk.read(path).strip() == "1":
+            found.append(_timeless(f"{family} forwarding", partial(forwarding, disk, path)))
     if rollout["cri_socket"]:
         crictl = images.crictl(rollout["cri_socket"])
         found.append(_timeless("container runtime", partial(runtime, runner, crictl), vital=True))
@@ -85,6 +90,11 @@ def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]
     if rollout["node_name"]:
         found.append(Probe("node Lease", partial(lease, runner, rollout["node_name"]), True, LEASE_SECONDS))
     return found
+
+
+def forwarding(disk: Disk, path: str) -> str:
+    """The kernel forwards packets, without which pods reach nothing outside their node."""
+    return "" if disk.read(path).strip() == "1" else f"{path} is not 1"
 
 
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
@@ -130,7 +140,7 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
 
 
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
-    """The registry is reachable with the mirrors, proxy and credentials. The image is present, so only its manifest is fetched."""
+    """Mirrors, proxy and credentials work. The image is present, so only its manifest is fetched."""
     pulled = runner.run([*crictl, "pull", image], timeout=20)
     return "" if pulled.ok else last_words.plain(pulled.reason())
 

@@ -69,7 +69,7 @@ class Rollout:
     sleep: Callable[[float], None] = time.sleep
 
     def baseline(self, passed_earlier: Collection[str] = ()) -> Baseline:
-        """Run the probes before a change. `passed_earlier` are those that passed before an earlier, unfinished change."""
+        """Run the probes before a change. `passed_earlier` are those that passed before an unfinished change."""
         failed = failures(self.probes)
         passing = [probe for probe in self.probes if probe.name not in failed]
         return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in passed_earlier])

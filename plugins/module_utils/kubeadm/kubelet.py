@@ -4,7 +4,7 @@
 """Queries this host's kubelet, and compares its static pods with the running containers.
 
 After an upgrade to another minor version, the kubelet computes new UIDs for the same manifests. A few seconds after its
-start it therefore restarts every static pod. Until then everything looks healthy, and only the kubelet restarted the new
+start it therefore restarts every static pod. Until then everything looks healthy, and only the kubelet knows the new
 UIDs.
 
 The new pods start a few seconds before the old ones terminate, because the kubelet no longer tracks the old ones
@@ -54,7 +54,8 @@ def pods(disk: Disk) -> list[Pod]:
         text = response.read().decode(errors="replace")
     if response.status != 200:
         raise ValueError(f"status {response.status}: {text[:200]}")
-    return [pod for pod in json.loads(text).get("items") or [] if isinstance(pod, dict)]
+    items: list[Pod] = json.loads(text).get("items") or []
+    return [pod for pod in items if isinstance(pod, dict)]
 
 
 def unhealthy(disk: Disk) -> str:
@@ -104,7 +105,7 @@ class FirstStart:
 def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:
     """Why the static pod of a component does not run with these settings (see `pod_settings`) yet.
 
-    `kubelet_pods`: the kubelet's pods with their status. The restart count is useless: a restored manifest keeps its old one.
+    The restart count in a pod's status is no evidence: a restored manifest keeps its old one.
     """
     pod = next((one for one in kubelet_pods if from_file(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
@@ -117,10 +118,10 @@ def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str])
 
 def answers(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = REQUEST_SECONDS) -> bool:
     """Whether a container passes its own probe. The kubelet may run it only 10 to 20 s later."""
-    container: Container = next((one for one in pod["spec"]["containers"] if one.get("name") == name), {})
+    container = next((one for one in pod["spec"]["containers"] if one.get("name") == name), Container())
     probe = (container.get("readinessProbe") or container.get("livenessProbe") or {}).get("httpGet") or {}
-    ports = {one.get("name"): one.get("containerPort") for one in container.get("ports") or []}
-    host, port = probe.get("host") or address, ports.get(probe.get("port"), probe.get("port"))
+    named = (one.get("containerPort") for one in container.get("ports") or [] if one.get("name") == probe.get("port"))
+    host, port = probe.get("host") or address, probe.get("port") and next(named, probe.get("port"))
     if not port:
         return False
     connection = http.client.HTTPConnection(host, int(port), timeout=timeout)
@@ -137,8 +138,8 @@ def answers(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = RE
 def unsettled(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer], manifests: Sequence[str]) -> list[str]:
     """Why the running containers do not match the kubelet's static pods yet.
 
-    `kubelet_pods`: the kubelet's pods. `containers`: the running containers from crictl. `manifests`: components with a
-    manifest on this host. A kubelet that has just started may not have read them yet.
+    `containers` are the running containers from crictl, and `manifests` the components with a manifest on this
+    host. A kubelet that has just started may not have read them yet.
     """
     running = {(_label(one, "uid"), _name(one)) for one in containers}
     static = [(pod["metadata"].get("uid"), name) for pod in kubelet_pods if from_file(pod) for name in _containers(pod)]
@@ -180,7 +181,7 @@ def _has_exited(pod: Pod, name: str) -> bool:
 
 def _status(pod: Pod, name: str) -> ContainerStatus:
     statuses = (pod.get("status") or {}).get("containerStatuses") or []
-    return next((one for one in statuses if one.get("name") == name), {})
+    return next((one for one in statuses if one.get("name") == name), ContainerStatus())
 
 
 def _label(container: CriContainer, key: str) -> str | None:

@@ -73,3 +73,15 @@ def test_the_registry_is_only_probed_if_containerd_changes(tmp_path, path, pulls
 def test_a_runtime_that_forgot_all_pods_fails_even_if_it_has_new_ones():
     runner, before = FakeRunner().on("pods", *(Result(0, ids) for ids in ("a b", "b c", "c d", "a"))), set()
     assert [bool(probes.keeps_pods(runner, ["crictl"], before)) for _call in range(4)] == [False, False, True, False]
+
+
+def test_forwarding_is_probed_before_a_sandbox_can_turn_it_on_again(tmp_path):
+    sysctl = tmp_path / "proc/sys/net/ipv4/ip_forward"
+    sysctl.parent.mkdir(parents=True)
+    sysctl.write_text("1\n")
+    options = {"cri_socket": "unix:///cri", "node_name": "w1", "services": []}
+    options |= dict.fromkeys(("image", "load_balancer", "api_server"), "")
+    first = probes.of_host(FakeRunner(), Disk(str(tmp_path)), options, [])[0]
+    assert (first.name, first.run(0)) == ("IPv4 forwarding", "")
+    sysctl.write_text("0\n")
+    assert "ip_forward" in first.run(0)
