@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kube_containerd_config: what stops containerd 2 or its CRI plugin, and what containerd ignores with a log line.
+"""kube_containerd_config: settings that stop containerd 2 or its CRI plugin, and settings that it ignores.
 
 The keys are those of cmd/containerd/server/config and internal/cri/config in containerd 2.0 to 2.4. An unknown key is a
 warning, because a later release may have it. Values are not shown: this variable can hold registry credentials.
@@ -33,7 +33,7 @@ _AUTH = "username password auth identitytoken"
 _REGISTRY: Path = ("plugins", _IMAGES, "registry")
 _RUNTIMES: Path = ("plugins", _RUNTIME, "containerd", "runtimes")
 
-# The keys of each table, with the kind of their value: one of inventory/accepted.py, [] for a list, {} for a table.
+# The keys of each table, with their type: a kind from inventory/accepted.py, [] for a list, {} for a table.
 _TABLES: dict[Path, str] = {
     (): """version:int root state temp plugin_dir oom_score:int imports:[] disabled_plugins:[] required_plugins:[]
         grpc:{} ttrpc:{} debug:{} metrics:{} cgroup:{} plugins:{} proxy_plugins:{} timeouts:{} stream_processors:{}""",
@@ -62,10 +62,10 @@ _TABLES: dict[Path, str] = {
         stream_idle_timeout:duration x509_key_pair_streaming:{}""",
 }
 _KEYS = {path: dict(word.partition(":")[::2] for word in words.split()) for path, words in _TABLES.items()}
-_INSTEAD = {
+_REPLACEMENTS = {
     "mirrors": "use kube_registry_mirrors",
     "sandbox_image": "use kube_sandbox_image",
-    "systemd_cgroup": "drop it: runc uses the systemd cgroup driver already",
+    "systemd_cgroup": "delete it: runc uses the systemd cgroup driver already",
     "tls": f"add the CA to the host's trust store, or put it into {_REGISTRIES}/REGISTRY/ or its hosts.toml",
 }
 
@@ -94,14 +94,14 @@ def _keys(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Probl
             yield from _keys(value, here, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
         elif key not in known:
             yield from _misplaced(here, value, known)
-        elif value is not None and (wanted := _other_type(known[key], value)):
+        elif value is not None and (wanted := _expected_type(known[key], value)):
             yield _Problem(_FATAL, here, f"must be {wanted}, or containerd would not load it", "correct its type")
         else:
             yield from _keys(value, here, (*pattern, key))
 
 
-def _other_type(kind: str, value: object) -> str:
-    """The name of the kind, if the value is not of it."""
+def _expected_type(kind: str, value: object) -> str:
+    """The name of the expected type if the value has another type, otherwise ""."""
     if kind == "[]":
         return "" if isinstance(value, list) else "a list"
     if kind == "{}":
@@ -112,32 +112,32 @@ def _other_type(kind: str, value: object) -> str:
 
 
 def _misplaced(path: Path, value: object, siblings: Mapping[str, str]) -> Iterator[_Problem]:
-    """Where a key belongs that its table does not have."""
+    """Report a key that is unknown in its table, and suggest where it belongs."""
     key, is_old = path[-1], path[:2] == ("plugins", _SERVER)
     if is_old and key in ("containerd", "registry") and _table(value):  # these were split up
         for inner, item in _table(value).items():
             yield from _misplaced((*path, inner), item, {})
         return
-    homes = [(*table, key) for table, keys in _KEYS.items() if key in keys]
-    homes += [("plugins", key)] if key.startswith("io.containerd.") else []
+    locations = [(*table, key) for table, keys in _KEYS.items() if key in keys]
+    locations += [("plugins", key)] if key.startswith("io.containerd.") else []
     similar = closest(key, siblings)
-    fix = f"move it to {_toml(homes[0])}" if homes else f"rename it {similar}" if similar else "drop it"
-    wrong = "is in the table of containerd 1, which containerd 2 may ignore" if is_old else "is ignored by containerd"
-    yield _Problem(_IGNORED, path, wrong, _INSTEAD.get(key, fix))
+    fix = f"move it to {_toml(locations[0])}" if locations else f"rename it {similar}" if similar else "delete it"
+    wrong = "is in a containerd 1 table that containerd 2 may ignore" if is_old else "is ignored by containerd"
+    yield _Problem(_IGNORED, path, wrong, _REPLACEMENTS.get(key, fix))
 
 
 def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
-    """containerd loads the file, and serves the CRI where the kubelet looks for it."""
+    """containerd loads the file, and serves the CRI on the socket that the kubelet uses."""
     version = config.get("version")
     if isinstance(version, int) and version > _NEWEST_FORMAT:
-        yield _Problem(_FATAL, ("version",), "is a format that containerd does not read", "leave version out")
+        yield _Problem(_FATAL, ("version",), "is not a config version that containerd supports", "leave version out")
     for key in ("disabled_plugins", "required_plugins"):
         names = config.get(key)
         for name in map(str, names if isinstance(names, list) else ()):
             if key == "disabled_plugins" and name in ("cri", _SERVER, _IMAGES, _RUNTIME):
-                yield _Problem(_FATAL, (key,), f"has {name}, and the kubelet needs the CRI", "take it off the list")
+                yield _Problem(_FATAL, (key,), f"lists {name}, but the kubelet needs the CRI", "delete this entry")
             elif "." not in name:
-                wrong = f"has {name}, which is not a plugin ID: containerd would not start"
+                wrong = f"lists {name}, which is not a plugin ID: containerd would not start"
                 yield _Problem(_FATAL, (key,), wrong, "use TYPE.ID as `ctr plugins ls` prints them")
     for name in _table(config.get("plugins")):
         if name.count(".") < 3:
@@ -146,7 +146,7 @@ def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
     socket = socket_path(CRI_SOCKET)
     for path in (("grpc", "address"), ("plugins", "io.containerd.server.v1.grpc", "address")):
         if socket_path(str(nested(config, *path) or socket)) != socket:
-            yield _Problem(_FATAL, path, f"is not {socket}, which the kubelet and kubeadm use", "drop it")
+            yield _Problem(_FATAL, path, f"is not {socket}, which the kubelet and kubeadm use", "delete it")
 
 
 def _registries(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Problem]:
@@ -154,10 +154,12 @@ def _registries(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Pr
     directories = str(registry.get("config_path", _REGISTRIES))
     if registry.get("mirrors") and directories:
         wrong = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
-        yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), wrong, _INSTEAD["mirrors"])
+        yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), wrong, _REPLACEMENTS["mirrors"])
     if has_mirrors and _REGISTRIES not in map(posixpath.normpath, directories.split(":")):
-        wrong = f"does not have {_REGISTRIES}, so kube_registry_mirrors has no effect"
-        yield _Problem(_IGNORED, (*_REGISTRY, "config_path"), wrong, "drop it, or add that directory with a colon")
+        wrong = f"does not include {_REGISTRIES}, so kube_registry_mirrors has no effect"
+        yield _Problem(
+            _IGNORED, (*_REGISTRY, "config_path"), wrong, "delete it, or append that directory after a colon"
+        )
 
 
 def _runtimes(config: Mapping[str, object]) -> Iterator[_Problem]:
@@ -170,14 +172,14 @@ def _runtimes(config: Mapping[str, object]) -> Iterator[_Problem]:
     for name, runtime in runtimes.items():
         driver = nested(_table(runtime), "options", "SystemdCgroup")
         if driver is False or (driver is None and name != "runc" and _table(runtime).get("runtime_type") == _RUNC):
-            wrong = "uses the cgroupfs driver, and the kubelet uses systemd"
+            wrong = "uses the cgroupfs driver, but the kubelet uses systemd"
             yield _Problem(_IGNORED, (*_RUNTIMES, name), wrong, "set SystemdCgroup: true in its options")
 
 
 def _network(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
     path = ("plugins", _RUNTIME, "cni", "conf_dir")
     if plugin not in ("manifests", "none") and posixpath.normpath(str(nested(config, *path) or _CNI)) != _CNI:
-        yield _Problem(_IGNORED, path, f"is not {_CNI}, where {plugin} puts its configuration", "drop it")
+        yield _Problem(_IGNORED, path, f"is not {_CNI}, where {plugin} puts its configuration", "delete it")
 
 
 def configuration(inventory: Inventory) -> Iterator[Finding]:

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The endpoint of the API, ports, the virtual address, and the names in the API server's certificate."""
+"""The API endpoint, ports, the virtual IP, and the SANs of the API server certificate."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 
-from ..core.addresses import join_host_port
+from ..core.addresses import ETCD_METRICS_PORT, ETCD_PORTS, join_host_port
 from ..inventory.model import Inventory, parse_address
 from ..inventory.values import show
 from ..inventory.variables import default_of
@@ -18,9 +18,7 @@ from .proposals import meant, write
 
 PORTS = ("kube_api_port", "kube_load_balancer_port", "kube_local_load_balancer_port")
 NODE_PORTS = {
-    2379: "etcd",
-    2380: "etcd",
-    2381: "etcd",
+    **dict.fromkeys((*ETCD_PORTS, ETCD_METRICS_PORT), "etcd"),
     8472: "flannel",
     10248: "the kubelet",
     10249: "kube-proxy",
@@ -29,11 +27,11 @@ NODE_PORTS = {
     10257: "the controller manager",
     10259: "the scheduler",
 }
-"""Default ports of Kubernetes' components on nodes."""
+"""Default ports of the Kubernetes components on a node."""
 
-_SERVICE_PORTS = range(30000, 32768)
+_NODE_PORT_RANGE = range(30000, 32768)
 _INTERFACE = re.compile(r"[^\s/'\"]{1,15}")
-_USUAL_PORTS = (6443, 8443, 7443, 9443)
+_COMMON_PORTS = (6443, 8443, 7443, 9443)
 
 
 def user_endpoint(inventory: Inventory) -> plan_endpoint.Endpoint | None:
@@ -48,12 +46,12 @@ def user_endpoint(inventory: Inventory) -> plan_endpoint.Endpoint | None:
 
 
 def syntax(inventory: Inventory) -> Iterator[Finding]:
-    """kube_api_endpoint is host:port with a name or an address."""
+    """kube_api_endpoint is host:port with a DNS name or an IP address."""
     text = inventory.text("kube_api_endpoint")
     if not text:
         return
-    found = _endpoint_meant(inventory, text)
-    fix = f"write '{found}'" if found else "write it as host:port, such as api.example.com:6443"
+    found = _corrected_endpoint(inventory, text)
+    fix = f"write '{found}'" if found else "use the form host:port, such as api.example.com:6443"
     try:
         host, _port = plan_endpoint.split_host_port(text)
     except plan_endpoint.BadPort as error:
@@ -62,11 +60,11 @@ def syntax(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "0401", "kube_api_endpoint", str(error), fix)
     else:
         if not is_host(host):
-            yield about(inventory, "0401", "kube_api_endpoint", "has a host that is neither address nor DNS name", fix)
+            yield about(inventory, "0401", "kube_api_endpoint", "has no valid IP address or DNS name", fix)
 
 
-def _endpoint_meant(inventory: Inventory, text: str) -> str:
-    """The endpoint that a text with a scheme, a mask or no port was meant to be, "" if that is not clear."""
+def _corrected_endpoint(inventory: Inventory, text: str) -> str:
+    """The intended endpoint for a value with a scheme, a netmask or no port; "" if it cannot be guessed."""
     found = re.search(r":([0-9]{3,5})(/.*)?[\s'\"]*$", text)
     port = found[1] if found and int(found[1]) <= 65535 else str(inventory.number("kube_api_port"))
     hosts = (meant(part, is_host) for part in (text[: found.start()] if found else text, text))
@@ -74,33 +72,33 @@ def _endpoint_meant(inventory: Inventory, text: str) -> str:
 
 
 def ports(inventory: Inventory) -> Iterator[Finding]:
-    """Ports are 1-65535 and no component of Kubernetes uses them."""
+    """Ports are 1-65535 and do not collide with a Kubernetes component."""
     kind = plan_endpoint.kind_of(inventory)
     for name in PORTS:
         port = inventory.number(name)
         if not 1 <= port <= 65535:
-            fix = f"write a port, such as {free_port(inventory, name)}"
-            yield about(inventory, "0403", name, "is not a port: a port must be 1-65535", fix)
+            fix = f"use a port such as {free_port(inventory, name)}"
+            yield about(inventory, "0403", name, "is not a valid port (1-65535)", fix)
         elif not _listens_on_nodes(inventory, name, kind):
             continue
         elif port in NODE_PORTS:
-            wrong = f"is the port of {NODE_PORTS[port]} on nodes"
+            wrong = f"is already used by {NODE_PORTS[port]} on nodes"
             fix = f"choose another port, such as {free_port(inventory, name)}"
             yield about(inventory, "0415", name, wrong, fix)
-        elif port in _SERVICE_PORTS:
-            wrong = "lies in 30000-32767, from which Kubernetes gives ports to services"
-            fix = f"choose a port outside, such as {free_port(inventory, name)}"
+        elif port in _NODE_PORT_RANGE:
+            wrong = "is in the NodePort range 30000-32767"
+            fix = f"choose a port outside this range, such as {free_port(inventory, name)}"
             yield about(inventory, "0417", name, wrong, fix)
 
 
 def free_port(inventory: Inventory, name: str) -> int:
-    """A usual port for this variable that nothing else has on the same hosts."""
+    """A commonly used port for this variable that is still free on the same hosts."""
     on_control_planes = ["kube_api_port", "kube_local_load_balancer_port"]
     if any(map(inventory.is_control_plane, inventory.load_balancers)):
         on_control_planes = ["kube_api_port", "kube_load_balancer_port"]
     others = [other for other in on_control_planes if other != name] if name in on_control_planes else []
     taken = {*NODE_PORTS, *map(inventory.number, others)}
-    return next(port for port in (default_of(name), *_USUAL_PORTS) if isinstance(port, int) and port not in taken)
+    return next(port for port in (default_of(name), *_COMMON_PORTS) if isinstance(port, int) and port not in taken)
 
 
 def _listens_on_nodes(inventory: Inventory, name: str, kind: str) -> bool:
@@ -109,35 +107,35 @@ def _listens_on_nodes(inventory: Inventory, name: str, kind: str) -> bool:
     return name == "kube_api_port" or kind == plan_endpoint.LOCAL
 
 
-def virtual_address(inventory: Inventory) -> Iterator[Finding]:
-    """The virtual address is valid and free, and there are load balancers for it."""
+def virtual_ip(inventory: Inventory) -> Iterator[Finding]:
+    """The virtual IP is valid and unused, and there are load balancers to hold it."""
     text = inventory.text("kube_api_vip")
     if not text:
         return
     address = parse_address(text)
-    if not _can_be_carried(text):
-        wrong = "is not an address that a host can carry"
-        fix = write(text, _can_be_carried, "write a free address of the load balancers' subnet")
+    if not _is_assignable(text):
+        wrong = "is not an IP address that can be assigned to a host"
+        fix = write(text, _is_assignable, "use an unused address in the load balancers' subnet")
         yield about(inventory, "0404", "kube_api_vip", wrong, fix)
     if not inventory.load_balancers:
-        fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is not this collection's"
+        fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
         yield about(inventory, "0402", "kube_api_vip", "needs hosts in the group load_balancer", fix)
     for host in inventory.hosts:
         if address is not None and address in [parse_address(own) for own in inventory.declared_addresses(host)]:
-            wrong = f"is the own address of {host}"
-            yield about(inventory, "0408", "kube_api_vip", wrong, "choose a free address of the load balancers' subnet")
+            wrong = f"is already the address of {host}"
+            yield about(inventory, "0408", "kube_api_vip", wrong, "choose an unused address in the same subnet")
 
 
-def _can_be_carried(text: str) -> bool:
+def _is_assignable(text: str) -> bool:
     address = parse_address(text)
     return address is not None and not (address.is_loopback or address.is_multicast or address.is_unspecified)
 
 
 def router_id(inventory: Inventory) -> Iterator[Finding]:
-    """The VRRP id fits into one byte."""
+    """The VRRP router ID fits into one byte."""
     if not 1 <= inventory.number("kube_api_vip_router_id") <= 255:
         wrong = "must be 1-255 and unique in the network"
-        yield about(inventory, "0410", "kube_api_vip_router_id", wrong, "write a number from 1 to 255, such as 51")
+        yield about(inventory, "0410", "kube_api_vip_router_id", wrong, "use a number from 1 to 255, such as 51")
 
 
 def interface_name(inventory: Inventory) -> Iterator[Finding]:
@@ -145,49 +143,49 @@ def interface_name(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.load_balancers:
         name = inventory.text("kube_api_vip_interface", host)
         if name and not _INTERFACE.fullmatch(name):
-            wrong = "is not the name of an interface: 1-15 characters without blanks and slashes"
+            wrong = "is not a valid interface name (1-15 characters, no spaces or slashes)"
             fix = write(name, lambda text: bool(_INTERFACE.fullmatch(text)), "leave it out")
             yield about(inventory, "0416", "kube_api_vip_interface", wrong, fix, host=host)
 
 
-def single_point(inventory: Inventory) -> Iterator[Finding]:
+def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
     """The endpoint is not the address of one of several control planes."""
     endpoint = user_endpoint(inventory)
     if endpoint is None:
         return
     if plan_endpoint.is_loopback(endpoint.host):
-        wrong = "is a loopback address, which is another machine on every host"
-        fix = "leave it out: without load balancers every node gets its own local one"
+        wrong = "is a loopback address, so every host would connect to itself"
+        fix = "leave it out: without load balancers every node gets a local load balancer"
         yield about(inventory, "0411", "kube_api_endpoint", wrong, fix)
     address = parse_address(endpoint.host)
     for host in inventory.control_planes if len(inventory.control_planes) > 1 else ():
         names = {host, inventory.node_name(host), inventory.plain_text(host, "ansible_host")}
         own = [parse_address(text) for text in inventory.declared_addresses(host)]
         if endpoint.host in names or (address is not None and address in own):
-            fix = "use a virtual address or a load balancer"
-            yield about(inventory, "0407", "kube_api_endpoint", f"is {host} itself: no fail-over", fix)
+            fix = "use a virtual IP or a load balancer"
+            yield about(inventory, "0407", "kube_api_endpoint", f"points at {host} alone, so there is no failover", fix)
 
 
-def two_addresses(inventory: Inventory) -> Iterator[Finding]:
-    """The endpoint and the virtual address are the same, if both are addresses."""
+def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
+    """The endpoint and the virtual IP are equal if both are IP addresses."""
     endpoint = user_endpoint(inventory)
     vip = parse_address(inventory.text("kube_api_vip"))
-    own = parse_address(endpoint.host) if endpoint else None
-    if vip is not None and own is not None and vip != own:
-        wrong = f"is another address than kube_api_vip {vip}, which nothing would use"
+    address = parse_address(endpoint.host) if endpoint else None
+    if vip is not None and address is not None and vip != address:
+        wrong = f"differs from kube_api_vip {vip}, so the virtual IP would be unused"
         yield about(inventory, "0414", "kube_api_endpoint", wrong, "remove one of them")
 
 
-def certificate_names(inventory: Inventory) -> Iterator[Finding]:
-    """Names for the certificate are addresses or DNS names. Only the first label may be a wildcard."""
+def extra_sans(inventory: Inventory) -> Iterator[Finding]:
+    """Extra SANs are IP addresses or DNS names. Only the first label may be a wildcard."""
     for name in inventory.strings("kube_cert_extra_sans"):
-        if not _is_certificate_name(name):
+        if not _is_valid_san(name):
             wrong = "is neither an IP address nor a DNS name"
-            fix = write(name, _is_certificate_name, "write a name such as api.example.com, without port and scheme")
+            fix = write(name, _is_valid_san, "use a name such as api.example.com, without port or scheme")
             yield about(inventory, "0413", "kube_cert_extra_sans", wrong, fix, seen=show(name))
 
 
-def _is_certificate_name(name: str) -> bool:
+def _is_valid_san(name: str) -> bool:
     plain = name[2:] if name.startswith("*.") else name
     return is_host(plain.lower()) and (plain == name or parse_address(plain) is None)
 
@@ -195,10 +193,10 @@ def _is_certificate_name(name: str) -> bool:
 RULES = (
     Rule("0401", syntax),
     Rule("0403", ports),
-    Rule("0404", virtual_address),
+    Rule("0404", virtual_ip),
     Rule("0410", router_id),
     Rule("0416", interface_name),
-    Rule("0407", single_point),
-    Rule("0414", two_addresses),
-    Rule("0413", certificate_names),
+    Rule("0407", single_point_of_failure),
+    Rule("0414", endpoint_matches_vip),
+    Rule("0413", extra_sans),
 )

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The number of etcd's members, and its settings. The limits are those of etcd's documentation."""
+"""The number of etcd members and the etcd settings. The limits come from the etcd documentation."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ GIB = 1 << 30
 
 _VARIABLE = "kube_cluster_configuration"
 _QUOTA = "quota-backend-bytes"
-_MANY = 7
+_MAX_MEMBERS = 7
 _DEFAULT_HEARTBEAT_MS = 100
 _DEFAULT_ELECTION_MS = 1000
 _LONGEST_ELECTION_MS = 50_000
-# Flags for the identity of a member and the place of its data. Joins and restores rely on them.
+# Flags that set a member's identity and data directory. Joins and restores rely on them.
 _MANAGED = (
     "advertise-client-urls",
     "config-file",
@@ -41,13 +41,13 @@ _MANAGED = (
     "wal-dir",
 )
 # Flags that each release line has removed (flags of 3.5, 3.6 and 3.7 compared).
-_GONE = {
+_REMOVED = {
     "3.6": re.compile(r"enable-v2|experimental-enable-v2v3|proxy(-.+)?"),
     "3.7": re.compile(r"experimental-.+|discovery(-proxy)?"),
 }
 
 # Calendar events (systemd.time(7)): days of the week, a date, a time and a time zone, or a single word. systemd on the
-# host checks whether the numbers are possible.
+# host checks that the numbers are in range.
 _NUMBERS = r"(\*|\d+(\.\.\d+)?)(/\d+)?(,(\*|\d+(\.\.\d+)?)(/\d+)?)*"
 _DAY = r"(mon(day)?|tue(sday)?|wed(nesday)?|thu(rsday)?|fri(day)?|sat(urday)?|sun(day)?)"
 _DATE = rf"({_NUMBERS}-)?{_NUMBERS}[-~]{_NUMBERS}"
@@ -67,52 +67,52 @@ def external_version(inventory: Inventory) -> versions.Version | None:
     return versions.parse(inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version")))
 
 
-def _usual_version(inventory: Inventory) -> str:
+def _default_version(inventory: Inventory) -> str:
     return default_version(inventory.text("kube_version")) or default_version(versions.DEFAULT)
 
 
 def external(inventory: Inventory) -> Iterator[Finding]:
-    """External etcd has hosts of its own, and a version that works with this Kubernetes version."""
+    """External etcd has dedicated hosts, and a version that works with this Kubernetes version."""
     for host in inventory.etcd_hosts:
         if host in inventory.nodes:
-            wrong = "is in kube_control_plane or kube_node too"
-            fix = "leave the group out, as each control plane runs etcd without it, or give etcd hosts of its own"
+            wrong = "is also in kube_control_plane or kube_node"
+            fix = "remove the etcd group to run stacked etcd on the control planes, or use dedicated etcd hosts"
             yield Finding("0603", "etcd", "", wrong, fix, host)
     text = inventory.text("kube_etcd_version")
     version = external_version(inventory)
     if text and version is None:
-        fix = f"write one, such as '{_usual_version(inventory)}'"
-        yield about(inventory, "0515", "kube_etcd_version", "is not a version of three numbers", fix)
+        fix = f"use a version such as '{_default_version(inventory)}'"
+        yield about(inventory, "0515", "kube_etcd_version", "is not a version of the form X.Y.Z", fix)
     elif inventory.etcd_hosts and version is not None:
-        yield from _fitness(inventory, version)
+        yield from _compatibility(inventory, version)
 
 
-def _fitness(inventory: Inventory, version: versions.Version) -> Iterator[Finding]:
+def _compatibility(inventory: Inventory, version: versions.Version) -> Iterator[Finding]:
     name = "kube_etcd_version"
-    mended = versions.ETCD_SECURITY_FLOORS.get(version.line)
+    patched = versions.ETCD_SECURITY_FLOORS.get(version.line)
     oldest = versions.wanted_by(versions.parse(inventory.text("kube_version"))).external_etcd
     if version < oldest or version.line not in versions.ETCD_LINES:
-        wrong = f"cannot go with Kubernetes {inventory.text('kube_version')}"
+        wrong = f"is not compatible with Kubernetes {inventory.text('kube_version')}"
         lines = ", ".join(versions.ETCD_LINES)
-        fix = f"use {oldest} or later of {lines}, such as '{_usual_version(inventory)}'"
+        fix = f"use {oldest} or later from the release lines {lines}, such as '{_default_version(inventory)}'"
         yield about(inventory, "0508", name, wrong, fix, seen=f"etcd {version}")
-    elif mended is not None and version < mended:
+    elif patched is not None and version < patched:
         wrong = "can be blocked by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
-        yield about(inventory, "0611", name, wrong, f"write '{mended}' or a later one", seen=f"etcd {version}")
+        yield about(inventory, "0611", name, wrong, f"write '{patched}' or later", seen=f"etcd {version}")
 
 
 def members(inventory: Inventory) -> Iterator[Finding]:
     """There is an odd number of external members, at most seven."""
     count = len(inventory.etcd_hosts)
-    if count > _MANY:
-        yield Finding("0601", "etcd", f"{count} hosts", "are more than 7", "use 3, 5 or 7 members")
+    if count > _MAX_MEMBERS:
+        yield Finding("0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
     elif count and count % 2 == 0:
-        wrong = f"tolerate the loss of {(count - 1) // 2}, as {count - 1} would"
+        wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
         yield Finding("0602", "etcd", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
 
 
 def quota(inventory: Inventory) -> Iterator[Finding]:
-    """The quota is 2-8 GiB: etcd's default is 2, and it advises at most 8."""
+    """The quota is 2-8 GiB: etcd's default is 2, and it recommends at most 8."""
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
         yield about(inventory, "0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "write 2048 to 8192")
@@ -122,7 +122,7 @@ def quota(inventory: Inventory) -> Iterator[Finding]:
     size = int(text) if text.isdigit() else 0
     if not 2 * GIB <= size <= 8 * GIB:
         wrong = "must be 2-8 GiB"
-        fix = f"write a number of bytes from {2 * GIB} to {8 * GIB}"
+        fix = f"use a number of bytes from {2 * GIB} to {8 * GIB}"
         yield about(inventory, "0604", _VARIABLE, wrong, fix, seen=f"etcd quota-backend-bytes {text}")
 
 
@@ -131,15 +131,15 @@ def retention(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text("kube_etcd_compaction_retention")
     if not text.isdigit() and seconds(text) is None:
         wrong = "is neither a duration nor a number of hours"
-        yield about(inventory, "0612", "kube_etcd_compaction_retention", wrong, "write one, such as 8h")
+        yield about(inventory, "0612", "kube_etcd_compaction_retention", wrong, "use a duration such as 8h")
 
 
 def schedule(inventory: Inventory) -> Iterator[Finding]:
-    """The schedule for snapshots is a calendar event of systemd."""
+    """The snapshot schedule is a systemd calendar event."""
     text = inventory.text("kube_etcd_snapshot_schedule")
     if text and not _EVENT.fullmatch(text):
-        fix = "write one, such as daily or '*-*-* 00/4:00', and try it with systemd-analyze calendar"
-        yield about(inventory, "0613", "kube_etcd_snapshot_schedule", "is not a calendar event of systemd", fix)
+        fix = "use a schedule such as daily or '*-*-* 00/4:00', and test it with systemd-analyze calendar"
+        yield about(inventory, "0613", "kube_etcd_snapshot_schedule", "is not a systemd calendar event", fix)
 
 
 def election(inventory: Inventory) -> Iterator[Finding]:
@@ -149,15 +149,15 @@ def election(inventory: Inventory) -> Iterator[Finding]:
         timeout = _milliseconds(given.get("election-timeout"), _DEFAULT_ELECTION_MS)
         if not 0 < 5 * heartbeat <= timeout <= _LONGEST_ELECTION_MS:
             wrong = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_LONGEST_ELECTION_MS}"
-            usual = heartbeat if 0 < 10 * heartbeat <= _LONGEST_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
-            fix = f"set heartbeat-interval to {usual} and election-timeout to {10 * usual}"
+            suggested = heartbeat if 0 < 10 * heartbeat <= _LONGEST_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
+            fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
             yield about(inventory, "0607", variable, wrong, fix, seen=f"etcd election-timeout {timeout}")
 
 
 def _settings(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
-    """Each variable with settings of etcd, with its settings by flag name."""
-    own = {key.replace("_", "-"): str(value) for key, value in inventory.mapping("kube_etcd_config").items()}
-    return [(_VARIABLE, extra_flags(inventory)), ("kube_etcd_config", own)]
+    """Each variable that configures etcd, with its values by flag name."""
+    configured = {key.replace("_", "-"): str(value) for key, value in inventory.mapping("kube_etcd_config").items()}
+    return [(_VARIABLE, extra_flags(inventory)), ("kube_etcd_config", configured)]
 
 
 def _milliseconds(text: str | None, default: int) -> int:
@@ -181,27 +181,27 @@ def removed_flags(inventory: Inventory) -> Iterator[Finding]:
     for variable, given in _settings(inventory):
         deployed = stacked if variable == _VARIABLE else external_version(inventory)
         for name in given:
-            line = _gone_since(name, deployed) if deployed else ""
+            line = _removed_in(name, deployed) if deployed else ""
             if line:
-                wrong = f"is gone since etcd {line}, and {deployed} would not start"
+                wrong = f"was removed in etcd {line}, so {deployed} would not start"
                 fix = "remove it, or use the name without experimental-"
                 yield about(inventory, "0610", variable, wrong, fix, seen=f"etcd flag '{name}'")
 
 
-def _gone_since(flag: str, deployed: versions.Version) -> str:
-    passed = (line for line in _GONE if versions.minor_number(line) <= deployed.minor)
-    return next((line for line in passed if _GONE[line].fullmatch(flag)), "")
+def _removed_in(flag: str, deployed: versions.Version) -> str:
+    passed = (line for line in _REMOVED if versions.minor_number(line) <= deployed.minor)
+    return next((line for line in passed if _REMOVED[line].fullmatch(flag)), "")
 
 
 def known_flags(inventory: Inventory) -> Iterator[Finding]:
-    """etcd has each flag and can read its value.
+    """etcd knows each flag and can parse its value.
 
-    External etcd gets its flags as environment variables, and only logs one that it does not know.
+    External etcd gets its flags as environment variables, and merely logs unknown ones.
     """
     if not accepted_by(inventory):  # an untested release may have a newer etcd
         return
     for name, flag in settings.of_etcd(inventory).items():
-        if name not in FLAGS and not any(gone.fullmatch(name) for gone in _GONE.values()):
+        if name not in FLAGS and not any(removed.fullmatch(name) for removed in _REMOVED.values()):
             code, effect = ("0617", "it is ignored") if inventory.etcd_hosts else ("0816", "etcd would not start")
             similar = closest(name, FLAGS)
             fix = f"remove it{', or use ' + similar if similar else ''}"
@@ -212,7 +212,7 @@ def known_flags(inventory: Inventory) -> Iterator[Finding]:
 
 
 def for_stacked(inventory: Inventory, variable: str) -> str:
-    """How to give stacked etcd what a variable sets for external etcd, "" if no flag does that."""
+    """The fix that applies a variable for external etcd to stacked etcd; "" if there is no equivalent flag."""
     flag = {
         "kube_etcd_quota_mib": f"{_QUOTA} ({inventory.number('kube_etcd_quota_mib') << 20})",
         "kube_etcd_compaction_retention": "auto-compaction-retention",

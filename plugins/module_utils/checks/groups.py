@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Groups and hosts: which there are, how many, and whether their roles conflict."""
+"""Inventory groups: their names, their sizes, and conflicts between the roles of a host."""
 
 from __future__ import annotations
 
@@ -15,44 +15,43 @@ from .common import Rule, about, duplicates
 from .endpoints import free_port
 from .findings import Finding
 
-_MANY = 7
+_MAX_CONTROL_PLANES = 7
 
 
 def misspelt(raw: RawInventory) -> Iterator[Finding]:
-    """An unknown group whose name looks like that of a known one."""
-    for name, right in misspelt_groups(raw.groups, own_groups(raw)).items():
-        wrong = f"has hosts that are not in '{right}'"
-        fix = f"did you mean '{right}'? Rename it, or write it below [{right}:children]; or name it in kube_own_groups"
+    """An unknown group whose name resembles a known group."""
+    for name, intended in misspelt_groups(raw.groups, own_groups(raw)).items():
+        wrong = f"has hosts that are not in '{intended}'"
+        fix = f"did you mean '{intended}'? Rename it, list it under [{intended}:children], or add it to kube_own_groups"
         blocks = ALWAYS
-        if may_be_unrelated(name, right):
+        if may_be_unrelated(name, intended):
             blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(name) else IF_CLUSTER_IS_NEW
         yield Finding("0116", "inventory", f"unknown group '{name}'", wrong, fix, blocks=blocks)
 
 
 def children(raw: RawInventory) -> Iterator[Finding]:
-    """A group among the hosts of another one is meant to be its child."""
+    """A group that is listed as a host of another group was meant to be a child group."""
     for host, name in groups_as_hosts(raw.groups).items():
-        wrong = f"stands among the hosts of '{name}' and is a group"
-        yield Finding(
-            "0124", "inventory", f"'{host}'", wrong, f"write it below [{name}:children], in YAML below children"
-        )
+        wrong = f"is a group, but is listed as a host of '{name}'"
+        fix = f"list it under [{name}:children], or under children in YAML"
+        yield Finding("0124", "inventory", f"'{host}'", wrong, fix)
 
 
-def left_out(inventory: Inventory) -> Iterator[Finding]:
-    """Every host is in a group of this collection, or the user names it or a group of it as his own."""
+def unused_hosts(inventory: Inventory) -> Iterator[Finding]:
+    """Every host is in a group of this collection, or kube_own_groups lists the host or one of its groups."""
     own = {name for host in inventory.values for name in inventory.strings("kube_own_groups", host)}
     used = {*inventory.hosts, *own, *(host for name in own for host in inventory.groups.get(name, ()))}
-    left = [
+    unused = [
         host for host in inventory.groups.get("all", ()) if host not in used and not _is_controller(inventory, host)
     ]
-    names, rest = [], set(left)
+    names, rest = [], set(unused)
     for name, members in sorted(inventory.groups.items(), key=lambda group: -len(group[1])):
         if name not in ("all", "ungrouped") and rest & set(members) and not used & set(members):
             names.append(name)
             rest -= set(members)
-    wrong = f"in none of the groups {', '.join(GROUPS)}, so nothing is done there"
-    fix = f"put hosts for this cluster into one of them, or add {', '.join([*names, *sorted(rest)])} to kube_own_groups"
-    yield from (Finding("0123", "", "", wrong, fix, host) for host in left)  # they become one line
+    wrong = f"not in any of the groups {', '.join(GROUPS)}, and therefore ignored"
+    fix = f"add cluster hosts to one of these groups, or add {', '.join([*names, *sorted(rest)])} to kube_own_groups"
+    yield from (Finding("0123", "", "", wrong, fix, host) for host in unused)  # merged into one line
 
 
 def _is_controller(inventory: Inventory, host: str) -> bool:
@@ -64,20 +63,20 @@ def control_planes(inventory: Inventory) -> Iterator[Finding]:
     count = len(inventory.control_planes)
     if not count:
         present = "is empty" if "kube_control_plane" in inventory.groups else "is missing"
-        fix = "add it with 1, 3 or 5 hosts of your own"
+        fix = "add 1, 3 or 5 hosts to this group"
         yield Finding("0101", "inventory", "group 'kube_control_plane'", present, fix)
-    elif count > _MANY:
-        yield Finding("0103", "kube_control_plane", f"{count} hosts", "are more than 7", "use 3, 5 or 7 control planes")
+    elif count > _MAX_CONTROL_PLANES:
+        yield Finding("0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
     elif count % 2 == 0 and not inventory.etcd_hosts:
-        wrong = f"tolerate the loss of {(count - 1) // 2}, as {count - 1} would"
+        wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
         yield Finding("0102", "kube_control_plane", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
 
 
-def pods_have_a_place(inventory: Inventory) -> Iterator[Finding]:
-    """At least one host must take ordinary pods."""
+def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
+    """At least one host must accept workload pods."""
     if inventory.control_planes and not inventory.groups.get("kube_node"):
-        wrong = "has no host, so that ordinary pods stay Pending"
-        fix = "add workers, or put control planes into kube_node too"
+        wrong = "has no hosts, so workload pods would stay Pending"
+        fix = "add workers, or also list the control planes in kube_node"
         yield Finding("0104", "inventory", "group 'kube_node'", wrong, fix)
 
 
@@ -86,52 +85,52 @@ def shared_port(inventory: Inventory) -> Iterator[Finding]:
     port = inventory.number("kube_load_balancer_port")
     for host in inventory.load_balancers:
         if inventory.is_control_plane(host) and port == inventory.number("kube_api_port"):
-            wrong = f"would bind {port} twice, for haproxy and for the API server"
+            wrong = f"would bind port {port} twice, for haproxy and for the API server"
             usable = free_port(inventory, "kube_load_balancer_port")
             fix = f"set kube_load_balancer_port to {usable}, or use another host"
             yield Finding("0110", "load_balancer", "", wrong, fix, host)
 
 
 def local_port(inventory: Inventory) -> Iterator[Finding]:
-    """The local load balancer also runs on control planes, so it needs another port than the API server."""
+    """The local load balancer also runs on control planes, so its port must differ from the API server's."""
     port = inventory.number("kube_local_load_balancer_port")
     if endpoint.kind_of(inventory) == endpoint.LOCAL and port == inventory.number("kube_api_port"):
-        wrong = "is the API server's port too, and both listen on every control plane"
+        wrong = "is also the API server's port, and both listen on every control plane"
         fix = f"choose another port, such as {free_port(inventory, 'kube_local_load_balancer_port')}"
         yield about(inventory, "0111", "kube_local_load_balancer_port", wrong, fix)
 
 
 def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
-    """Several load balancers need a virtual address, or an endpoint of the user in front of them."""
+    """Several load balancers need a virtual IP, or a user-provided endpoint in front of them."""
     count = len(inventory.load_balancers)
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
-        wrong = "need kube_api_vip, the address that moves between them"
-        fix = "set kube_api_vip to a free address of their subnet"
+        wrong = "need kube_api_vip, the virtual IP that fails over between them"
+        fix = "set kube_api_vip to an unused address in their subnet"
         yield Finding("0112", "kube_api_vip", f"{count} load balancers", wrong, fix)
 
 
 def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
-    """Other nodes cannot reach a node by a loopback address. It needs kube_node_ip then."""
+    """Other nodes cannot reach a node at a loopback address, so it needs kube_node_ip."""
     for host in inventory.hosts:
         address = inventory.plain_text(host, "ansible_host")
         by_name = endpoint.is_loopback(host)
         if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
             subject, shown = ("", host) if by_name else ("ansible_host", f"ansible_host {address}")
-            fix = "name it by its own address" if by_name else "set kube_node_ip to its own address"
-            yield Finding("0113", subject, f"host {shown}", "cannot be a cluster node", fix, host)
+            fix = "list it by its routable address" if by_name else "set kube_node_ip to its routable address"
+            yield Finding("0113", subject, f"host {shown}", "is loopback, so it cannot be a cluster node", fix, host)
 
 
 def same_machine(inventory: Inventory) -> Iterator[Finding]:
     """Two hosts with the same address and port are the same machine."""
-    for host, other, way in duplicates((host, _connection(inventory, host)) for host in inventory.hosts):
-        wrong = f"both have ansible_host {way[0]}" if way and way[0] else "both have ansible_connection local"
+    for host, other, target in duplicates((host, _connection(inventory, host)) for host in inventory.hosts):
+        wrong = f"both have ansible_host {target[0]}" if target and target[0] else "both have ansible_connection local"
         yield Finding("0117", f"{other} and {host}", "", wrong, "give each host its own address, or remove one")
 
 
 def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
     if inventory.plain_text(host, "ansible_connection") == "local":
         return "", ""
-    # The older names win in Ansible's ssh plugin.
+    # The legacy variables take precedence in Ansible's ssh plugin.
     address = inventory.plain_text(host, "ansible_ssh_host") or inventory.plain_text(host, "ansible_host")
     port = inventory.plain_text(host, "ansible_ssh_port") or inventory.plain_text(host, "ansible_port") or "22"
     if not address and parse_address(host):
@@ -141,9 +140,9 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
 
 RAW_RULES = (Rule("0116", misspelt), Rule("0124", children))
 RULES = (
-    Rule("0123", left_out),
+    Rule("0123", unused_hosts),
     Rule("0101", control_planes),
-    Rule("0104", pods_have_a_place),
+    Rule("0104", schedulable_nodes),
     Rule("0110", shared_port),
     Rule("0111", local_port),
     Rule("0112", several_load_balancers),

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Names and addresses of nodes, the cluster's name and domain, labels and taints."""
+"""Node names and addresses, the cluster name and DNS domain, labels and taints."""
 
 from __future__ import annotations
 
@@ -17,24 +17,24 @@ _CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _LABEL_NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _LOOKS_LIKE_ADDRESS = re.compile(r"[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")
 _SEVERAL = re.compile(r"[{},;]")
-# A name, an alias of ssh such as prod/w1 or gateway+w1, or an address with a zone. Not an address with a prefix length.
+# A host name, an SSH alias (prod/w1, gateway+w1), or an address with a zone, but not with a prefix length.
 _TARGET = re.compile(r"(?![0-9.]+/)[\w.%@+-]+(/[\w.%@+-]+)*|[0-9A-Fa-f:.]+%[\w.-]+|")
 
 
 def node_names(inventory: Inventory) -> Iterator[Finding]:
-    """Names of nodes must be DNS names in lower case (RFC 1123). The API server refuses others."""
+    """Node names must be lowercase DNS names (RFC 1123). The API server rejects others."""
     for host in inventory.nodes:
         name = inventory.node_name(host)
         declared = inventory.text("kube_node_name", host)
         subject = "kube_node_name" if declared else "node name"
         file = inventory.origin("kube_node_name", host) if declared else ""
-        way = "" if declared else ", or set kube_node_name"
+        suffix = "" if declared else ", or set kube_node_name"
         if "@" in name:
-            way = f" and ansible_user={name.partition('@')[0]}"
+            suffix = f" and ansible_user={name.partition('@')[0]}"
         plain = meant(name, lambda text: parse_address(text) is not None) or _plain_name(name)
-        fix = (f"write '{plain}'" if is_dns_name(plain) else "give it another name") + way
+        fix = (f"write '{plain}'" if is_dns_name(plain) else "give it another name") + suffix
         if _SEVERAL.search(name):
-            fix = "write each host on a line of its own, or all of them as a range like cp[1:3]"
+            fix = "put each host on its own line, or use a host range like cp[1:3]"
         for code, wrong in _name_problems(name):
             yield Finding(code, subject, show(name), wrong, fix, host, file)
 
@@ -44,9 +44,9 @@ def _name_problems(name: str) -> Iterator[tuple[str, str]]:
         yield "0201", "must be lower case (RFC 1123)"
     lower = name.lower()
     if re.search(r"[^a-z0-9.-]", lower):
-        yield "0202", "may only have a-z, 0-9, '-' and '.'"
+        yield "0202", "may only contain a-z, 0-9, '-' and '.'"
     elif not is_dns_name(lower):
-        yield "0203", "is not a name: each label is 1-63 characters, starts and ends with a letter or digit; 253 in all"
+        yield "0203", "is not a DNS name: at most 253 characters, 1-63 per label, alphanumeric at both ends of a label"
 
 
 def _plain_name(name: str) -> str:
@@ -54,19 +54,19 @@ def _plain_name(name: str) -> str:
     return ".".join(label for label in labels if label)
 
 
-def same_names(inventory: Inventory) -> Iterator[Finding]:
+def duplicate_names(inventory: Inventory) -> Iterator[Finding]:
     """Two hosts with the same node name would use the same Node object."""
     for host, other, name in duplicates((host, inventory.node_name(host)) for host in inventory.nodes):
-        wrong = f"is the name of {other} too"
-        yield about(inventory, "0204", "kube_node_name", wrong, "give each host its own", host=host, seen=show(name))
+        wrong = f"is also used by {other}"
+        yield about(inventory, "0204", "kube_node_name", wrong, "use a unique name", host=host, seen=show(name))
 
 
 def cluster_name(inventory: Inventory) -> Iterator[Finding]:
-    """The cluster's name is part of file names and kubeconfig contexts."""
+    """The cluster name is part of file names and kubeconfig contexts."""
     if not _CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
-        wrong = "must be 1-63 letters, digits, '.', '_' or '-', and begin and end with a letter or digit"
+        wrong = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
         plain = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
-        fix = f"write a plain name, such as '{plain if _CLUSTER_NAME.fullmatch(plain) else 'production'}'"
+        fix = f"use a valid name, such as '{plain if _CLUSTER_NAME.fullmatch(plain) else 'production'}'"
         yield about(inventory, "0206", "kube_cluster_name", wrong, fix)
 
 
@@ -74,34 +74,34 @@ def dns_domain(inventory: Inventory) -> Iterator[Finding]:
     """CoreDNS and the kubelets must accept the domain."""
     text = inventory.text("kube_dns_domain")
     if not is_dns_name(text):
-        fix = write(text, is_dns_name, "write one, such as 'cluster.local'")
-        yield about(inventory, "0212", "kube_dns_domain", "is not a DNS name in lower case", fix)
+        fix = write(text, is_dns_name, "use a domain such as 'cluster.local'")
+        yield about(inventory, "0212", "kube_dns_domain", "is not a lowercase DNS name", fix)
 
 
 def addresses(inventory: Inventory) -> Iterator[Finding]:
-    """Node addresses must be valid and reachable by other nodes, with at most one of each family."""
+    """Node addresses must be valid and reachable by other nodes, with at most one for each IP family."""
     for host in inventory.hosts:
         name = "kube_node_ip" if inventory.text("kube_node_ip", host) else "ansible_host"
         families: list[int] = []
-        for text in _written_addresses(inventory, host):
+        for text in _configured_addresses(inventory, host):
             address = parse_address(text)
             problem = _address_problem(text)
             if problem:
-                fix = write(text, _can_be_a_nodes, "write the address by which other nodes reach it")
+                fix = write(text, _is_node_address, "use the address at which other nodes reach it")
                 yield about(inventory, problem[0], name, problem[1], fix, host=host, seen=show(text))
             if address is not None:
                 families.append(address.version)
         if len(families) != len(set(families)):
-            fix = f"write {_written_addresses(inventory, host)[0]} alone, or one IPv4 and one IPv6 address with a comma"
-            yield about(inventory, "0215", name, "has two addresses of the same family", fix, host=host)
+            fix = f"write {_configured_addresses(inventory, host)[0]} alone, or a comma-separated IPv4 and IPv6 pair"
+            yield about(inventory, "0215", name, "has two addresses of the same IP family", fix, host=host)
 
 
-def _written_addresses(inventory: Inventory, host: str) -> list[str]:
+def _configured_addresses(inventory: Inventory, host: str) -> list[str]:
     declared = inventory.text("kube_node_ip", host)
     if declared:
         return split_list(declared) or [declared]
-    connect = inventory.plain_text(host, "ansible_host")
-    return [connect] if _LOOKS_LIKE_ADDRESS.fullmatch(connect) and not _is_loopback(connect) else []
+    target = inventory.plain_text(host, "ansible_host")
+    return [target] if _LOOKS_LIKE_ADDRESS.fullmatch(target) and not _is_loopback(target) else []
 
 
 def _is_loopback(text: str) -> bool:
@@ -109,7 +109,7 @@ def _is_loopback(text: str) -> bool:
     return address is not None and address.is_loopback
 
 
-def _can_be_a_nodes(text: str) -> bool:
+def _is_node_address(text: str) -> bool:
     return _address_problem(text) is None
 
 
@@ -130,18 +130,18 @@ def _address_problem(text: str) -> tuple[str, str] | None:
 
 
 def connections(inventory: Inventory) -> Iterator[Finding]:
-    """Ansible can connect to the host. What looks like an address, and names of nodes, are checked elsewhere."""
+    """The connection target is a valid host name. Other rules check IP addresses and node names."""
     for host in inventory.hosts:
-        own = inventory.plain_text(host, "ansible_host")
-        text = own or ("" if host in inventory.nodes else host)
+        ansible_host = inventory.plain_text(host, "ansible_host")
+        text = ansible_host or ("" if host in inventory.nodes else host)
         if not _TARGET.fullmatch(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
-            fix = write(text, is_host, "write its address or name alone")
-            subject, file = ("ansible_host", inventory.origin("ansible_host", host)) if own else ("name", "")
-            yield Finding("0920", subject, show(text), "is neither an address nor a name", fix, host, file)
+            fix = write(text, is_host, "specify only its IP address or host name")
+            subject, file = ("ansible_host", inventory.origin("ansible_host", host)) if ansible_host else ("name", "")
+            yield Finding("0920", subject, show(text), "is neither an IP address nor a host name", fix, host, file)
 
 
-def same_addresses(inventory: Inventory) -> Iterator[Finding]:
-    """Two hosts must not have the same node address. The same ansible_host is a finding of its own (0117)."""
+def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
+    """Two hosts must not have the same node address. A duplicate ansible_host is reported as E0117."""
     declared = (
         (host, str(parse_address(text) or ""))
         for host in inventory.hosts
@@ -149,13 +149,13 @@ def same_addresses(inventory: Inventory) -> Iterator[Finding]:
     )
     for host, other, address in duplicates(declared):
         if inventory.text("kube_node_ip", host) or inventory.text("kube_node_ip", other):
-            wrong, fix = f"is the address of {other} too", "give each host its own address"
+            wrong, fix = f"is also the address of {other}", "give each host its own address"
             yield about(inventory, "0211", "kube_node_ip", wrong, fix, host=host, seen=show(address))
 
 
 def labels(inventory: Inventory) -> Iterator[Finding]:
     """Labels must be valid for the API server."""
-    fix = "give it a name and a value of at most 63 letters, digits, '-', '_' and '.', the value in quotes"
+    fix = "use a name and a quoted value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
         for key, value in inventory.mapping("kube_node_labels", host).items():
             problem = _key_problem(key) or _label_value_problem(value)
@@ -165,7 +165,7 @@ def labels(inventory: Inventory) -> Iterator[Finding]:
 
 def taints(inventory: Inventory) -> Iterator[Finding]:
     """Taints must be valid for the API server."""
-    fix = "give it a key and a value of at most 63 letters, digits, '-', '_' and '.'"
+    fix = "use a key and a value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
         for taint in inventory.records("kube_node_taints", host):
             key = str(taint.get("key", ""))
@@ -179,24 +179,24 @@ def _key_problem(key: str) -> str:
     prefix, slash, name = key.rpartition("/")
     if slash and not is_dns_name(prefix):
         return f"has the prefix {show(prefix)}, which is not a DNS name"
-    return "" if _LABEL_NAME.fullmatch(name) else f"has the name {show(name)}, which is not a label name"
+    return "" if _LABEL_NAME.fullmatch(name) else f"has the name {show(name)}, which is not a valid label name"
 
 
 def _label_value_problem(value: object) -> str:
     if isinstance(value, bool) or not isinstance(value, (str, int)):
         return f"has a value that is a {type_name(value)}, not a string"
     text = str(value)
-    return "" if not text or _LABEL_NAME.fullmatch(text) else f"has the value {show(text)}, which is not a label value"
+    return "" if not text or _LABEL_NAME.fullmatch(text) else f"has the invalid value {show(text)}"
 
 
 RULES = (
     Rule("0203", node_names),
-    Rule("0204", same_names),
+    Rule("0204", duplicate_names),
     Rule("0206", cluster_name),
     Rule("0212", dns_domain),
     Rule("0209", addresses),
     Rule("0920", connections),
-    Rule("0211", same_addresses),
+    Rule("0211", duplicate_addresses),
     Rule("0213", labels),
     Rule("0214", taints),
 )

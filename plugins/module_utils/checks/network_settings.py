@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The settings of the CNI: they are for the chosen one, and agree with the collection's own variables."""
+"""CNI settings apply to the selected plugin and are consistent with the other variables."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .common import Rule, about
 from .findings import Finding
 
 _VALUES = "kube_cilium_values"
-# Not download sources and versions, which a site may set for all of its clusters.
+# Download sources and versions are omitted, because a site may set them for all of its clusters.
 _SETTINGS = {
     "kube_flannel_interface": ("flannel",),
     "kube_calico_vxlan": ("calico",),
@@ -65,11 +65,11 @@ def calico(inventory: Inventory) -> Iterator[Finding]:
         fix = (
             "use kubernetes-internal-ip, first-found, interface=REGEX, skip-interface=REGEX, cidr=CIDR or can-reach=IP"
         )
-        yield about(inventory, "0456", name, "is not an IP autodetection method of Calico", fix)
+        yield about(inventory, "0456", name, "is not a Calico IP autodetection method", fix)
 
 
 def cilium(inventory: Inventory) -> Iterator[Finding]:
-    """The chart renders only after kubeadm init, so what it rejects or what cannot work is reported here."""
+    """Report invalid Helm values early, because the chart is rendered only after kubeadm init."""
     if inventory.text("kube_network_plugin") == "cilium":
         for check in (_rejected, _agent, _services, _api_address, _pod_addresses):
             yield from check(inventory)
@@ -104,7 +104,7 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
         )
         if masquerades and not cilium_value(inventory, f"ipv{family}NativeRoutingCIDR"):
             key = f"ipv{family}NativeRoutingCIDR"
-            yield _finding(inventory, "0453", "routingMode", f"needs {key}", f"give it {key}: {cidr}")
+            yield _finding(inventory, "0453", "routingMode", f"needs {key}", f"add {key}: {cidr}")
 
 
 def _agent(inventory: Inventory) -> Iterator[Finding]:
@@ -120,7 +120,7 @@ def _services(inventory: Inventory) -> Iterator[Finding]:
         yield _finding(inventory, "0454", "kubeProxyReplacement", wrong, "delete this value, or enable kube-proxy")
     elsewhere = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
     if cilium_value(inventory, "k8sServiceHost") == "" and not elsewhere:
-        wrong = "leaves Cilium no way to the API server, because kube_cluster_configuration disables kube-proxy"
+        wrong = "leaves Cilium unable to reach the API server, because kube_cluster_configuration disables kube-proxy"
         yield _finding(inventory, "0454", "k8sServiceHost", wrong, "delete this value")
 
 
@@ -132,7 +132,7 @@ def _api_address(inventory: Inventory) -> Iterator[Finding]:
         return
     fix = "delete k8sServiceHost and k8sServicePort: the role sets them where they are needed"
     if endpoint.is_loopback(host) and not endpoint.is_loopback(api.host) and inventory.workers:
-        wrong = "is a loopback address, and this collection serves the API there on no worker"
+        wrong = "is a loopback address, but workers run no local load balancer for the API"
         yield _finding(inventory, "0455", "k8sServiceHost", wrong, fix)
     elif port and host != "auto" and port not in (str(api.port), str(inventory.number("kube_api_port"))):
         yield _finding(inventory, "0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
@@ -147,12 +147,13 @@ def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
     for family, cidr in cidrs.items() if cilium_value(inventory, "ipam.mode") == "cluster-pool" else ():
         path = f"ipam.operator.clusterPoolIPv{family}PodCIDRList"
         pools = parse_networks(as_text(cilium_value(inventory, path, "")).replace(" ", ","))
-        whole = parse_networks(cidr)[0]
-        if not pools or any(pool.network_address not in whole or pool.prefixlen < whole.prefixlen for pool in pools):
-            wrong = "gives pods addresses outside kube_pod_subnet, which nothing compares with hosts and Services"
-            yield _finding(
-                inventory, "0455", "ipam.mode", wrong, f"before you build the cluster, give it {path}: [{cidr}]"
-            )
+        pod_cidr = parse_networks(cidr)[0]
+        if not pools or any(
+            pool.network_address not in pod_cidr or pool.prefixlen < pod_cidr.prefixlen for pool in pools
+        ):
+            wrong = "assigns pod IPs outside kube_pod_subnet, which are not checked for overlap with hosts and Services"
+            fix = f"before you build the cluster, add {path}: [{cidr}]"
+            yield _finding(inventory, "0455", "ipam.mode", wrong, fix)
 
 
 RULES = (

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Pod and service ranges: their form, their size, and which addresses must not be in them."""
+"""Pod and Service CIDRs: syntax, size, and addresses that they must not contain."""
 
 from __future__ import annotations
 
@@ -34,64 +34,64 @@ _LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
 _UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
 
 
-def _example(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
-    """What to write instead of a part of the variable, as the end of an advice; "" if nothing is free."""
-    found = instead(inventory, name, part, meant)
+def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "") -> str:
+    """A suggested replacement for one CIDR of the variable, to append to a fix; "" if no CIDR is free."""
+    found = instead(inventory, name, part, preferred)
     return f", e.g. {found}" if found else ""
 
 
-def form(inventory: Inventory) -> Iterator[Finding]:
-    """There is one range, or one of each family, each written as network/length."""
+def syntax(inventory: Inventory) -> Iterator[Finding]:
+    """Each variable has one CIDR, or one for each IP family."""
     for name in RANGES:
         parts = split_list(inventory.text(name))
         for part in parts:
-            problem = _form_problem(name, part)
+            problem = _syntax_problem(name, part)
             if problem:
-                wrong, meant = problem
-                fix = f"write it as network/length{_example(inventory, name, part, meant)}"
+                wrong, corrected = problem
+                fix = f"use CIDR notation{_example(inventory, name, part, corrected)}"
                 yield about(inventory, "0301", name, wrong, fix, seen=show(part))
         if not 1 <= len(parts) <= 2:
-            found = "is empty" if not parts else "has more than two ranges"
-            fix = f"write one range, or one of each family{_example(inventory, name)}"
-            yield about(inventory, "0302", name, found, fix, seen=None if parts else "")
+            wrong = "is empty" if not parts else "has more than two CIDRs"
+            fix = f"specify one CIDR, or one for each IP family{_example(inventory, name)}"
+            yield about(inventory, "0302", name, wrong, fix, seen=None if parts else "")
         families = [network.version for network in networks(inventory, name)]
         if len(parts) == 2 and families in ([4, 4], [6, 6]):
-            wrong = f"lists two IPv{families[0]} ranges; dual stack wants one IPv4 and one IPv6"
-            yield about(inventory, "0311", name, wrong, f"replace one by one of the other family, or write {parts[0]}")
+            wrong = f"lists two IPv{families[0]} CIDRs, but dual-stack needs one IPv4 and one IPv6 CIDR"
+            yield about(inventory, "0311", name, wrong, f"change the IP family of one, or write {parts[0]}")
 
 
-def _form_problem(name: str, part: str) -> tuple[str, str] | None:
-    """What is wrong with the form of a range, and what it was meant to be."""
+def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
+    """The syntax error in a CIDR, and the corrected CIDR if it can be guessed."""
     plain = re.sub(r"^['\" ]*([a-z]+://)?|[/.'\" ]+$", "", part)
     address, slash, length = plain.partition("/")
     try:
         network = ipaddress.ip_network(plain, strict=False)
     except ValueError:
-        return "is not a range", ""
+        return "is not a valid CIDR", ""
     if not slash:
-        return "has no length", f"{address}/{_LENGTHS[name][network.version]}"
+        return "has no prefix length", f"{address}/{_LENGTHS[name][network.version]}"
     if plain != part:
-        return "is not a range", str(network)
+        return "is not a valid CIDR", str(network)
     if not length.isdigit():
-        return "has a netmask for a length", str(network)
+        return "has a netmask instead of a prefix length", str(network)
     if str(network.network_address) != str(parse_address(address)):
-        return "has bits set behind its length", str(network)
+        return "has host bits set", str(network)
     return None
 
 
-def set_aside(inventory: Inventory) -> Iterator[Finding]:
-    """A range must not overlap one that has a special meaning, such as loopback addresses."""
+def reserved(inventory: Inventory) -> Iterator[Finding]:
+    """A CIDR must not overlap a reserved range, such as the loopback addresses."""
     for name in RANGES:
         for network in networks(inventory, name):
             special = next((other for other in SET_ASIDE if overlap(network, other)), None)
             if special is not None:
-                wrong = f"overlaps {special}, which is set aside for something else"
-                fix = f"choose another{_example(inventory, name, str(network))}"
+                wrong = f"overlaps the reserved range {special}"
+                fix = f"choose another CIDR{_example(inventory, name, str(network))}"
                 yield about(inventory, "0315", name, wrong, fix, seen=str(network))
 
 
 def disjoint(inventory: Inventory) -> Iterator[Finding]:
-    """Pod and service ranges must not overlap."""
+    """Pod and Service CIDRs must not overlap."""
     for pod in inventory.pod_networks():
         for service in inventory.service_networks():
             if overlap(pod, service):
@@ -99,64 +99,64 @@ def disjoint(inventory: Inventory) -> Iterator[Finding]:
                 if pod.prefixlen > service.prefixlen:
                     name, outer, other, inner = SERVICE, service, POD, pod
                 verb = "is the same as" if outer == inner else "contains"
-                fix = f"choose ranges that do not overlap{_example(inventory, POD, str(pod))}"
+                fix = f"choose CIDRs that do not overlap{_example(inventory, POD, str(pod))}"
                 fix += f" for {POD}" if name == SERVICE else ""
                 yield about(inventory, "0303", name, f"{verb} {other} {inner}", fix, seen=str(outer))
 
 
 def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
-    """Neither the address of a host nor that of the endpoint may be in a range."""
+    """The CIDRs must not contain the address of a host or of the API endpoint."""
     for name in RANGES:
         for network in networks(inventory, name):
             inside = [(owner, address) for owner, address in outside(inventory) if address in network]
             example = _example(inventory, name, str(network)) if inside else ""
             for owner, address in inside:
                 wrong = f"contains {address}, the address of {owner}"
-                fix = f"choose a range without the hosts' addresses{example}"
+                fix = f"choose a CIDR that excludes the hosts' addresses{example}"
                 yield about(inventory, "0304", name, wrong, fix, seen=str(network))
 
 
 def sources_outside(inventory: Inventory) -> Iterator[Finding]:
-    """Nodes reach addresses of services only when the cluster's network runs, and packages are fetched before."""
+    """Registries and repositories are outside the CIDRs, because nodes need them before the cluster network is up."""
     for variable, host, address in sources(inventory):
         for name in RANGES:
             for network in networks(inventory, name):
                 if address in network:
-                    wrong = f"lies in {name} {network}, which hosts reach only when the cluster runs"
-                    fix = "write an address outside, unless you know that it answers"
+                    wrong = f"is in {name} {network}, which is reachable only while the cluster is running"
+                    fix = "use an address outside this CIDR, unless you know that it is reachable"
                     yield about(inventory, "0418", variable, wrong, fix, host=host, seen=str(address))
 
 
 def service_size(inventory: Inventory) -> Iterator[Finding]:
-    """A service range has at least 10 addresses, and at most 20 bits for the host part."""
+    """A Service CIDR has at least 10 addresses, and at most 20 bits for the host part."""
     for network in inventory.service_networks():
         shortest, longest = SERVICE_LENGTHS[network.version]
         if not shortest <= network.prefixlen <= longest:
-            wrong = f"has a length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
-            meant = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
-            fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), meant)}"
+            wrong = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
+            resized = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
+            fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), resized)}"
             yield about(inventory, "0307", SERVICE, wrong, fix, seen=str(network))
 
 
-def node_range(inventory: Inventory) -> Iterator[Finding]:
-    """The range of each node is smaller than the pod range, which has room for all nodes."""
+def node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
+    """A node CIDR is smaller than the pod CIDR, which has enough node CIDRs for all nodes."""
     for network in inventory.pod_networks():
         name = NODE_MASKS[network.version]
         mask = inventory.number(name)
         width = network.max_prefixlen
         if mask <= network.prefixlen or mask > width - 2:
-            wrong = f"must be longer than the pod mask {network.prefixlen} and at most {width - 2}"
-            yield about(inventory, "0308", name, wrong, _room_for_nodes(inventory, network))
+            wrong = f"must be longer than the pod CIDR's prefix /{network.prefixlen} and at most {width - 2}"
+            yield about(inventory, "0308", name, wrong, _node_mask_fix(inventory, network))
         elif mask - network.prefixlen > LARGEST_DIFFERENCE:
-            wrong = f"is more than 16 bits longer than the pod mask {network.prefixlen}"
-            yield about(inventory, "0308", name, wrong, _room_for_nodes(inventory, network))
+            wrong = f"is more than 16 bits longer than the pod CIDR's prefix /{network.prefixlen}"
+            yield about(inventory, "0308", name, wrong, _node_mask_fix(inventory, network))
         elif len(inventory.nodes) > 1 << (mask - network.prefixlen):
-            room = 1 << (mask - network.prefixlen)
-            wrong = f"has room for {room} node ranges of /{mask}, but there are {len(inventory.nodes)} nodes"
-            yield about(inventory, "0309", POD, wrong, _room_for_nodes(inventory, network), seen=str(network))
+            capacity = 1 << (mask - network.prefixlen)
+            wrong = f"holds only {capacity} node CIDRs of /{mask}, but there are {len(inventory.nodes)} nodes"
+            yield about(inventory, "0309", POD, wrong, _node_mask_fix(inventory, network), seen=str(network))
 
 
-def _room_for_nodes(inventory: Inventory, network: IPNetwork) -> str:
+def _node_mask_fix(inventory: Inventory, network: IPNetwork) -> str:
     usable = node_mask(inventory, network)
     if usable:
         return f"set {NODE_MASKS[network.version]} to {usable}"
@@ -164,63 +164,63 @@ def _room_for_nodes(inventory: Inventory, network: IPNetwork) -> str:
 
 
 def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
-    """A node's range has an address for each of its pods."""
+    """A node CIDR has an address for each of its pods."""
     name = "kube_kubelet_config"
-    asked = nested(inventory.mapping(name), "maxPods")
-    limit = asked if isinstance(asked, int) and not isinstance(asked, bool) else DEFAULT_PODS
+    max_pods = nested(inventory.mapping(name), "maxPods")
+    limit = max_pods if isinstance(max_pods, int) and not isinstance(max_pods, bool) else DEFAULT_PODS
     for network in inventory.pod_networks():
         variable = NODE_MASKS[network.version]
         mask = inventory.number(variable)
         if not network.prefixlen < mask <= network.max_prefixlen - 2:
             continue
-        room = (1 << (network.max_prefixlen - mask)) - 2
-        if limit <= room:
+        capacity = (1 << (network.max_prefixlen - mask)) - 2
+        if limit <= capacity:
             continue
-        wrong = f"needs more addresses than a /{mask} node range has ({room})"
+        wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
         usable = node_mask(inventory, network)
-        fix = f"set maxPods in {name} to {room}" + (f", or {variable} to {usable}" if usable else "")
-        yield about(inventory, "0317" if asked is None else "0310", name, wrong, fix, seen=f"maxPods {limit}")
+        fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {usable}" if usable else "")
+        yield about(inventory, "0317" if max_pods is None else "0310", name, wrong, fix, seen=f"maxPods {limit}")
 
 
-def pods_by_flag(inventory: Inventory) -> Iterator[Finding]:
-    """The same for the kubelet's flag max-pods. It is a warning: the node works until its addresses run out."""
+def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
+    """The kubelet flag --max-pods fits the node CIDR. Only a warning: the node works until it runs out of IPs."""
     for host in inventory.nodes:
         flag = settings.of_kubelet(inventory, host).get("maxPods")
         if not (flag and flag.host and isinstance(flag.value, int)):
             continue
         for network in inventory.pod_networks():
             mask = inventory.number(NODE_MASKS[network.version])
-            room = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
-            if flag.value > room:
-                wrong = f"needs more addresses than a /{mask} node range has ({room})"
-                yield flag.finding(inventory, "0317", wrong, f"remove it, or lower it to {room}")
+            capacity = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
+            if flag.value > capacity:
+                wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
+                yield flag.finding(inventory, "0317", wrong, f"remove it, or lower it to {capacity}")
 
 
 def families(inventory: Inventory) -> Iterator[Finding]:
-    """Services only have address families that pods have too."""
+    """Services use only IP families that pods use too."""
     pods = {network.version for network in inventory.pod_networks()}
     for network in inventory.service_networks():
         if pods and network.version not in pods:
-            wrong = f"is IPv{network.version}, but {POD} has no such range"
-            fix = f"leave it out, or add an IPv{network.version} range to {POD}"
+            wrong = f"is IPv{network.version}, but {POD} has no CIDR of that family"
+            fix = f"leave it out, or add an IPv{network.version} CIDR to {POD}"
             yield about(inventory, "0312", SERVICE, wrong, fix, seen=str(network))
 
 
 def node_families(inventory: Inventory) -> Iterator[Finding]:
-    """The declared address of a node has a family that pods have."""
+    """The declared address of a node is of an IP family that pods use."""
     pods = {network.version for network in inventory.pod_networks()}
     for host in inventory.nodes:
         declared = (parse_address(text) for text in inventory.declared_addresses(host))
         own = {address.version for address in declared if address is not None and not address.is_link_local}
         if pods and own and not own & pods:
             missing = min(pods)
-            wrong = f"has no IPv{missing} address but {POD} has an IPv{missing} range only"
+            wrong = f"has no IPv{missing} address, but {POD} is IPv{missing} only"
             fix = f"set kube_node_ip to its IPv{missing} address"
             yield Finding("0313", "", "", wrong, fix, host, inventory.origin("kube_node_ip", host))
 
 
 def dns_address(inventory: Inventory) -> Iterator[Finding]:
-    """The DNS address is in the service range, and is not its first address, which belongs to the API.
+    """The DNS address is in the Service CIDR, and is not its first address, which the API server uses.
 
     A DNS cache on every node (NodeLocal DNSCache) listens on a link-local address, or with IPv6 on a unique local one.
     """
@@ -238,7 +238,7 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
         if address is not None and inside is None and services and not address.is_link_local:
             wrong = f"is outside {SERVICE} {', '.join(str(network) for network in services)}"
         elif inside is not None and address == inside.network_address + 1:
-            wrong = f"is the first address of {inside}, kept for the service 'kubernetes'"
+            wrong = f"is the first address of {inside}, which is reserved for the Service 'kubernetes'"
         else:
             continue
         fix = "leave clusterDNS out: kubeadm sets the tenth address"
@@ -246,15 +246,15 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("0301", form),
-    Rule("0315", set_aside),
+    Rule("0301", syntax),
+    Rule("0315", reserved),
     Rule("0303", disjoint),
     Rule("0304", hosts_outside),
     Rule("0418", sources_outside),
     Rule("0307", service_size),
-    Rule("0308", node_range),
+    Rule("0308", node_cidr_size),
     Rule("0310", pods_per_node),
-    Rule("0317", pods_by_flag),
+    Rule("0317", max_pods_flag),
     Rule("0312", families),
     Rule("0313", node_families),
     Rule("0314", dns_address),

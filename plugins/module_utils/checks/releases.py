@@ -21,31 +21,27 @@ _PACKAGE_PATTERN = re.compile(r"[0-9*?\[][A-Za-z0-9.+~:*?\[\]-]*(?<!\.)")
 
 
 def target(inventory: Inventory) -> versions.Version | None:
-    """The wanted Kubernetes version, None if it is not valid."""
+    """The desired Kubernetes version, None if it is not valid."""
     return versions.parse(inventory.text("kube_version"))
 
 
 def untested(inventory: Inventory, code: str, program: str, newest: str, newer: str) -> Iterator[Finding]:
-    """A warning if the makers of a program have not tested it with the wanted minor; `newest` is the last one they did.
-
-    `newer` is what to look for then.
-    """
+    """Warn if upstream has tested `program` only up to Kubernetes `newest`. The fix suggests a newer `newer`."""
     wanted = target(inventory)
     if wanted and wanted.minor > versions.minor_number(newest):
-        wrong = f"is newer than {newest}, the last Kubernetes with which {program} is tested"
-        yield about(
-            inventory, code, "kube_version", wrong, f"look for a newer {newer} first, or try it on another cluster"
-        )
+        wrong = f"is newer than {newest}, the last Kubernetes version that {program} is tested with"
+        fix = f"check for a newer {newer} first, or try it on a test cluster"
+        yield about(inventory, code, "kube_version", wrong, fix)
 
 
 def accepted_by(inventory: Inventory) -> Table:
-    """What the wanted version takes: of an untested one nothing is known, and without a valid one the newest counts."""
+    """The settings that kube_version accepts: none known if it is untested, the newest table if it is invalid."""
     wanted = target(inventory)
     return accepted(wanted.line if wanted else versions.SUPPORTED[-1])
 
 
 def kubernetes(inventory: Inventory) -> Iterator[Finding]:
-    """The Kubernetes version has three numbers, is supported and still gets fixes."""
+    """The Kubernetes version has the form X.Y.Z, is supported, and has not reached end of life."""
     text = inventory.text("kube_version")
     version = versions.parse(text)
     if not text:
@@ -54,18 +50,18 @@ def kubernetes(inventory: Inventory) -> Iterator[Finding]:
         found = re.search(r"\d+\.\d+(\.\d+)?", text)  # 1.36, v1.36.x or 1.36.3-1.1
         near = found[0] if found else ""
         near = versions.example(near) if near in versions.SUPPORTED else near
-        fix = f"write one, such as '{near if _is_supported(near) else versions.DEFAULT}'"
-        yield about(inventory, "0502", "kube_version", "is not a version of three numbers", fix)
+        fix = f"use a version such as '{near if _is_supported(near) else versions.DEFAULT}'"
+        yield about(inventory, "0502", "kube_version", "is not a version of the form X.Y.Z", fix)
         return
     release = versions.RELEASES.get(version.line)
     if version.line not in versions.SUPPORTED:
         supported = ", ".join(versions.SUPPORTED)
-        wrong = f"is not in this collection's table of versions ({supported})"
+        wrong = f"is not a minor version that this collection supports ({supported})"
         fix = f"choose one of them, such as '{versions.DEFAULT}'"
         yield about(inventory, "0503", "kube_version", wrong, fix)
     elif release is not None and inventory.today > release.end_of_life:
-        wrong = f"gets no fixes since {release.end_of_life}"
-        yield about(inventory, "0506", "kube_version", wrong, f"plan the way to {versions.SUPPORTED[-1]}")
+        wrong = f"reached end of life on {release.end_of_life}"
+        yield about(inventory, "0506", "kube_version", wrong, f"plan an upgrade to {versions.SUPPORTED[-1]}")
 
 
 def _is_supported(text: str) -> bool:
@@ -74,7 +70,7 @@ def _is_supported(text: str) -> bool:
 
 
 def containerd(inventory: Inventory) -> Iterator[Finding]:
-    """The containerd version is a pattern for apt, and works with this Kubernetes version."""
+    """The containerd version is an apt version pattern, and works with this Kubernetes version."""
     name = "kube_containerd_version"
     for host in inventory.holders(name):
         pattern = inventory.text(name, host)
@@ -82,14 +78,14 @@ def containerd(inventory: Inventory) -> Iterator[Finding]:
             plain = re.sub(r"^v(?=[0-9])|\.$", "", pattern.strip(" '\""))
             candidates = (plain, f"{plain}{'*' if plain.count('.') == 2 else '.*'}")
             fix = f"write '{next((one for one in candidates if _is_package_version(one)), default_of(name))}'"
-            wrong = "is not a version or pattern of apt, which wants all of a version, or a * for the rest"
+            wrong = "is neither a full apt package version nor a pattern that ends in *"
             yield about(inventory, "0515", name, wrong, fix, host=host)
         else:
             yield from _containerd_line(inventory, host, pattern)
 
 
 def _is_package_version(pattern: str) -> bool:
-    """Whether apt can find the pattern: it has a wildcard, or the distribution's part of a version behind a dash."""
+    """Whether apt can match the pattern: it has a wildcard, or a package revision after a dash."""
     return bool(_PACKAGE_PATTERN.fullmatch(pattern)) and any(sign in pattern for sign in "*?[-")
 
 
@@ -102,54 +98,58 @@ def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[
     newest, fix = matched[1], f"write '{default_of(name)}'"
     if not versions.containerd_accepted(wanted, newest):
         floors = ", ".join(str(floor) for floor in versions.RELEASES[wanted.line].containerd)
-        wrong = f"is too old for Kubernetes {wanted}, which wants one of {floors} or later of its line"
+        wrong = f"is too old for Kubernetes {wanted}, which needs at least one of {floors} (per release line)"
         yield about(inventory, "0512", name, wrong, fix, host=host)
     elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
         major = versions.CONTAINERD_CONFIG_MAJOR
-        wrong = f"does not read the configuration of containerd {major}, which this collection writes"
+        wrong = f"cannot read the containerd {major} configuration that this collection writes"
         yield about(inventory, "0512", name, wrong, fix, host=host)
-    ended = versions.containerd_ended(newest, inventory.today)
-    if ended:
-        yield about(inventory, "0514", name, f"gets no fixes since {ended}", fix, host=host)
+    end_of_life = versions.containerd_ended(newest, inventory.today)
+    if end_of_life:
+        yield about(inventory, "0514", name, f"reached end of life on {end_of_life}", fix, host=host)
 
 
 def repository(inventory: Inventory) -> Iterator[Finding]:
-    """The package repository is not that of another minor. Only a warning: hosts that have their packages work."""
+    """The package repository matches the minor version. Only a warning: hosts with the packages installed work."""
     name, wanted = "kube_package_repository", target(inventory)
     for host in inventory.holders(name) if wanted else ():
         found = _MINOR_IN_URL.search(inventory.text(name, host))
         if wanted and found and found[1] != wanted.line:
-            wrong = f"is the repository of Kubernetes {found[1]}, which has no packages of {wanted}"
+            wrong = f"is the repository for Kubernetes {found[1]}, which has no packages for {wanted}"
             fix = f"replace {found[1]} in the URL with {{minor}}, which follows kube_version"
             yield about(inventory, "0518", name, wrong, fix, host=host, seen="")
 
 
 def flannel(inventory: Inventory) -> Iterator[Finding]:
-    """flannel's version is valid and supports the pod range."""
+    """The flannel version is valid and supports the pod CIDR."""
     name = "kube_flannel_version"
     if inventory.text("kube_network_plugin") != "flannel":
         return
     text = inventory.text(name)
     version = versions.parse(text)
     if version is None:
-        fix = write(text, lambda plain: versions.parse(plain) is not None, f"write one, such as '{default_of(name)}'")
-        yield about(inventory, "0515", name, "is not a version of three numbers", fix)
+        fix = write(
+            text, lambda plain: versions.parse(plain) is not None, f"use a version such as '{default_of(name)}'"
+        )
+        yield about(inventory, "0515", name, "is not a version of the form X.Y.Z", fix)
         return
     families = {network.version for network in inventory.pod_networks()}
     if families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
-        wrong = f"cannot do IPv6 alone; that came with {versions.FLANNEL_IPV6_ONLY_SINCE}"
+        wrong = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
         fix = f"use a newer flannel, such as '{default_of(name)}'"
         yield about(inventory, "0806", name, wrong, fix, seen=f"flannel {show(text)}")
 
 
 def charts(inventory: Inventory) -> Iterator[Finding]:
-    """The versions of Calico, Cilium and helm have three numbers, where they are used."""
+    """The versions of Calico, Cilium and Helm have the form X.Y.Z, if they are used."""
     used = {"calico": ("kube_calico_version",), "cilium": ("kube_cilium_version", "kube_helm_version")}
     for name in used.get(inventory.text("kube_network_plugin"), ()):
         text = inventory.text(name)
         if versions.parse(text) is None:
-            fix = write(text, lambda one: versions.parse(one) is not None, f"write one, such as '{default_of(name)}'")
-            yield about(inventory, "0515", name, "is not a version of three numbers", fix)
+            fix = write(
+                text, lambda one: versions.parse(one) is not None, f"use a version such as '{default_of(name)}'"
+            )
+            yield about(inventory, "0515", name, "is not a version of the form X.Y.Z", fix)
 
 
 RULES = (

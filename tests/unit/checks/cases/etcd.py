@@ -19,15 +19,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world
 
 WRONG = [
-    Case(
-        "0508", value("kube_etcd_version", "3.5.16"), "kube_etcd_version", "etcd 3.5.16 cannot go with", external_etcd
-    ),
-    Case("0515", value("kube_etcd_version", "3.7"), "kube_etcd_version", "is not a version of three numbers"),
+    Case("0508", value("kube_etcd_version", "3.5.16"), "kube_etcd_version", "etcd 3.5.16", external_etcd),
+    Case("0515", value("kube_etcd_version", "3.7"), "kube_etcd_version", "X.Y.Z"),
     Case(
         "0601",
         lambda w: w.group("etcd", *(f"e{n}" for n in range(9))),
         "etcd",
-        "9 hosts are more than 7",
+        "9 hosts",
         external_etcd,
     ),
     Case(
@@ -42,7 +40,7 @@ WRONG = [
         "0603",
         lambda w: w.group("etcd", "etcd1", "etcd2", "w1"),
         "w1 etcd",
-        "hosts of its own",
+        "kube_node",
         external_etcd,
         fix=(grouped("etcd", "etcd1"), grouped("etcd")),
     ),
@@ -107,13 +105,11 @@ WRONG = [
     ),
     Case("0612", value("kube_etcd_compaction_retention", "long"), "kube_etcd_compaction_retention", "such as 8h"),
     Case("0613", value("kube_etcd_snapshot_schedule", "every day"), "kube_etcd_snapshot_schedule", "such as daily"),
-    Case("0610", value(CONF, etcd_args(experimental_initial_corrupt_check="true")), CONF, "is gone since etcd 3.7"),
-    Case("0610", value(CONF, etcd_args(enable_v2="true")), CONF, "is gone since etcd 3.6"),
-    Case("0610", value(CONF, etcd_args(proxy_read_timeout="0")), CONF, "is gone since etcd 3.6"),
-    Case("0610", value(CONF, etcd_args(discovery="https://discovery.example.com")), CONF, "is gone since etcd 3.7"),
-    Case(
-        "0611", value("kube_etcd_version", "3.7.0"), "kube_etcd_version", "write '3.7.1' or a later one", external_etcd
-    ),
+    Case("0610", value(CONF, etcd_args(experimental_initial_corrupt_check="true")), CONF, "removed in etcd 3.7"),
+    Case("0610", value(CONF, etcd_args(enable_v2="true")), CONF, "removed in etcd 3.6"),
+    Case("0610", value(CONF, etcd_args(proxy_read_timeout="0")), CONF, "removed in etcd 3.6"),
+    Case("0610", value(CONF, etcd_args(discovery="https://discovery.example.com")), CONF, "removed in etcd 3.7"),
+    Case("0611", value("kube_etcd_version", "3.7.0"), "kube_etcd_version", "write '3.7.1'", external_etcd),
     Case(
         "0815", value("kube_etcd_config", {"data_dir": "/data"}), "kube_etcd_config", "etcd flag 'data-dir' is managed"
     ),

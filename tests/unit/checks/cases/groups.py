@@ -62,7 +62,7 @@ WRONG = [
         "0103",
         lambda w: w.group("kube_control_plane", *(f"m{number}" for number in range(9))),
         "kube_control_plane",
-        "9 hosts are more than 7",
+        "9 hosts",
     ),
     Case(
         "0104",
@@ -75,7 +75,7 @@ WRONG = [
         "0110",
         lambda w: w.group("load_balancer", "cp1"),
         "cp1",
-        "would bind 6443 twice",
+        "6443 twice",
     ),
     Case("0111", value("kube_local_load_balancer_port", 6443), "kube_local_load_balancer_port", "API server's port"),
     Case(
@@ -90,7 +90,7 @@ WRONG = [
         "0113",
         lambda w: w.rename("w1", "localhost"),
         "localhost",
-        "name it by its own address",
+        "loopback",
         fix=lambda w: w.rename("localhost", "w1"),
     ),
     Case(
@@ -203,7 +203,7 @@ WRONG = [
         "0124",
         lambda w: w.group("gpu", "w1", "w2").raw.groups.update(kube_node=["gpu"]),
         "inventory",
-        "'gpu' stands among the hosts of 'kube_node' and is a group. Fix: write it below [kube_node:children]",
+        "[kube_node:children]",
         fix=grouped("kube_node", "w1", "w2"),
     ),
     Case(

@@ -19,17 +19,17 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_s
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
 
 WRONG = [
-    Case("0301", value("kube_pod_subnet", "10.244.0.0"), "kube_pod_subnet", "has no length"),
-    Case("0301", value("kube_pod_subnet", "10.244.0.0/33"), "kube_pod_subnet", "is not a range"),
+    Case("0301", value("kube_pod_subnet", "10.244.0.0"), "kube_pod_subnet", "prefix length"),
+    Case("0301", value("kube_pod_subnet", "10.244.0.0/33"), "kube_pod_subnet", "'10.244.0.0/33'"),
     Case("0301", value("kube_pod_subnet", "10.244.0.1/16"), "kube_pod_subnet", "e.g. 10.244.0.0/16"),
     Case("0301", value("kube_service_subnet", "10.96.0.0/255.240.0.0"), "kube_service_subnet", "e.g. 10.96.0.0/12"),
-    Case("0301", value("kube_service_subnet", "services"), "kube_service_subnet", "'services' is not a range"),
+    Case("0301", value("kube_service_subnet", "services"), "kube_service_subnet", "'services'"),
     Case("0302", value("kube_pod_subnet", ""), "kube_pod_subnet", "is empty"),
     Case(
         "0302",
         value("kube_pod_subnet", "10.1.0.0/16,10.2.0.0/16,10.3.0.0/16"),
         "kube_pod_subnet",
-        "more than two ranges",
+        "more than two",
     ),
     Case(
         "0303",
@@ -41,7 +41,7 @@ WRONG = [
         "0303",
         value("kube_pod_subnet", "10.96.0.0/11"),
         "kube_pod_subnet (group_vars/all/cluster.yml)",
-        "contains kube_service_subnet 10.96.0.0/12. Fix: choose ranges that do not overlap, e.g. 10.244.0.0/16",
+        "contains kube_service_subnet 10.96.0.0/12. Fix: choose CIDRs that do not overlap, e.g. 10.244.0.0/16",
     ),
     Case("0303", value("kube_pod_subnet", "10.96.0.0/12"), "kube_pod_subnet", "is the same as kube_service_subnet"),
     Case("0304", value("kube_pod_subnet", "10.0.0.0/16"), "kube_pod_subnet", "contains 10.0.0.11, the address of cp1"),
@@ -69,14 +69,14 @@ WRONG = [
         "0418",
         value("kube_registry_mirrors", {"registry.k8s.io": ["http://10.96.0.5:5000"]}),
         "kube_registry_mirrors",
-        "10.96.0.5 lies in kube_service_subnet 10.96.0.0/12",
+        "10.96.0.5 is in kube_service_subnet 10.96.0.0/12",
         fix=value("kube_registry_mirrors", {"registry.k8s.io": ["http://10.0.0.3:5000"]}),
     ),
     Case(
         "0418",
         value("kube_package_repository", "http://[fd00:10:96::7]/deb/"),
         "kube_package_repository",
-        "fd00:10:96::7 lies in kube_service_subnet",
+        "fd00:10:96::7 is in kube_service_subnet",
         dual_stack,
         fix=value("kube_package_repository", "http://[fd00::7]/deb/"),
     ),
@@ -88,7 +88,7 @@ WRONG = [
     Case(
         "0307", value("kube_service_subnet", "10.96.0.0/12,fd00:10:96::/125"), "kube_service_subnet", "/124", dual_stack
     ),
-    Case("0308", value("kube_node_cidr_mask", 16), "kube_node_cidr_mask", "16 must be longer than the pod mask 16"),
+    Case("0308", value("kube_node_cidr_mask", 16), "kube_node_cidr_mask", "/16 and at most 30"),
     Case("0308", value("kube_node_cidr_mask", 12), "kube_node_cidr_mask", "must be longer"),
     Case("0308", value("kube_node_cidr_mask", 32), "kube_node_cidr_mask", "at most 30"),
     Case("0308", value("kube_pod_subnet", "32.0.0.0/7"), "kube_node_cidr_mask", "more than 16 bits longer"),
@@ -97,15 +97,15 @@ WRONG = [
         "0309",
         value("kube_pod_subnet", "10.244.0.0/22"),
         "kube_pod_subnet",
-        "has room for 4 node ranges of /24, but there are 5 nodes",
+        "4 node CIDRs of /24, but there are 5 nodes",
     ),
     Case(
         "0310",
         value(KUBELET, {"maxPods": 300}),
         KUBELET,
-        "maxPods 300 needs more addresses than a /24 node range has (254)",
+        "/24 node CIDR has (254)",
     ),
-    Case("0311", value("kube_pod_subnet", "10.1.0.0/16,10.2.0.0/16"), "kube_pod_subnet", "lists two IPv4 ranges"),
+    Case("0311", value("kube_pod_subnet", "10.1.0.0/16,10.2.0.0/16"), "kube_pod_subnet", "two IPv4"),
     Case(
         "0311", value("kube_service_subnet", "fd00:1::/112,fd00:2::/112"), "kube_service_subnet", "two IPv6", dual_stack
     ),
@@ -116,16 +116,16 @@ WRONG = [
         "0313",
         both(value("kube_pod_subnet", "fd00:10:244::/56"), value("kube_service_subnet", "fd00:10:96::/112")),
         "cp1, cp2, cp3 and 2 more",
-        "has no IPv6 address but kube_pod_subnet has an IPv6 range only",
+        "no IPv6 address",
         fix="the hosts have no IPv6 address, as in a network without one",
     ),
     Case("0314", value(KUBELET, {"clusterDNS": ["10.95.0.10"]}), KUBELET, "clusterDNS 10.95.0.10 is outside"),
-    Case("0314", value(KUBELET, {"clusterDNS": ["10.96.0.1"]}), KUBELET, "kept for the service 'kubernetes'"),
+    Case("0314", value(KUBELET, {"clusterDNS": ["10.96.0.1"]}), KUBELET, "Service 'kubernetes'"),
     Case("0318", value(KUBELET, {"clusterDNS": ["fd00:53::a"]}), KUBELET, "NodeLocal DNSCache", dual_stack),
     Case("0317", value("kube_kubelet_extra_args", [{"name": "max-pods", "value": "300"}]), "extra_args", "max-pods"),
     Case("0308", value("kube_pod_subnet", "10.244.0.0/16,fd00:1::/64"), "mask_ipv6", "mask_ipv6 to 80", dual_stack),
-    Case("0315", value("kube_pod_subnet", "127.0.0.0/16"), "kube_pod_subnet", "set aside"),
-    Case("0315", value("kube_pod_subnet", "224.0.0.0/8"), "kube_pod_subnet", "overlaps 224.0.0.0/4"),
+    Case("0315", value("kube_pod_subnet", "127.0.0.0/16"), "kube_pod_subnet", "127.0.0.0/8"),
+    Case("0315", value("kube_pod_subnet", "224.0.0.0/8"), "kube_pod_subnet", "range 224.0.0.0/4"),
     Case("0317", value("kube_node_cidr_mask", 26), KUBELET, "maxPods 110 needs more addresses"),
 ]
 

@@ -13,12 +13,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
 WRONG = [
-    Case("0502", value("kube_version", "1.x"), "kube_version", "'1.x' is not a version of three numbers"),
-    Case("0502", value("kube_version", "1.37"), "kube_version", "of three numbers"),
-    Case("0502", value("kube_version", 1.37), "kube_version", "of three numbers"),
-    Case("0502", value("kube_version", "1.37.01"), "kube_version", "of three numbers"),
+    Case("0502", value("kube_version", "1.x"), "kube_version", "'1.x'"),
+    Case("0502", value("kube_version", "1.37"), "kube_version", "X.Y.Z"),
+    Case("0502", value("kube_version", 1.37), "kube_version", "X.Y.Z"),
+    Case("0502", value("kube_version", "1.37.01"), "kube_version", "X.Y.Z"),
     Case("0502", value("kube_version", "latest"), "kube_version", "is not a version"),
-    Case("0503", value("kube_version", "1.28.3"), "kube_version", "is not in this collection's table of versions"),
+    Case("0503", value("kube_version", "1.28.3"), "kube_version", "'1.28.3'"),
     Case("0503", value("kube_version", "1.99.0"), "kube_version", "set kube_allow_untested_version: true"),
     Case(
         "0506",
@@ -34,16 +34,12 @@ WRONG = [
         "0512",
         value("kube_containerd_version", "1.7.*"),
         "kube_containerd_version",
-        "does not read the configuration of containerd 2",
+        "containerd 2 configuration",
         lambda: world().set("kube_version", "1.35.4"),
     ),
     Case("0512", value("kube_containerd_version", "2.1.9-1"), "kube_containerd_version", "is too old"),
-    Case(
-        "0514", value("kube_containerd_version", "2.2.*"), "kube_containerd_version", "gets no fixes since 2026-11-06"
-    ),
-    Case(
-        "0515", value("kube_containerd_version", "newest one"), "kube_containerd_version", "is not a version or pattern"
-    ),
+    Case("0514", value("kube_containerd_version", "2.2.*"), "kube_containerd_version", "2026-11-06"),
+    Case("0515", value("kube_containerd_version", "newest one"), "kube_containerd_version", "'newest one'"),
     Case("0515", value("kube_containerd_version", "2.3"), "kube_containerd_version", "Fix: write '2.3.*'"),
     Case("0515", value("kube_containerd_version", "v2.3.7"), "kube_containerd_version", "Fix: write '2.3.7*'"),
     Case(
@@ -53,12 +49,12 @@ WRONG = [
         "Kubernetes 1.36",
         fix=value("kube_package_repository", "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/"),
     ),
-    Case("0515", value("kube_flannel_version", "v0.28"), "kube_flannel_version", "is not a version of three numbers"),
+    Case("0515", value("kube_flannel_version", "v0.28"), "kube_flannel_version", "X.Y.Z"),
     Case(
         "0515",
         both(value("kube_network_plugin", "cilium"), value("kube_cilium_version", "1.20")),
         "kube_cilium_version",
-        "is not a version of three numbers. Fix: write one, such as '1.20.5'",
+        "such as '1.20.5'",
         fix=value("kube_cilium_version", "v1.20.5"),
     ),
     Case(
@@ -67,7 +63,7 @@ WRONG = [
             value("kube_flannel_version", "0.14.0"),
         ),
         "kube_flannel_version",
-        "flannel '0.14.0' cannot do IPv6 alone",
+        "0.15.0",
         ipv6,
     ),
 ]
