@@ -25,8 +25,8 @@ from ..api.schema import Container, ContainerStatus, Pod
 from ..core import paths
 from ..core.disk import Disk
 from ..core.runner import Runner
-from . import cluster_facts, drift, kubelet_config, pod_manifest
-from .static_pods import CriContainer
+from . import cluster_facts, drift, kubelet_config, pod_manifest, static_pods
+
 
 CLIENT = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
@@ -135,7 +135,9 @@ def answers(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = RE
         return False
 
 
-def unsettled(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer], manifests: Sequence[str]) -> list[str]:
+def unsettled(
+    kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer], manifests: Sequence[str]
+) -> list[str]:
     """Why the running containers do not match the kubelet's static pods yet.
 
     `containers` are the running containers from crictl, and `manifests` the components with a manifest on this
@@ -149,7 +151,9 @@ def unsettled(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer], m
     return pending or [f"the old {_name(one)} is still running" for one in replaced(kubelet_pods, containers)]
 
 
-def replaced(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer]) -> list[CriContainer]:
+def replaced(
+    kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]
+) -> list[static_pods.CriContainer]:
     """The running containers whose static pod now has a different UID. Arguments as for `unsettled`."""
     pods = {
         (pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in kubelet_pods if from_file(pod)
@@ -158,7 +162,7 @@ def replaced(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer]) ->
     return [one for one, pod in found if pod and pod["metadata"].get("uid") != _label(one, "uid")]
 
 
-def paused(kubelet_pods: Sequence[Pod], containers: Sequence[CriContainer]) -> list[str]:
+def paused(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
     """The UIDs of the pods in CrashLoopBackOff although their API server is ready again.
 
     A leading scheduler or controller manager exits when the local API server is down for ten seconds. From the second
@@ -184,12 +188,12 @@ def _status(pod: Pod, name: str) -> ContainerStatus:
     return next((one for one in statuses if one.get("name") == name), ContainerStatus())
 
 
-def _label(container: CriContainer, key: str) -> str | None:
+def _label(container: static_pods.CriContainer, key: str) -> str | None:
     """A field of the container's pod, from its CRI labels."""
     return (container.get("labels") or {}).get(f"io.kubernetes.pod.{key}")
 
 
-def _name(container: CriContainer) -> str | None:
+def _name(container: static_pods.CriContainer) -> str | None:
     return (container.get("metadata") or {}).get("name")
 
 

@@ -22,7 +22,7 @@ from ..core.runner import Runner
 from ..core.waiter import wait_until
 from ..host import probes, services
 from . import crashes, disk_facts, drift, kubelet, static_pods
-from .static_pods import CriContainer
+
 
 KUBELET_UNIT = "kubelet.service"
 # A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
@@ -101,14 +101,14 @@ class Verifier:
             serves = state == "CONTAINER_RUNNING" and kubelet.answers(manifest, name)
             return [] if serves else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
 
-    def _container(self, name: str, since: float) -> CriContainer | None:
+    def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
         listed = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
         found = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
         newest = max(found, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
-    def _exit(self, container: CriContainer) -> tuple[int, str]:
+    def _exit(self, container: static_pods.CriContainer) -> tuple[int, str]:
         """A container's exit code, and the most relevant line of its log, else the runtime's message."""
         shown = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
         try:

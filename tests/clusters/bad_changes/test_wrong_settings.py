@@ -86,15 +86,15 @@ def test_a_sysctl_that_cuts_pods_off_is_rolled_back(site: Site, lab: Lab, figure
 
 
 def test_a_cni_whose_pod_is_ready_on_the_wrong_interface_is_rolled_back(site: Site, lab: Lab, figure: Figure) -> None:
-    """As above, the canary's pods are cut off. The interface has no link, and an unused address of the lab."""
+    """As above, the canary's pods are cut off. The other nodes drop packets to that interface's address."""
     nodes = site.inventory.kubernetes_hosts
-    for number, host in enumerate(nodes, start=201):
-        address = f"{node_ip(host).rpartition('.')[0]}.{number}/32"
-        remote.output(host, f"ip link add unplugged up type bridge && ip address add {address} dev unplugged")
+    for number, host in enumerate(nodes, start=1):
+        interface = f"ip link add unplugged up type bridge && ip address add 198.18.0.{number}/32 dev unplugged"
+        remote.output(host, f"ip route add blackhole 198.18.0.0/24 && {interface}")
     try:
         damage = apply(site, lab, BadChange("wrong-interface", "E2763", {"network_flannel_interface": "unplugged"}))
     finally:
-        remote.on_all(nodes, "ip link delete unplugged")
+        remote.on_all(nodes, "ip link delete unplugged; ip route delete 198.18.0.0/24")
     figure(f"flannel-has-the-wrong-interface: {damage}")
     damage.assert_contained("network_verify_traffic")
     assert damage.hosts in (("w1",), ("w2",))
