@@ -1,0 +1,1510 @@
+# Every error and warning code of the collection. `make docs` generates docs/errors.md from this file.
+#
+# A code never changes its meaning, and a retired code is never reused. E stops the run and W warns.
+# Codes below 2000 come from the checks before a run. If a message would reveal a secret, the title replaces it.
+# The variables that override a check are in plugins/module_utils/inventory/codes.py.
+---
+Groups and hosts:
+  E0101:
+    title: The group kube_control_plane is missing or empty
+    explanation: A cluster needs at least one control plane node. Use three or five for high availability.
+  W0102:
+    title: Even number of control plane nodes
+    explanation: etcd needs a majority of its members, so an even number tolerates no more failures than one node fewer.
+  E0103:
+    title: More than seven control plane nodes
+    explanation: Each one runs an etcd member. Every member slows down writes, and etcd recommends at most seven.
+  W0104:
+    title: The group kube_node is empty
+    explanation: Control plane nodes are tainted unless they are also in `kube_node`, so ordinary pods stay Pending.
+  E0110:
+    title: haproxy and the API server use the same port
+    explanation: A host that is both a load balancer and a control plane node needs a separate port for each.
+  E0111:
+    title: The local load balancer port is already taken
+    explanation: Without load balancer hosts, haproxy runs on every node, so its port must differ from the other ports in use there.
+  E0112:
+    title: Several load balancers need a virtual IP
+    explanation: Clients connect to a single address, which keepalived moves between the load balancer hosts.
+  E0113:
+    title: A host is localhost or has a loopback address
+    explanation: Other nodes cannot reach it by this name or address.
+  E0116:
+    title: A group name looks misspelled
+    explanation: The name is close to one that this collection uses. Its hosts would be left out of the cluster.
+  E0117:
+    title: Two inventory hosts are the same machine
+    explanation: The run would configure the machine twice, as two different nodes.
+  E0118:
+    title: Part of the inventory cannot be parsed
+    explanation: Ansible only warns about this, and would continue without the hosts in that part.
+  E0119:
+    title: The inventory is missing or empty
+    explanation: Check the path that is given with `-i` or in ansible.cfg.
+  E0120:
+    title: An inventory script or plugin failed
+    explanation: Ansible would continue without its hosts. Run `ansible-inventory --list` to see the error.
+  W0123:
+    title: A host is in no cluster group
+    explanation: The playbooks only manage hosts in `kube_control_plane`, `kube_node`, `load_balancer` and `etcd`.
+  E0124:
+    title: A group name is listed as a host
+    explanation: Ansible would try to connect to a machine of that name. Nested groups belong under `children`.
+  W0125:
+    title: The API endpoint is the only control plane node's address
+    explanation: >-
+      The cluster works, but the endpoint has to move to a load balancer before another node can take over. With a DNS name as the
+      endpoint, only the DNS record has to change.
+  W0126:
+    title: A child group in a YAML inventory has no hosts
+    explanation: The entry may be a host that was written under `children` instead of `hosts`.
+  W0127:
+    title: An inventory source has no hosts
+    explanation: The other sources have hosts, so the run continues. Check that this is the file you meant.
+  W0128:
+    title: Skipped parts of the inventory cannot be detected
+    explanation: The check does not work with this version of ansible-core. Read Ansible's own warnings about the inventory.
+
+Names and addresses:
+  E0201:
+    title: A node name is not lowercase
+    explanation: Kubernetes requires RFC 1123 names. The node name is the inventory name unless `kube_node_name` is set.
+  E0202:
+    title: A node name contains invalid characters
+    explanation: RFC 1123 allows only a-z, digits, `-` and `.`.
+  E0203:
+    title: A node name has an invalid DNS label
+    explanation: >-
+      Each label between dots has 1 to 63 characters, and starts and ends with a letter or digit. The whole name has at most 253.
+  E0204:
+    title: Two hosts have the same node name
+    explanation: Their kubelets would compete for one Node object.
+  E0206:
+    title: Invalid cluster name
+    explanation: The name appears in file names and kubeconfig contexts, so it may contain only letters, digits, `.`, `_` and `-`.
+  E0207:
+    title: The node IP is not on any interface of the host
+    explanation: The kubelet and the control plane components can only use an address that the host has.
+  E0208:
+    title: The node IP is not reachable from other nodes
+    explanation: An address such as a loopback address cannot be used for traffic between nodes.
+  E0209:
+    title: Invalid IP address
+    explanation: This variable takes an IPv4 or IPv6 address.
+  E0210:
+    title: The node IP cannot be determined
+    explanation: The host has no suitable address, or several. Choose one with `kube_node_ip`.
+  E0211:
+    title: Two hosts have the same node IP
+    explanation: Every node needs its own address.
+  E0212:
+    title: Invalid cluster DNS domain
+    explanation: The domain is the suffix of every Service name, so it must be a lowercase DNS name.
+  E0213:
+    title: Invalid node label
+    explanation: The key or value breaks the Kubernetes label syntax, or the key has a prefix that a node may not set.
+  E0214:
+    title: Invalid node taint
+    explanation: A taint needs a valid key and effect. Its key and value follow the label syntax.
+  E0215:
+    title: A node has two IPs of the same family
+    explanation: A node can have one IPv4 and one IPv6 address.
+  W0216:
+    title: Two machines have the same host name
+    explanation: Logs and metrics cannot tell them apart.
+  W0217:
+    title: Two machines have the same machine ID
+    explanation: This is typical of cloned virtual machines. DHCP and some CNI plugins confuse them.
+
+Pod and service CIDRs:
+  E0301:
+    title: Invalid CIDR
+    explanation: Write the network address and the prefix length, such as `10.244.0.0/16`.
+  E0302:
+    title: Wrong number of CIDRs
+    explanation: Give one CIDR, or two for dual-stack.
+  E0303:
+    title: The pod CIDR and the service CIDR overlap
+    explanation: A pod and a Service could get the same IP address.
+  E0304:
+    title: A host address is inside the pod or service CIDR
+    explanation: Traffic for that host would be routed to a pod or Service.
+  E0306:
+    title: A host's DNS server is inside the pod or service CIDR
+    explanation: Its queries would be routed into the cluster, and name resolution on the host would fail.
+  E0307:
+    title: The service CIDR is too small or too large
+    explanation: Kubernetes limits its size. For IPv4 the prefix length must be /12 to /28.
+  E0308:
+    title: Invalid node CIDR mask
+    explanation: Each node gets a subnet of the pod CIDR. Its prefix must be longer than that of the pod CIDR, by at most 16 bits.
+  E0309:
+    title: The pod CIDR is too small for all nodes
+    explanation: Each node needs its own subnet. A node without one cannot run pods.
+  E0310:
+    title: maxPods exceeds the size of a node's pod subnet
+    explanation: The kubelet would accept pods that cannot get an IP address.
+  E0311:
+    title: Two CIDRs of the same IP family
+    explanation: Dual-stack takes one IPv4 and one IPv6 CIDR.
+  E0312:
+    title: The pod and service CIDRs have different IP families
+    explanation: Both must be IPv4, both IPv6, or both dual-stack.
+  E0313:
+    title: A node has no address in the pod CIDR's IP family
+    explanation: Every node needs an address in each family that pods use.
+  E0314:
+    title: Invalid cluster DNS address
+    explanation: >-
+      It must be a link-local address, or an address in the service CIDR other than the first, which belongs to the `kubernetes`
+      Service.
+  E0315:
+    title: The CIDR overlaps a reserved range
+    explanation: Loopback, multicast and link-local addresses cannot be used for pods or Services.
+  E0316:
+    title: A host interface is inside the pod or service CIDR
+    explanation: The interface's route would conflict with the routes of the cluster.
+  W0317:
+    title: A node's pod subnet has fewer addresses than its pod limit
+    explanation: The kubelet allows 110 pods by default. Pods beyond the size of the subnet get no IP address.
+  W0318:
+    title: clusterDNS is outside the service CIDR
+    explanation: This IPv6 unique local address works only if NodeLocal DNSCache serves it on every node.
+
+API endpoint and load balancer:
+  E0401:
+    title: Invalid API endpoint
+    explanation: Write it as `host:port`.
+  E0402:
+    title: A virtual IP needs hosts in the group load_balancer
+    explanation: keepalived holds the address on those hosts. For a load balancer of your own, set `kube_api_endpoint` instead.
+  E0403:
+    title: Invalid port
+    explanation: A port is a number from 1 to 65535.
+  E0404:
+    title: Invalid virtual IP
+    explanation: It must be an IP address that can be assigned to an interface.
+  E0405:
+    title: A host cannot resolve the API endpoint
+    explanation: Every node connects to the API server by this name.
+  E0406:
+    title: The API endpoint resolves differently on different hosts
+    explanation: Some nodes would connect to the wrong address. Check DNS and /etc/hosts.
+  E0407:
+    title: The API endpoint is a single control plane node
+    explanation: If that node fails, clients lose access to the cluster although the other API servers are running.
+  E0408:
+    title: The virtual IP is a host's own address
+    explanation: keepalived moves the virtual IP between hosts, so it must be an unused address.
+  E0409:
+    title: The virtual IP is outside the subnets of its interface
+    explanation: Other hosts could not reach it without an extra route.
+  E0410:
+    title: Invalid VRRP router ID
+    explanation: The ID is a number from 1 to 255, and must be unique in the network.
+  E0411:
+    title: The API endpoint is a loopback address
+    explanation: Each host would connect to itself. Leave the endpoint unset to get a local load balancer on every node.
+  E0412:
+    title: Moving the API endpoint needs confirmation
+    explanation: >-
+      Certificates and kubeconfigs contain the endpoint. Confirm the move on the command line with `-e kube_confirm_endpoint`.
+  E0413:
+    title: Invalid SAN for the API server certificate
+    explanation: Each entry must be an IP address or a DNS name, without a scheme or port.
+  W0414:
+    title: The API endpoint differs from the virtual IP
+    explanation: Clients use the endpoint, so nothing would use the virtual IP.
+  E0415:
+    title: The port belongs to a Kubernetes component
+    explanation: A component such as the kubelet already listens on it on every node.
+  E0416:
+    title: Invalid interface for the virtual IP
+    explanation: The name is not a valid interface name, or the load balancer host has no such interface.
+  W0417:
+    title: The port is in the NodePort range
+    explanation: Kubernetes may assign the same port to a Service.
+  W0418:
+    title: A registry, repository or proxy has an in-cluster address
+    explanation: Hosts can reach it only while the cluster is running, and they need it to set up the cluster.
+  E0440:
+    title: Moving the API endpoint needs all nodes
+    explanation: A node that misses the move would keep connecting to the old endpoint.
+  W0441:
+    title: The API endpoint points to an address or port that left the inventory
+    explanation: The load balancers keep serving it until DNS or `kube_api_endpoint` points to the new one.
+  W0442:
+    title: The previous API endpoint is still served
+    explanation: Nodes that this run did not reach may still use it. A run that includes all nodes removes it.
+  E0443:
+    title: The virtual IP and its interface have different IP families
+    explanation: keepalived cannot mix IPv4 and IPv6 in one VRRP instance.
+
+CNI plugins and add-ons:
+  E0450:
+    title: Calico is set up for IPv4 pods only
+    explanation: This collection does not configure Calico for IPv6 or dual-stack.
+  E0451:
+    title: Calico is already installed in another way
+    explanation: >-
+      The run would install a second copy. Set `kube_network_plugin: none` to keep the existing one.
+  E0452:
+    title: Calico's IP pool has a different encapsulation
+    explanation: The run does not change an existing IP pool. Match the inventory to the pool, or patch the pool.
+  E0453:
+    title: The Cilium chart rejects a value
+    explanation: Helm would fail to render the chart with this entry of `kube_cilium_values`.
+  E0454:
+    title: The Cilium values would break pod or Service networking
+    explanation: The chart accepts them, but they do not work with the rest of the cluster's configuration.
+  W0455:
+    title: The Cilium values contradict the inventory
+    explanation: They override the pod CIDR or the API endpoint that the role would set.
+  E0456:
+    title: Unknown Calico IP autodetection method
+    explanation: Calico takes a method such as `interface=eth1`, not a bare interface name.
+  E0460:
+    title: Unknown add-on
+    explanation: >-
+      `kube_addons` takes only the add-ons that this collection ships.
+  E0461:
+    title: An add-on does not support this Kubernetes version
+    explanation: Leave the add-on out until the cluster runs a version that it supports.
+  E0462:
+    title: metrics-server needs signed kubelet certificates
+    explanation: It verifies each kubelet's serving certificate, so `serverTLSBootstrap` must stay on.
+  E0463:
+    title: An add-on needs a variable that is not set
+    explanation: The variable depends on your site and has no default.
+  E0464:
+    title: Invalid load balancer address pool
+    explanation: Write each entry as a CIDR, or as the first and last address with a hyphen.
+  E0465:
+    title: The load balancer address pool overlaps addresses in use
+    explanation: A Service could be given an address that a host or the cluster already uses.
+  E0466:
+    title: kube-proxy in ipvs mode needs strictARP
+    explanation: Without it, every node answers ARP requests for the addresses of LoadBalancer Services.
+  E0467:
+    title: An upgrade cannot add this add-on
+    explanation: >-
+      The add-on verifies kubelet certificates, and only cluster.yml prepares the kubelets for that. Add it before or after the
+      upgrade.
+  E0468:
+    title: An add-on needs a pod network
+    explanation: A new cluster without a CNI plugin cannot start the add-on's pods. Add it once your pod network works.
+  E0469:
+    title: Two controllers would assign LoadBalancer addresses
+    explanation: The load-balancer add-on and Cilium would compete for the same Services.
+  E0470:
+    title: An API port conflicts with an add-on
+    explanation: The add-on listens on the same host port.
+  E0471:
+    title: An add-on needs hostPort support
+    explanation: With these settings the CNI plugin does not forward host ports to pods.
+  W0475:
+    title: An add-on is not tested upstream with this Kubernetes version
+    explanation: It may work. Try it on a test cluster, or look for a newer release of this collection.
+
+Versions:
+  E0502:
+    title: Invalid Kubernetes version
+    explanation: Give the major, minor and patch version, such as `1.37.3`.
+  E0503:
+    title: Untested Kubernetes version
+    explanation: This collection has no release data for this minor version.
+  E0504:
+    title: The upgrade skips a minor version
+    explanation: kubeadm upgrades one minor version at a time. Run upgrade.yml once for each.
+  E0505:
+    title: Kubernetes cannot be downgraded
+    explanation: >-
+      `kube_version` is older than the version that the cluster runs.
+  W0506:
+    title: This Kubernetes version is end of life
+    explanation: It no longer gets security fixes. Plan an upgrade.
+  E0507:
+    title: An earlier upgrade is unfinished
+    explanation: The control plane nodes run different versions. Finish that upgrade before you start another.
+  E0508:
+    title: Incompatible etcd version
+    explanation: This etcd version does not work with the Kubernetes version, or it needs an intermediate upgrade first.
+  W0509:
+    title: kubeadm's etcd upgrade skips a recommended patch
+    explanation: etcd's upgrade guide asks for a later patch release first. Take a backup before the upgrade.
+  E0510:
+    title: A node would join with a different version than the cluster
+    explanation: Set `kube_version` to the cluster's version, or upgrade the cluster first.
+  E0511:
+    title: cluster.yml does not upgrade Kubernetes
+    explanation: >-
+      `kube_version` is newer than the cluster. Use upgrade.yml, which drains and upgrades the nodes in order.
+  E0512:
+    title: containerd is too old for this Kubernetes version
+    explanation: Each Kubernetes version is supported only with certain containerd releases.
+  E0513:
+    title: Unsupported kubelet version skew
+    explanation: A kubelet must not be newer than the API server, and may be at most three minor versions older.
+  W0514:
+    title: This containerd version is end of life
+    explanation: It no longer gets security fixes.
+  E0515:
+    title: Invalid version
+    explanation: The value is not a version, or a version pattern, in the format that this variable takes.
+  W0516:
+    title: This kubeadm version cannot roll back a failed etcd upgrade
+    explanation: It restores the etcd data to the wrong directory. Use a later patch release, or have a backup ready.
+  E0517:
+    title: A node has a newer package than the run would install
+    explanation: >-
+      Packages are never downgraded on existing nodes. Upgrade the cluster to that version, or downgrade the package yourself.
+  W0518:
+    title: The package repository is for another minor version
+    explanation: Each Kubernetes minor version has its own repository. Use `{minor}` in the URL to follow `kube_version`.
+  E0530:
+    title: The Cilium upgrade skips a minor version
+    explanation: Cilium supports upgrades only between consecutive minor versions.
+  W0531:
+    title: The CNI plugin is not tested upstream with this Kubernetes version
+    explanation: It may work. Look for a newer version of the plugin, or try it on a test cluster.
+  W0532:
+    title: Calico is built against an older Kubernetes
+    explanation: Its Kubernetes libraries are more than one minor version behind the cluster.
+
+etcd settings:
+  E0601:
+    title: More than seven etcd members
+    explanation: Every member slows down writes, and etcd recommends at most seven.
+  W0602:
+    title: Even number of etcd members
+    explanation: etcd needs a majority of its members, so an even number tolerates no more failures than one member fewer.
+  E0603:
+    title: External etcd needs dedicated hosts
+    explanation: A host in the group `etcd` cannot also be a Kubernetes node. Without that group, etcd runs on the control plane nodes.
+  E0604:
+    title: Invalid etcd storage quota
+    explanation: The quota must be 2 to 8 GiB, and the disk needs free space for twice as much.
+  E0605:
+    title: The etcd topology cannot be changed
+    explanation: An existing cluster cannot switch between stacked and external etcd.
+  E0607:
+    title: Invalid etcd election timeout
+    explanation: It must be at least five times the heartbeat interval, and at most 50 seconds.
+  E0610:
+    title: The flag was removed from this etcd version
+    explanation: etcd would not start. An experimental flag may have a successor without the `experimental-` prefix.
+  W0611:
+    title: This etcd version has a known defect
+    explanation: A later patch release fixes it.
+  E0612:
+    title: Invalid etcd compaction retention
+    explanation: Give a duration, such as `8h`, or a number of hours.
+  E0613:
+    title: Invalid etcd snapshot schedule
+    explanation: The schedule is a systemd calendar event (systemd.time(7)). Test it with `systemd-analyze calendar`.
+  E0614:
+    title: External etcd needs a dedicated data directory
+    explanation: The directory will be owned by the etcd user and be inaccessible to all other users.
+  E0615:
+    title: reset.yml would delete the backup directory
+    explanation: It is inside a directory that a reset empties.
+  W0616:
+    title: Backups are on the same disk as the etcd data
+    explanation: One disk failure would destroy both.
+  W0617:
+    title: Unknown flag for external etcd
+    explanation: etcd ignores it. Check the spelling.
+
+Secrets and certificates:
+  W0707:
+    title: A secret is in a world-readable file
+    explanation: The value is stored in plain text. Encrypt it with ansible-vault, or restrict the file's mode.
+  E0708:
+    title: Invalid signing key fingerprint
+    explanation: An OpenPGP fingerprint has 40 hexadecimal digits.
+  E0709:
+    title: Unknown key algorithm
+    explanation: kubeadm accepts only certain values for `encryptionAlgorithm`, and they are case-sensitive.
+  E0710:
+    title: Invalid certificate validity period
+    explanation: It must be a duration, and must not be longer than that of the CA.
+  W0711:
+    title: A URL contains a password
+    explanation: The password is stored in plain text wherever the URL is.
+  E0712:
+    title: Invalid checksum
+    explanation: Write `sha256:` followed by 64 hexadecimal digits.
+  E0713:
+    title: Invalid backup passphrase
+    explanation: It needs at least 12 characters and no line break. backup.yml would fail with it.
+  E0714:
+    title: The host's OpenSSL does not support this key algorithm
+    explanation: Use another algorithm, or an operating system with a newer OpenSSL.
+
+Networking, components and operating system:
+  E0801:
+    title: No CNI manifests are listed
+    explanation: >-
+      With `kube_network_plugin: manifests`, `kube_network_manifests` must name the files to apply.
+  W0802:
+    title: CNI manifests are listed but not used
+    explanation: >-
+      `kube_network_manifests` applies only with `kube_network_plugin: manifests`.
+  E0803:
+    title: kube-proxy is disabled and nothing replaces it
+    explanation: The CNI plugin does not implement Services, so they would not work.
+  E0804:
+    title: Invalid MTU
+    explanation: Give 576 to 65535, or 0 to let the CNI plugin detect it.
+  E0805:
+    title: The pod MTU is too large for a host interface
+    explanation: The tunnel headers must also fit into the interface's MTU.
+  E0806:
+    title: This flannel version does not support the pod CIDR
+    explanation: The IP families of the pod CIDR need a newer flannel.
+  W0807:
+    title: The ipvs mode of kube-proxy is deprecated
+    explanation: Use the nftables or iptables mode.
+  E0808:
+    title: The kubelet and containerd use different cgroup drivers
+    explanation: They must use the same one. This collection sets up both with systemd.
+  E0809:
+    title: Untested operating system or architecture
+    explanation: The host is not in the list of supported platforms.
+  E0810:
+    title: A control plane node has too little memory
+    explanation: kubeadm's preflight check requires 1700 MiB.
+  E0811:
+    title: Invalid image or image repository
+    explanation: An image reference is lowercase and has no scheme or trailing slash.
+  E0812:
+    title: A control plane node has too few CPUs
+    explanation: kubeadm's preflight check requires two.
+  E0813:
+    title: The kubelet would reserve more memory than the host has
+    explanation: >-
+      `kubeReserved` and `systemReserved` together must leave memory for pods.
+  E0814:
+    title: Swap is on
+    explanation: The kubelet does not start with swap on, unless `failSwapOn` is false.
+  E0815:
+    title: The flag is managed by this collection or by kubeadm
+    explanation: Another value would conflict with the rest of the cluster's configuration.
+  E0816:
+    title: Unknown flag or admission plugin
+    explanation: This Kubernetes version does not have it, so the component would not start.
+  E0817:
+    title: The host uses cgroup v1
+    explanation: By default, the kubelet of this Kubernetes version starts only with cgroup v2.
+  E0818:
+    title: Clock skew between hosts is too large
+    explanation: Certificate validation and leases would fail. Synchronize the clocks with NTP.
+  W0819:
+    title: Clock skew between hosts
+    explanation: The difference is still small. Check that an NTP client runs on every host.
+  E0820:
+    title: A required port is in use
+    explanation: Another process listens on a port that a cluster component needs.
+  E0821:
+    title: A file system has too little free space
+    explanation: Container images, the kubelet or etcd would fill it.
+  W0823:
+    title: A host has static pods that kubeadm did not create
+    explanation: The kubelet runs every manifest in /etc/kubernetes/manifests. The playbooks leave these alone.
+  E0825:
+    title: Invalid registry mirrors
+    explanation: Each registry needs a list of mirror URLs.
+  E0826:
+    title: Invalid repository URL
+    explanation: It must be an http or https URL.
+  E0827:
+    title: A kubelet or kube-proxy setting contradicts a variable
+    explanation: Other components follow the variable, so set the value only there.
+  E0828:
+    title: Invalid kubeadm timeout
+    explanation: The name is not one of kubeadm's timeouts, or the value is not a duration.
+  W0829:
+    title: All kubeadm preflight checks are ignored
+    explanation: This also hides real problems. List only the checks that do not apply.
+  E0830:
+    title: Unknown or locked feature gate
+    explanation: The gate does not exist in this version, or can no longer be changed, so the component would not start.
+  E0831:
+    title: A kubeadm setting contradicts a variable or a fixed path
+    explanation: Other parts of the cluster follow the variable or expect the default directory.
+  E0832:
+    title: The kernel is too old for kube-proxy's nftables mode
+    explanation: That mode needs Linux 5.13 or later.
+  E0833:
+    title: Invalid leader election settings
+    explanation: A name is unknown, a value is not a duration, or the durations contradict each other.
+  E0834:
+    title: A node lacks the interface for the pod network
+    explanation: The interface must exist and have an address on every node.
+  E0835:
+    title: With this flag, API servers would fail their health checks
+    explanation: The kubelet and haproxy probe the API server without credentials.
+  E0836:
+    title: A flag refers to a file outside the component's container
+    explanation: The component would not start. Mount the file with `extraVolumes`, and put it on every control plane node.
+  E0837:
+    title: Unusable kubelet setting
+    explanation: The kubelet would not start, or would not work as a kubeadm node requires.
+  W0838:
+    title: The kubelet setting requires reserved resources
+    explanation: The kubelet starts with it only if resources such as CPUs are reserved for the system.
+  E0839:
+    title: Unknown configuration field
+    explanation: This Kubernetes version does not have the field, so it would have no effect.
+  E0840:
+    title: A configuration field has the wrong type
+    explanation: kubeadm or the component could not parse its configuration.
+  E0841:
+    title: A configuration field has an unsupported value
+    explanation: The field takes one of a fixed set of values.
+  E0842:
+    title: A flag value has the wrong type
+    explanation: The component could not parse the flag and would not start.
+  E0847:
+    title: Nodes share an address on the pod network interface
+    explanation: This is typical of a NAT interface. Pods on these nodes could not reach each other.
+  E0848:
+    title: Pods would get no usable DNS server from the host
+    explanation: A resolver on the host's loopback address is unreachable from pods. CoreDNS would forward queries to itself and crash.
+  E0849:
+    title: Invalid proxy URL
+    explanation: It must be an http or https URL.
+  E0850:
+    title: The firewall of a new host blocks cluster traffic
+    explanation: >-
+      Its rules drop packets from other nodes or from pods. The playbooks do not open ports; the message lists those that are
+      needed.
+  W0851:
+    title: A list omits defaults that the cluster needs
+    explanation: The defaults are kept in addition to your entries. Add them to the list to silence the warning.
+  W0852:
+    title: A setting removes defaults that the cluster needs
+    explanation: Your value replaces the defaults instead of extending them.
+  E0853:
+    title: A component rejects this value
+    explanation: The component validates it at startup and would exit.
+  E0854:
+    title: Conflicting or incomplete settings
+    explanation: The setting excludes or requires another one, so the component would not start.
+  W0855:
+    title: Incomplete kubelet setting
+    explanation: The kubelet would not start, unless /etc/default/kubelet or a drop-in supplies the missing part.
+  E0856:
+    title: A shared setting contains one host's address
+    explanation: The other hosts cannot bind to that address.
+  W0857:
+    title: An audit or hardening flag needs another setting
+    explanation: The component starts, but the flag does not have the intended effect.
+  W0858:
+    title: The kubelet root directory is not /var/lib/kubelet
+    explanation: This collection checks free space and cleans up only there. Mount the disk at /var/lib/kubelet instead.
+  W0859:
+    title: A file URL ends with a slash
+    explanation: Most servers treat it as a directory and do not return the file.
+  E0860:
+    title: Unusable containerd setting
+    explanation: containerd would not start, or would not serve the CRI to the kubelet.
+  W0861:
+    title: Ineffective or inconsistent containerd setting
+    explanation: containerd ignores it, or it disagrees with the rest of the node's configuration.
+  W0890:
+    title: The run disables an AppArmor restriction
+    explanation: With the restriction on, older containerd versions deny signals between the processes of a container.
+
+Variables and their values:
+  E0901:
+    title: A kube_* variable looks misspelled
+    explanation: It does not exist, but a variable with a similar name does. List variables of your own in `kube_own_variables`.
+  E0902:
+    title: Unsupported value
+    explanation: The variable takes one of a fixed set of values.
+  E0903:
+    title: A value has the wrong type
+    explanation: docs/variables.md lists the type of each variable.
+  E0904:
+    title: A value cannot be templated
+    explanation: Its Jinja expression fails, for example because it uses an undefined variable.
+  E0905:
+    title: A required variable is empty
+    explanation: It has no default, so the inventory must set it.
+  E0906:
+    title: A variable is null
+    explanation: This happens when a YAML key has no value. Remove the line to get the default.
+  E0907:
+    title: A variable has its name from another collection or an older version
+    explanation: This collection would ignore it and use the default of its own variable.
+  W0908:
+    title: Unknown kube_* variable
+    explanation: It has no effect. List variables of your own in `kube_own_variables`.
+  E0909:
+    title: A cluster-wide value differs between hosts
+    explanation: It must be the same on all hosts. Set it once, in group_vars/all.
+  E0910:
+    title: Invalid path
+    explanation: The path must be absolute and must not contain `..`.
+  E0911:
+    title: A file named in the inventory does not exist
+    explanation: The path is looked up on the Ansible controller.
+  E0912:
+    title: A number is out of range
+    explanation: The message gives the values that the variable accepts.
+  E0913:
+    title: Invalid flag name
+    explanation: Write the name without leading dashes, and give the value separately.
+  E0914:
+    title: The admin kubeconfig would overwrite something else
+    explanation: reset.yml would later delete that path too. Use a file that is only for this cluster.
+  E0915:
+    title: A confirmation is stored in a file
+    explanation: There it would confirm every run. Pass it on the command line with `-e`.
+  E0916:
+    title: Ansible ignores a variables file
+    explanation: Because of its name or location the file is not loaded, so its settings have no effect.
+  E0919:
+    title: A value is not parsed as it is written
+    explanation: YAML and INI convert some unquoted values. For example, 06443 is read as the octal number 3363.
+  E0920:
+    title: Invalid connection address
+    explanation: Ansible cannot connect to the host, because the value is neither an IP address nor a host name.
+  W0925:
+    title: A setting has its name from another tool
+    explanation: It has no effect here. The message names the equivalent variable.
+  E0926:
+    title: Essential settings are in the group_vars of a missing group
+    explanation: No host gets them, so the cluster would be built with defaults that cannot be changed later.
+  W0927:
+    title: A group_vars or host_vars file matches no group or host
+    explanation: Ansible never loads it.
+  W0940:
+    title: A setting has no effect
+    explanation: It configures something that this cluster does not have.
+  E0941:
+    title: An Ansible connection variable looks misspelled
+    explanation: Ansible would ignore it and connect with its defaults.
+  W0942:
+    title: Another container runtime is requested
+    explanation: This collection sets up containerd, which runs the same images.
+  W0943:
+    title: A variable is set twice in one file
+    explanation: Only the last value is used.
+  W0944:
+    title: Unsupported entry in kube_no_proxy
+    explanation: Clients ignore the entry and send those requests through the proxy.
+  W0945:
+    title: The backup directory is temporary
+    explanation: Its content is deleted at reboot.
+  W0946:
+    title: >-
+      A # in an INI inventory changes a value
+    explanation: A comment becomes part of the value, or the `#` truncates the value.
+  W0947:
+    title: A role variable is overridden by the playbooks
+    explanation: This variable of the control_plane or worker role has its full effect only when you call the role yourself.
+  E0999:
+    title: A check crashed
+    explanation: This is a bug in the collection. The other checks still ran. Please report it with your inventory, without its secrets.
+
+The existing cluster:
+  E1001:
+    title: The node to remove is not in the cluster
+    explanation: Correct the name. The message lists the nodes that can be removed.
+  E1002:
+    title: The removal would leave no healthy control plane node
+    explanation: Repair or add a control plane node first. To remove the whole cluster, use reset.yml.
+  E1003:
+    title: The node cannot be removed safely
+    explanation: The message gives the reason. The other etcd members must be healthy before one is removed.
+  E1007:
+    title: The host belongs to another cluster
+    explanation: Its CA certificate differs from this cluster's. Reset the host only if the other cluster no longer needs it.
+  E1008:
+    title: The host is already in the cluster with another role
+    explanation: A node cannot switch between worker and control plane in place. Remove it with remove_node.yml, then add it again.
+  E1010:
+    title: A node is NotReady
+    explanation: Changing the other nodes now would reduce the cluster's capacity further. Repair or remove the node first.
+  W1011:
+    title: A host is unreachable or excluded by --limit
+    explanation: The run continues and leaves this host unchanged.
+  E1012:
+    title: A control plane node is unreachable, so a cluster may already exist
+    explanation: The run does not initialize a new cluster until it has seen every control plane node.
+  E1013:
+    title: No API server of the existing cluster responds
+    explanation: Check the kubelet and the control plane containers on those hosts, or restore the cluster with restore.yml.
+  E1014:
+    title: No control plane node is complete
+    explanation: >-
+      Several hosts have parts of a cluster, and its data may still be there. Repair one of them, restore a backup, or reset the
+      cluster.
+  E1015:
+    title: A control plane, load balancer or etcd host is unreachable
+    explanation: The cluster's fault tolerance is already reduced. Bring the host back, or exclude it with `--limit`.
+  W1016:
+    title: Cluster-wide settings are not applied
+    explanation: They are applied from a control plane node, and `--limit` excludes all of them.
+  E1020:
+    title: The pod CIDR of an existing cluster cannot be changed
+    explanation: Restore the previous value, or build a new cluster and migrate the workloads.
+  E1021:
+    title: The service CIDR of an existing cluster cannot be changed
+    explanation: Restore the previous value, or build a new cluster and migrate the workloads.
+  E1022:
+    title: The DNS domain of an existing cluster cannot be changed
+    explanation: Restore the previous value, or build a new cluster and migrate the workloads.
+  E1023:
+    title: The name of an existing cluster cannot be changed
+    explanation: Restore the previous value, or build a new cluster and migrate the workloads.
+  E1024:
+    title: A node cannot be renamed
+    explanation: Its Node object and its kubelet certificate contain the name. Remove the node and add it again.
+  W1025:
+    title: The cluster differs from the inventory in a setting that is not applied
+    explanation: cluster.yml does not change this setting on an existing cluster.
+  E1026:
+    title: The API server port of an existing cluster cannot be changed
+    explanation: Restore the port that the cluster was created with.
+  W1027:
+    title: The cluster has nodes that are not in the inventory
+    explanation: The playbooks leave them unchanged.
+  E1028:
+    title: The container runtime of an existing node cannot be changed
+    explanation: The node uses another CRI socket than containerd's. Remove the node and add it again.
+  E1029:
+    title: The node CIDR mask of an existing cluster cannot be changed
+    explanation: Existing nodes keep the pod subnets that they were assigned.
+  E1030:
+    title: A host in the inventory has not joined the cluster
+    explanation: >-
+      upgrade.yml does not join nodes. Join the host with cluster.yml at the current version, or remove it from the inventory.
+  E1031:
+    title: The control plane nodes belong to different clusters
+    explanation: One of them may have lost its data and started an empty cluster. Find out which data you need before you reset a host.
+  E1032:
+    title: The etcd data disk is not mounted
+    explanation: fstab or a mount unit lists it. Without it, etcd would start with an empty data directory.
+  W1033:
+    title: An etcd member has lost its data and rejoins
+    explanation: The run removes the member and adds it again, provided that the other members have quorum.
+  W1034:
+    title: Changed settings are deferred to the next run
+    explanation: This run replaces a lost control plane node first. Run cluster.yml again afterwards.
+  E1035:
+    title: A node no longer has its original IP address
+    explanation: The cluster still refers to that address. Give it back to the host, or remove the node and add it again.
+  W1036:
+    title: The inventory gives a node a different IP address
+    explanation: The node keeps its original address. To change it, remove the node and add it again.
+  W1037:
+    title: A control plane node is reset and rejoins
+    explanation: Its etcd data is renamed, not deleted. Remove the copy when you no longer need it.
+  E1038:
+    title: A minority of control plane nodes would replace the etcd data of the others
+    explanation: >-
+      The majority may have the newer data. Confirm with `-e kube_confirm_rejoin` only if the minority has the data that you need.
+  W1039:
+    title: A host has old copies of the etcd data
+    explanation: A restore or rejoin left them. They use space on the etcd disk until you delete them.
+  W1040:
+    title: The control plane nodes run separate etcd clusters
+    explanation: The playbook may use either one. Decide which has the data that you need, and stop etcd on the other hosts.
+  E1041:
+    title: A join would remove a healthy etcd member
+    explanation: A member of the same name is running on another machine. Check `ansible_host`, or remove the old machine first.
+  E1050:
+    title: An adopted cluster has settings that the inventory lacks
+    explanation: The run would drop them. Add them to the inventory first.
+  W1051:
+    title: The only control plane node restarts its API server or etcd
+    explanation: The API is unavailable for up to a minute. Running pods are not affected.
+  E1052:
+    title: haproxy or keepalived also serves other applications
+    explanation: The run would overwrite their configuration. Remove the hosts from `load_balancer` and set `kube_api_endpoint` instead.
+  E1053:
+    title: The cluster runs a different CNI plugin than the inventory
+    explanation: >-
+      The playbooks do not migrate between CNI plugins. Set `kube_network_plugin: none` to keep the existing one.
+  E1054:
+    title: An installed package conflicts with containerd.io
+    explanation: containerd or runc comes from another package. Drain the node and remove that package.
+  E1055:
+    title: The host runs a Kubernetes distribution that does not use kubeadm
+    explanation: Such a cluster cannot be adopted. Build a new cluster on other hosts and migrate the workloads.
+  W1056:
+    title: The cluster uses unmanaged external etcd
+    explanation: This collection did not set it up. No playbook backs it up, upgrades it or renews its certificates.
+  W1057:
+    title: A kubelet is older than the cluster
+    explanation: cluster.yml leaves it at that version. Run upgrade.yml, which drains the node first.
+  W1060:
+    title: NetworkPolicies are not enforced
+    explanation: The CNI plugin ignores them, so pods accept traffic that the policies deny.
+  E1061:
+    title: The run would change a CNI plugin that was installed with Helm or manually
+    explanation: Add the current settings to the inventory to keep them.
+  W1062:
+    title: cluster.yml takes over a CNI plugin that was installed with Helm or manually
+    explanation: >-
+      Stop managing it with Helm afterwards, or set `kube_network_plugin: none`.
+  E1070:
+    title: The run would discard manual changes to a static pod manifest
+    explanation: kubeadm regenerates the manifest. Add the changes to the inventory to keep them.
+  W1071:
+    title: A static pod manifest has manual changes
+    explanation: They will block the next upgrade and the next change to that component. Add them to the inventory.
+  E1072:
+    title: The run would start etcd with the wrong data directory
+    explanation: >-
+      etcd.yaml was edited to use another directory, and kubeadm would undo that. Repeat the edit in a kubeadm patch, or move the
+      data back.
+  W1073:
+    title: The etcd data directory was changed manually in the manifest
+    explanation: The next upgrade or etcd change would undo that. Repeat the edit in a kubeadm patch, or move the data back.
+  W1074:
+    title: kubeadm's etcd data directory is not /var/lib/etcd
+    explanation: reset.yml and remove_node.yml do not delete the data there.
+  W1075:
+    title: systemd-logind cuts the kubelet's graceful shutdown short
+    explanation: >-
+      `InhibitDelayMaxSec` is lower than `shutdownGracePeriod`, so pods get less time to terminate.
+  E1080:
+    title: The cluster's nodes or stored configuration cannot be read
+    explanation: An API server is ready, but the queries failed. The run cannot plan safely without them.
+  E1081:
+    title: Objects that an upgrade needs are missing
+    explanation: >-
+      kubeadm needs its ConfigMaps and the administrator's ClusterRoleBinding. Run cluster.yml at the current version to restore
+      them.
+  W1082:
+    title: A fact could not be gathered
+    explanation: The checks and changes that depend on it are skipped in this run.
+  W1083:
+    title: Objects that kubeadm installed are missing
+    explanation: cluster.yml restores them.
+  E1090:
+    title: The run would discard manual changes to containerd's configuration
+    explanation: Move them to /etc/containerd/conf.d or to `kube_containerd_config` to keep them.
+
+The API server and kubectl:
+  E2011:
+    title: The API server is unreachable
+    explanation: kubectl got no response. Check the kube-apiserver container on that host with `crictl ps -a`, then run again.
+  E2012:
+    title: A kubectl command failed
+    explanation: The message ends with kubectl's error. Correct its cause and run again.
+  E2013:
+    title: The output of kubectl cannot be parsed
+    explanation: It is not the JSON or YAML that was expected. Run the same command on that host to see what it prints.
+  E2014:
+    title: A module is missing required arguments
+    explanation: The chosen state or action needs them. Add them to the task.
+
+kubeadm on a host:
+  E2101:
+    title: systemd could not start a long-running command
+    explanation: >-
+      Such commands run as transient units, so that they survive a lost connection. Check `systemctl status` and `journalctl` on
+      that host.
+  E2102:
+    title: An earlier kubeadm command is still running
+    explanation: Find out what it is waiting for with `journalctl -u kubelet` and `crictl ps -a`. Run again to keep waiting.
+  E2103:
+    title: The kubeadm state of the host cannot be determined
+    explanation: The run stops rather than treat the host as new. Check its disk and systemd, then run again.
+  E2110:
+    title: kubeadm was interrupted on this host
+    explanation: An init or join left files behind. Run cluster.yml, which cleans them up and starts over.
+  E2111:
+    title: kubeadm init or kubeadm join failed
+    explanation: The message has kubeadm's error and the path of its full output on the host. Correct the cause and run again.
+  E2112:
+    title: etcd data exists, but its PKI is incomplete
+    explanation: >-
+      /var/lib/etcd holds a cluster whose files in /etc/kubernetes/pki are missing. Restore them, or move the data away if you do
+      not need it.
+  E2113:
+    title: The host is a voting member of a larger etcd cluster
+    explanation: Resetting it could cost the other members their quorum. Use remove_node.yml, which removes the member first.
+  E2114:
+    title: >-
+      /var/lib/etcd already contains etcd data
+    explanation: It may belong to another cluster. Save it if you need it, empty the directory and run again.
+  E2115:
+    title: kubeadm reset failed
+    explanation: The message has kubeadm's error and the path of its full output on the host. Correct the cause and run again.
+  E2116:
+    title: A kubelet directory cannot be unmounted
+    explanation: A process is probably still using it. Find it with `fuser -vm PATH`.
+  E2117:
+    title: A directory cannot be emptied or removed
+    explanation: >-
+      The deletion failed, or was not attempted because a file system is mounted inside. Unmount it or correct the reported error,
+      then run again.
+  E2118:
+    title: kube-proxy or CNI rules cannot be removed
+    explanation: iptables, nft, ipvsadm or a related command failed. Run again, or reboot the host, which also clears the rules.
+  E2119:
+    title: A CNI network interface cannot be removed
+    explanation: Run again, or reboot the host, which also removes it.
+  E2120:
+    title: Pods are still running after kubeadm reset
+    explanation: Check `systemctl status containerd` and `crictl pods`, stop the remaining pods, and run again.
+  E2121:
+    title: A control plane node has lost its etcd data
+    explanation: Starting etcd again would create an empty cluster. Mount the disk, or recover the data with restore.yml.
+  E2122:
+    title: >-
+      /var/lib/etcd contains unrelated files
+    explanation: The directory is reserved for etcd. Move or delete those files.
+  E2123:
+    title: A host became unreachable while it was joining
+    explanation: Run again when it is reachable.
+  E2124:
+    title: A host became unreachable before it was changed
+    explanation: Run again when it is reachable.
+  E2125:
+    title: An earlier control plane node did not finish joining
+    explanation: >-
+      Control plane nodes join one at a time, and the previous etcd member did not become a voter in time. Correct the error of
+      that node and run again.
+  E2126:
+    title: The etcd data directory cannot be renamed
+    explanation: >-
+      The old data is kept under another name before a rejoin. Free space on that file system or move the data yourself, then run
+      again.
+
+Certificates and join tokens:
+  E2150:
+    title: A certificate cannot be parsed
+    explanation: The file is not a valid PEM-encoded X.509 certificate. Restore it from a backup.
+  E2151:
+    title: Incomplete kubeadm configuration
+    explanation: >-
+      The `kubeadm_documents` filter or a kubeadm module did not get all of its input. Pass the module what the filter returns.
+  E2152:
+    title: A join needs the CA certificate hash
+    explanation: Set `ca_cert_hashes` to the `ca_cert_hash` that `kubeadm_token` returns.
+  E2153:
+    title: Invalid token TTL
+    explanation: Give seconds or minutes, from `1s` to `30m`.
+  E2154:
+    title: The cluster CA certificate is missing
+    explanation: >-
+      /etc/kubernetes/pki/ca.crt does not exist. Run the task on a control plane node.
+  E2155:
+    title: The kubeadm-config ConfigMap is missing
+    explanation: Nodes need it to join. Check that the cluster was created with kubeadm.
+  E2156:
+    title: The control plane certificates could not be uploaded
+    explanation: A joining control plane node downloads them from the cluster. Correct the error that kubeadm reports and run again.
+
+Nodes, objects and cluster health:
+  E2201:
+    title: kubectl diff failed
+    explanation: Correct the manifest that kubectl names, and run again.
+  E2202:
+    title: kubectl apply failed
+    explanation: Correct the objects that kubectl names, and run again.
+  E2210:
+    title: The host has no API server
+    explanation: Run the task on a control plane node.
+  E2211:
+    title: The cluster or a node did not become healthy in time
+    explanation: The message lists what is not ready. Inspect it with `kubectl describe`, and read `journalctl -u kubelet` on that host.
+  E2212:
+    title: The CoreDNS Deployment is missing
+    explanation: Run cluster.yml to restore it. If you run your own DNS, set `dns.disabled` in `kube_cluster_configuration`.
+  E2213:
+    title: The API server rejects admin.conf
+    explanation: >-
+      Its ClusterRoleBinding could not be restored. Use super-admin.conf to bind the ClusterRole `cluster-admin` to the group
+      `kubeadm:cluster-admins`.
+  E2214:
+    title: kubeadm could not restore missing objects
+    explanation: Correct the error that kubeadm reports, and run again.
+  E2215:
+    title: Restored objects are missing again
+    explanation: Something deletes them, for example a GitOps controller. Stop it from doing so and run again.
+  E2221:
+    title: Invalid taint
+    explanation: Each taint needs a key and an effect.
+  E2222:
+    title: The node does not exist
+    explanation: Join the node before you set its labels or taints.
+
+The cluster lock:
+  E2251:
+    title: Another run holds the cluster lock
+    explanation: >-
+      Only one run may change a cluster at a time. Wait for it to finish. If it was killed, its lock expires at the time in the
+      message.
+
+etcd members:
+  E2301:
+    title: etcd is unreachable
+    explanation: Read the etcd log on the hosts of its members.
+  E2302:
+    title: etcd rejected or aborted a request
+    explanation: Read the log of that member, and run again.
+  E2303:
+    title: The etcd client certificate cannot be loaded
+    explanation: Give the PEM files of a client certificate and key that the etcd CA signed.
+  E2304:
+    title: Invalid etcd endpoint
+    explanation: Write it as `https://ADDRESS:2379`.
+  E2305:
+    title: etcd did not become ready in time
+    explanation: >-
+      A member did not start or stop, or it lags behind the others. Read its log. docs/etcd.md explains how to replace a member.
+  E2306:
+    title: No other healthy etcd voting member
+    explanation: No member could take over from this one. Repair the other members first.
+  E2307:
+    title: The step would endanger etcd's quorum
+    explanation: Other members are unhealthy, or an earlier membership change is unfinished. Repair them first.
+  E2308:
+    title: The etcd member does not exist
+    explanation: Compare the name with the member list.
+
+etcd binaries, data and certificates:
+  E2310:
+    title: etcd has no release for this architecture
+    explanation: Run etcd on amd64, arm64, ppc64le or s390x.
+  E2311:
+    title: The checksum of the etcd archive is unknown or invalid
+    explanation: Set `kube_etcd_archive_checksum` to `sha256:HEX`, from a source that you trust.
+  E2312:
+    title: Unsupported etcd upgrade
+    explanation: >-
+      etcd cannot go to this version directly. Set `kube_etcd_version` to the version that the message names, and continue from
+      there.
+  E2313:
+    title: The etcd archive does not contain the etcd binaries
+    explanation: >-
+      `kube_etcd_archive_url` must point to an etcd release archive.
+  E2314:
+    title: The etcd archive cannot be downloaded
+    explanation: Check `kube_etcd_archive_url` and the host's proxy settings.
+  E2315:
+    title: The etcd archive has the wrong checksum
+    explanation: It is corrupt, is another version, or was tampered with. Do not use it until you know why.
+  E2316:
+    title: The etcd user cannot be created
+    explanation: Correct the error that useradd reports, or create the user yourself, and run again.
+  E2317:
+    title: The data directory of external etcd contains unrelated files
+    explanation: Move them away, or set `kube_etcd_data_directory` to a dedicated directory such as /data/etcd.
+  E2318:
+    title: An etcd process is still using the data directory
+    explanation: Find it with `fuser -v`, stop it, and run again.
+  E2320:
+    title: openssl cannot read or create an etcd certificate
+    explanation: Install openssl on the host, or check the file that the message names.
+  E2321:
+    title: The etcd certificates cannot be issued
+    explanation: The message gives the reason. docs/etcd.md describes the certificates and their CA.
+  E2330:
+    title: An etcd member is incompletely specified
+    explanation: Each member needs a name, and either `peer_url` or `address`.
+  E2331:
+    title: The etcd members that have data are unreachable
+    explanation: This member has no data and can only join them. Start them first. If all data is lost, use restore.yml.
+  E2332:
+    title: Duplicate etcd member name
+    explanation: Another member already has this name. Choose a different one.
+  E2333:
+    title: etcd cannot be started or restarted
+    explanation: systemctl failed. Check that systemd is running, and read `journalctl -u etcd`.
+  E2334:
+    title: The host is not in the list of etcd members
+    explanation: Add it to the `members` option.
+  E2335:
+    title: External etcd already contains a Kubernetes cluster
+    explanation: >-
+      If its control plane nodes are lost, run restore.yml with `kube_restore_keep_etcd`. If you no longer need that cluster, run
+      reset.yml.
+  E2336:
+    title: etcd cannot be stopped
+    explanation: systemctl failed. Check `systemctl status` for the unit that the message names.
+  E2337:
+    title: The host is still a member of a larger etcd cluster
+    explanation: >-
+      Remove the member first, with `etcd_member` and `state: absent` on another host, or remove the whole cluster.
+  E2338:
+    title: All etcd members have lost their data
+    explanation: The control plane nodes still exist, so an empty etcd is not started. Mount any missing disks, or use restore.yml.
+
+Snapshots, backups and restores:
+  E2340:
+    title: No etcd member is healthy enough for a snapshot
+    explanation: A snapshot of an unhealthy member or a learner may be incomplete. Repair the members first; see docs/etcd.md.
+  E2341:
+    title: The snapshot is truncated or is not a snapshot
+    explanation: Use another snapshot or backup.
+  E2342:
+    title: The snapshot is corrupt
+    explanation: Its content does not match its checksum. Use another snapshot or backup.
+  E2343:
+    title: The snapshot is from an incompatible etcd version
+    explanation: Restore it with the etcd version that it was taken from.
+  E2344:
+    title: etcdutl failed
+    explanation: Correct the error that etcdutl reports. If the snapshot is corrupt, use another one.
+  E2345:
+    title: The snapshot failed its test restore
+    explanation: The restored copy differs from the snapshot. Do not use it; take a new one.
+  E2346:
+    title: Not enough disk space for a snapshot or backup
+    explanation: Free some space, or choose another directory.
+  E2347:
+    title: The snapshot does not exist
+    explanation: Correct the path.
+  E2348:
+    title: The snapshot does not match its manifest
+    explanation: Use the snapshot that belongs to this backup, or use another backup.
+  E2349:
+    title: The restore target already contains etcd data
+    explanation: Set `replace` to true. The old data is kept under another name.
+  E2350:
+    title: The backup passphrase is missing or invalid
+    explanation: >-
+      It needs at least 12 characters and no line break. Set `kube_backup_passphrase` with ansible-vault, or
+      `KUBE_BACKUP_PASSPHRASE` in the environment.
+  E2351:
+    title: The encrypted part of the backup cannot be read or written
+    explanation: >-
+      It holds the private keys. Give the passphrase that the backup was made with. If that is correct, the file is corrupt; use
+      another backup.
+  E2352:
+    title: The backup contains an unsafe archive entry
+    explanation: It has a link, a device or a path with `..`, so it was modified. Use another backup.
+  E2353:
+    title: The backup's manifest or configuration is invalid
+    explanation: >-
+      It is corrupt, was modified, or has an unknown format. Use another backup, or the version of this collection that created
+      it.
+  E2354:
+    title: The backup belongs to another cluster
+    explanation: Its cluster name or CA differs. Use a backup of this cluster that was taken after its CA was created.
+  E2355:
+    title: The file is not a backup, or is truncated
+    explanation: A plain etcd snapshot is not a backup. Pass it as the snapshot, together with an earlier backup of the cluster.
+  E2356:
+    title: The etcd snapshot timer cannot be stopped
+    explanation: Check `systemctl status` for the unit that the message names, and run again.
+  E2357:
+    title: The backup lacks the etcd CA
+    explanation: Use a backup that was taken while the first etcd host was reachable and had the CA key.
+  E2358:
+    title: A disk is mounted inside the etcd data directory
+    explanation: >-
+      After a reboot it would hide the restored data. Unmount it and remove it from /etc/fstab. The data directory itself may be a
+      mount point.
+  E2359:
+    title: The etcd CA key is on none of the hosts in this run
+    explanation: >-
+      Without it, the backup could not restore etcd after the loss of all its hosts. Include the host that has the key, or restore
+      the key from an earlier backup.
+  E2360:
+    title: The kubelet cannot be stopped or started
+    explanation: systemctl failed. Read `journalctl -u kubelet`.
+  E2361:
+    title: Containers cannot be stopped for the restore
+    explanation: Read the container runtime's log with `journalctl -u containerd`.
+  E2362:
+    title: The restore needs confirmation
+    explanation: Everything written since the backup will be lost. To proceed, run again with `-e kube_confirm_restore=CLUSTER`.
+  E2363:
+    title: No backup file was given, or it does not exist
+    explanation: Name a file on the controller with `-e kube_restore_backup=FILE`.
+  E2364:
+    title: A host with etcd data is unreachable or excluded by --limit
+    explanation: It would keep the old data. Make it reachable, or remove it from the inventory if it is lost.
+  E2365:
+    title: kube_restore_keep_etcd does not apply
+    explanation: >-
+      It keeps the data of external etcd, and is only for the loss of all control plane nodes. Omit it to restore from a backup or
+      snapshot.
+  E2366:
+    title: The encryption configuration cannot be backed up
+    explanation: >-
+      The API server uses `--encryption-provider-config`, and restored Secrets would be unreadable without that file. Copy it from
+      another control plane node, or correct the flag or its volume.
+
+Files, kernel and services:
+  E2401:
+    title: A path is not a regular file
+    explanation: A directory or special file is where a managed file belongs. Move it away and run again.
+  E2402:
+    title: The owner or group of a file does not exist
+    explanation: Create it, or install the package that provides it.
+  E2403:
+    title: A kernel module cannot be loaded
+    explanation: Install the kernel modules package, or a kernel that includes the module.
+  E2404:
+    title: A new configuration file failed validation
+    explanation: The existing file was not changed. Correct the setting that the message names.
+  E2405:
+    title: The kernel rejected a sysctl
+    explanation: The name does not exist in this kernel, or the value is invalid. Correct or remove the setting.
+  E2406:
+    title: Swap cannot be turned off
+    explanation: swapoff needs enough free memory for the swapped pages. Free some memory and run again.
+  E2407:
+    title: A service cannot be started, stopped or reloaded
+    explanation: systemctl failed. Read the service's log with `journalctl -u`, and check that systemd is running.
+  E2408:
+    title: Invalid file mode
+    explanation: Write the mode as an octal string, such as `'0644'`.
+
+Packages and images:
+  E2411:
+    title: A repository's signing key cannot be parsed
+    explanation: The key URL must return an OpenPGP public key. A proxy or mirror may have returned an error page instead.
+  E2412:
+    title: A repository's signing key has the wrong fingerprint
+    explanation: Compare it with the fingerprint that is published upstream, then correct the key URL or the fingerprint.
+  E2413:
+    title: A repository's signing key cannot be downloaded
+    explanation: >-
+      Check the URL, the network and the proxy. For a TLS error, install ca-certificates, add the CA of your mirror or proxy, and
+      check the host's clock.
+  E2415:
+    title: The package database is locked
+    explanation: Another process, such as unattended-upgrades, held the lock until the timeout. Wait for it to finish and run again.
+  E2416:
+    title: apt or dpkg failed
+    explanation: The message has the error lines, and a fix for known causes. Run the same command on the host to see its full output.
+  E2417:
+    title: Other packages depend on the packages to be removed
+    explanation: Nothing was removed. Remove the dependent packages first if they are unused, or keep all packages.
+  E2418:
+    title: A directory to be removed is still mounted
+    explanation: A container may still be running. Stop it (see `ctr namespaces list`) or unmount the directory, then run again.
+  E2419:
+    title: A service did not stop before its package was removed
+    explanation: Check `systemctl status` for the unit that the message names.
+  E2420:
+    title: haproxy, keepalived or etcd also serves other applications
+    explanation: The run would overwrite its configuration. Use another host, or remove that configuration if it is unused.
+  E2421:
+    title: The container runtime does not respond
+    explanation: crictl could not list the images. Read `journalctl -u containerd`.
+  E2422:
+    title: Images cannot be pulled
+    explanation: Check `kube_image_repository`, `kube_registry_mirrors` and the host's network.
+  E2423:
+    title: The output of crictl images cannot be parsed
+    explanation: Run `crictl images --output json` on the host, and read `journalctl -u containerd`.
+  E2424:
+    title: An apt sources entry combines a managed repository with others
+    explanation: apt rejects two entries with different keys, and this one cannot be disabled as a whole. Split the entry, or remove it.
+
+Resetting a cluster:
+  E2430:
+    title: The reset needs confirmation
+    explanation: Nothing was changed. To delete the cluster, run again with `-e kube_confirm_reset=NAME`.
+
+Rollouts of host settings:
+  E2440:
+    title: A host change failed verification
+    explanation: >-
+      A probe that passed before the change failed after it, or a file could not be written, so the host is rolled back. Correct
+      the cause. On a slow host, raise `host_rollout_timeout`.
+  E2441:
+    title: The host has the last healthy API server or load balancer
+    explanation: >-
+      It was not changed, because a failure would make the API unavailable. Bring another one back, or remove the others from the
+      inventory.
+  E2442:
+    title: A host change and its rollback both failed
+    explanation: Repair the host. The next run starts by repeating the rollback.
+  E2444:
+    title: The host checkpoint is corrupt
+    explanation: Delete /var/lib/quorum/host-checkpoint.json. The next run then applies the inventory without a rollback.
+
+Drains and maintenance:
+  E2501:
+    title: The node has pods that block a drain
+    explanation: >-
+      Evicting them would lose data or pods that no controller recreates. Move or delete them, or set the variable that the
+      message names.
+  E2502:
+    title: The drain timed out
+    explanation: A PodDisruptionBudget usually blocks the eviction. Add replicas, lower `minAvailable`, or raise `kube_drain_timeout`.
+  E2503:
+    title: The node to drain does not exist
+    explanation: Compare the name with `kubectl get nodes`.
+  E2504:
+    title: Another control plane node is in maintenance
+    explanation: >-
+      Only one may be out of service at a time. End its maintenance first: run maintenance.yml with `--tags end`.
+  E2505:
+    title: The drain was interrupted by someone else
+    explanation: Another drain took over, or the node was uncordoned. Find out who else is working on the cluster, then run again.
+  E2510:
+    title: No hosts were given for maintenance
+    explanation: Name them with `-e kube_maintenance_hosts=HOST`.
+  E2511:
+    title: The maintenance host is not a node
+    explanation: Name hosts from `kube_control_plane` or `kube_node`.
+  E2512:
+    title: Several control plane nodes were given for maintenance
+    explanation: Only one may be out of service at a time. Take them one after another.
+
+Removing nodes:
+  E2520:
+    title: The host has no API server
+    explanation: Run the task on a control plane node.
+  E2521:
+    title: No hosts were given for removal
+    explanation: Name them with `-e kube_remove_hosts=HOST`.
+
+haproxy:
+  E2530:
+    title: haproxy does not respond on its socket
+    explanation: Check that it is running, and read `journalctl -u haproxy`.
+  E2531:
+    title: The API server is not in the haproxy backend
+    explanation: Run cluster.yml to update the haproxy configuration.
+  E2532:
+    title: haproxy still reports the API server as down
+    explanation: Its health check did not pass in time. Check kube-apiserver on that host with `crictl ps -a`, and read the haproxy log.
+  E2533:
+    title: haproxy rejected a command
+    explanation: The message has its response. Read `journalctl -u haproxy`.
+
+Renewing certificates:
+  E2540:
+    title: A control plane certificate cannot be read
+    explanation: Restore it from a backup, or regenerate it with kubeadm.
+  E2541:
+    title: The running containers cannot be inspected
+    explanation: crictl failed, or its output cannot be parsed. Read `journalctl -u containerd`.
+  E2542:
+    title: kubeadm did not renew the certificates
+    explanation: Run the command on the host to see why. With an external CA, renew them where the CA key is.
+  E2543:
+    title: A component did not restart with its new certificate in time
+    explanation: Check `journalctl -u kubelet` and `crictl ps -a` on that host, then run again.
+
+Upgrades:
+  E2550:
+    title: The cluster has no kubeadm ClusterConfiguration
+    explanation: Only clusters that were created with kubeadm can be upgraded.
+  E2551:
+    title: Nodes have pods that block a drain
+    explanation: The upgrade has to drain these nodes. Move or delete the pods, or set the variable that the message names.
+  E2560:
+    title: The installed kubeadm is not the target version
+    explanation: Install the kubeadm package of that version first.
+  E2561:
+    title: kubeadm upgrade failed
+    explanation: The message has kubeadm's error and the path of its full output on the host. Correct the cause and run again.
+  E2570:
+    title: The host was skipped because another host failed
+    explanation: The rolling upgrade stops at the first failure. Correct the error of that host and run again.
+
+Changing settings:
+  E2571:
+    title: kubeadm cannot apply the changed settings
+    explanation: The message has kubeadm's error and the path of its full output on the host. Correct the cause and run again.
+  E2572:
+    title: A component did not become healthy with its new settings
+    explanation: The message has the failed check or the component's last log lines. Correct the setting and run again.
+  E2573:
+    title: The kubelet cannot be restarted with its new settings
+    explanation: systemctl failed. Read `journalctl -u kubelet`.
+  E2574:
+    title: A component crashed with its new settings
+    explanation: The kubelet exited, or a container is in CrashLoopBackOff. Correct the setting that its log names, and run again.
+  E2575:
+    title: The new API endpoint is unreachable or belongs to another cluster
+    explanation: The old endpoint still works. Point the new one at the API servers, or correct it, and run again.
+  E2576:
+    title: The new etcd manifest would use another data directory
+    explanation: Keep the current volume with a kubeadm patch in /etc/kubernetes/patches, or move the data.
+  E2577:
+    title: Manual changes to static pod manifests would be discarded
+    explanation: Add them to the inventory, or run with `-e kube_overwrite_manual_changes=true`.
+  E2578:
+    title: A file cannot be written
+    explanation: Make the file system writable or free some space, and run again.
+  E2579:
+    title: A change and its rollback both failed
+    explanation: >-
+      Read the component's log on that host with `crictl logs` or `journalctl -u kubelet`. Running cluster.yml again repeats the
+      rollback.
+  E2580:
+    title: The last ready API server is not restarted
+    explanation: No other API server became ready in time. Repair another control plane node first; check.yml shows what is wrong.
+
+Checking a cluster:
+  E2700:
+    title: Unknown condition
+    explanation: Use one of the condition names that the message lists.
+  E2701:
+    title: The report cannot be written
+    explanation: Choose a path that is writable on the controller.
+  E2710:
+    title: A probe of check.yml failed
+    explanation: The condition ProbesSucceed reports the reason. Correct it and run check.yml again.
+
+Helm charts:
+  E2750:
+    title: Invalid checksum for helm or a chart
+    explanation: Set it in the inventory as `sha256:HEX`, from a source that you trust.
+  E2751:
+    title: helm or a chart cannot be downloaded
+    explanation: Check its URL in the inventory and the host's proxy settings.
+  E2752:
+    title: helm or a chart has the wrong checksum
+    explanation: The archive is corrupt, is another version, or was tampered with. Do not use it until you know why.
+  E2753:
+    title: The helm archive does not contain the helm binary
+    explanation: >-
+      `kube_helm_archive_url` must point to a helm release archive.
+  E2754:
+    title: helm template failed
+    explanation: Correct the chart's values in the inventory.
+
+Rollouts of DaemonSets and Deployments:
+  E2760:
+    title: The workload does not exist
+    explanation: It was not found while the run waited for its rollout. Run cluster.yml again.
+  E2761:
+    title: The rollout failed
+    explanation: Inspect the workload's pods with `kubectl describe pods` in its namespace.
+  E2762:
+    title: The rollout made no progress
+    explanation: Its new pods did not become ready in time. Inspect them with `kubectl describe pods` in its namespace.
+  E2763:
+    title: The change failed and was rolled back
+    explanation: The previous objects are in place again. Correct the setting that caused the failure, and run again.
+  E2764:
+    title: The change and its rollback both failed
+    explanation: The message has both errors. Correct the change and run again.
+  E2765:
+    title: The API server rejected the change
+    explanation: Nothing was applied. Correct the objects and run again.
+  E2766:
+    title: The run would change an unmanaged installation
+    explanation: Add chart values that keep the listed settings to the inventory, or run with `-e kube_overwrite_manual_changes=true`.
+  E2767:
+    title: The workload is still unhealthy after the rollback
+    explanation: The previous objects were restored. Run check.yml, and repair the pod or node at the end of the message.
+  E2768:
+    title: The change would delete DaemonSet pods on several nodes at once
+    explanation: >-
+      The new nodeSelector or node affinity excludes those nodes, so nothing was changed. Correct it, or label the nodes first. If
+      it is intended, patch the DaemonSet with kubectl.
+  E2769:
+    title: The canary node has no pod network
+    explanation: >-
+      The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
+      control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
