@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: ca_cert_hash
-short_description: The hash of a cluster's CA for kubeadm join
+short_description: Compute the CA certificate hash for kubeadm join
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
@@ -33,7 +33,7 @@ _value:
   type: str
 """
 
-from typing import Any, Callable
+from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 
@@ -41,10 +41,10 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.host import x509
 
 
-def ca_cert_hash(pem: Any) -> str:
+def ca_cert_hash(pem: object) -> str:
     """See DOCUMENTATION."""
     if not isinstance(pem, str):
-        raise AnsibleFilterError(f"quorum.kubernetes.ca_cert_hash wants a PEM text, got {type(pem).__name__}")
+        raise AnsibleFilterError(f"quorum.kubernetes.ca_cert_hash expects a PEM string, got {type(pem).__name__}")
     try:
         return x509.ca_cert_hash(pem)
     except QuorumError as error:
@@ -52,8 +52,7 @@ def ca_cert_hash(pem: Any) -> str:
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Ansible's entry point."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
         return {"ca_cert_hash": ca_cert_hash}

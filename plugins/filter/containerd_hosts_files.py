@@ -7,18 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: containerd_hosts_files
-short_description: containerd's files about the mirrors of registries
+short_description: Generate containerd's hosts.toml files for registry mirrors
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns registries and their mirrors into the C(hosts.toml) files that containerd reads, one for each registry.
 options:
   _input:
-    description: Registry host to a list of mirror URLs, in the order in which they are tried.
+    description: A list of mirror URLs for each registry host, in the order in which they are tried.
     type: dict
     required: true
   folder:
-    description: containerd's folder for these files.
+    description: containerd's directory for these files.
     type: str
     default: /etc/containerd/certs.d
 """
@@ -37,23 +37,23 @@ _value:
 """
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils.host import registry_mirrors
 
 
-def containerd_hosts_files(registries: Any, folder: str = "/etc/containerd/certs.d") -> list[dict[str, str]]:
+def containerd_hosts_files(registries: object, folder: str = "/etc/containerd/certs.d") -> list[dict[str, str]]:
     """See DOCUMENTATION."""
     if not isinstance(registries, Mapping) or not all(isinstance(urls, (list, tuple)) for urls in registries.values()):
-        raise AnsibleFilterError("quorum.kubernetes.containerd_hosts_files wants a dict of registry to list of URLs")
+        raise AnsibleFilterError(
+            "quorum.kubernetes.containerd_hosts_files expects a dict that maps registries to URL lists"
+        )
     return registry_mirrors.hosts_files(registries, folder)
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Ansible's entry point."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
         return {"containerd_hosts_files": containerd_hosts_files}

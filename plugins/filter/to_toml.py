@@ -20,29 +20,28 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show the mirrors of a registry
+- name: Render a registry's hosts.toml
   ansible.builtin.debug:
     msg: "{{ {'server': 'https://registry.k8s.io', 'host': {}} | quorum.kubernetes.to_toml }}"
 """
 
 RETURN = r"""
 _value:
-  description: The document's text.
+  description: The TOML text.
   type: str
 """
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils.host import toml
 
 
-def to_toml(document: Any) -> str:
+def to_toml(document: object) -> str:
     """See DOCUMENTATION."""
     if not isinstance(document, Mapping):
-        raise AnsibleFilterError(f"quorum.kubernetes.to_toml wants a dict, got {type(document).__name__}")
+        raise AnsibleFilterError(f"quorum.kubernetes.to_toml expects a dict, got {type(document).__name__}")
     try:
         return toml.dump(document)
     except ValueError as error:
@@ -50,8 +49,7 @@ def to_toml(document: Any) -> str:
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Ansible's entry point."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
         return {"to_toml": to_toml}

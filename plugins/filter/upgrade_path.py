@@ -7,11 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: upgrade_path
-short_description: The versions between two Kubernetes versions
+short_description: List the upgrade steps between two Kubernetes versions
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Kubernetes is upgraded one minor version at a time. Lists the release lines in between, and the target last.
+  - Kubernetes is upgraded one minor version at a time. Lists the minor versions in between, and the target last.
   - The list is empty if the cluster has the target version already. A downgrade is an error.
 options:
   _input:
@@ -25,7 +25,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show the way to 1.37.1
+- name: Show the upgrade path to 1.37.1
   ansible.builtin.debug:
     msg: "{{ '1.35.4' | quorum.kubernetes.upgrade_path('1.37.1') }}"  # ["1.36", "1.37.1"]
 """
@@ -38,20 +38,19 @@ _value:
 """
 
 from collections.abc import Callable
-from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils.core import versions
 
 
-def upgrade_path(current: Any, target: Any) -> list[str]:
+def upgrade_path(current: object, target: object) -> list[str]:
     """See DOCUMENTATION."""
     parsed = []
     for text in (current, target):
         version = versions.parse(text) if isinstance(text, str) else None
         if version is None:
-            raise AnsibleFilterError(f"quorum.kubernetes.upgrade_path wants versions of three numbers, got {text!r}")
+            raise AnsibleFilterError(f"quorum.kubernetes.upgrade_path expects versions such as 1.37.1, got {text!r}")
         parsed.append(version)
     try:
         return versions.upgrade_path(*parsed)
@@ -60,8 +59,7 @@ def upgrade_path(current: Any, target: Any) -> list[str]:
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Ansible's entry point."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
         return {"upgrade_path": upgrade_path}

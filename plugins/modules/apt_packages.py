@@ -11,12 +11,12 @@ module: apt_packages
 short_description: Install packages from pinned repositories and hold them, in one task
 version_added: 0.1.0
 description:
-  - Writes signed apt repositories, installs packages that are missing in the wanted version, and holds them.
+  - Configures signed apt repositories, installs the requested package versions, and holds the packages.
   - Downloads a repository's signing key if something must be installed, or if the key on the host expires within 60
-    days. Only the key with the wanted OpenPGP fingerprint is kept, even if the file has others.
-  - First configures packages that an interrupted run left half installed. Waits while other programs hold locks.
+    days. Only the key with the given OpenPGP fingerprint is kept, even if the file contains others.
+  - First configures packages that an interrupted run left half installed. Waits while other processes hold locks.
   - Downloads nothing else if everything is installed. Never removes a package to install another one.
-  - With O(absent) it purges packages and the dependencies that nothing else needs. If another package needs one of
+  - With O(absent) it purges packages and the dependencies that nothing else needs. If another package depends on one of
     them, the task fails (E2417) and changes nothing.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -31,7 +31,7 @@ options:
         type: str
         required: true
       uris:
-        description: Addresses of the repository.
+        description: URLs of the repository.
         type: list
         elements: str
         required: true
@@ -46,7 +46,7 @@ options:
         elements: str
         default: []
       key_url:
-        description: Address of the signing key.
+        description: URL of the signing key.
         type: str
         required: true
       key_fingerprint:
@@ -64,7 +64,7 @@ options:
         type: str
         required: true
       version:
-        description: Version. It may end with C(*). Without it any version will do.
+        description: Version, optionally ending with C(*). Empty accepts any version.
         type: str
         default: ""
       allow_downgrade:
@@ -78,15 +78,14 @@ options:
     default: []
     suboptions: *package
   hold:
-    description: Packages that apt must not upgrade by itself.
+    description: Packages that apt must not upgrade automatically.
     type: list
     elements: str
     default: []
   absent:
     description:
       - Packages to remove, before anything else happens.
-      - Packages that this collection did not install stay. The file of the repository names those that the host had
-        before.
+      - Packages that this collection did not install are kept. The repository's sources file lists them.
     type: list
     elements: dict
     default: []
@@ -96,15 +95,15 @@ options:
         type: str
         required: true
       proof:
-        description: File that shows that this collection installed the package. Without the file the package stays.
+        description: Marker file that shows that this collection installed the package. Without it the package is kept.
         type: path
         required: true
       proof_line:
-        description: Line that must be in this file. Blanks around it do not matter.
+        description: Line that must be in this file. Surrounding whitespace is ignored.
         type: str
         default: "# Ansible managed (quorum.kubernetes)"
       theirs:
-        description: Regular expression. If a line of the file begins with it, the program serves others too, and stays.
+        description: Regular expression for unmanaged configuration. If a line starts with it, the package is kept.
         type: str
         default: ""
       service:
@@ -112,12 +111,12 @@ options:
         type: str
         default: ""
       leaves:
-        description: Paths to remove too, which its programs created. If one is a mount point, it is only emptied.
+        description: Leftover paths to remove with the package. A mount point is only emptied.
         type: list
         elements: path
         default: []
   absent_repositories:
-    description: Names of repositories to remove after O(absent). Files that this module did not write stay.
+    description: Names of repositories to remove after O(absent). Files that this module did not write are kept.
     type: list
     elements: str
     default: []
@@ -126,16 +125,16 @@ options:
     type: dict
     default: {}
   lock_timeout:
-    description: Seconds to wait while another program holds a lock of apt or dpkg.
+    description: Seconds to wait while another process holds an apt or dpkg lock.
     type: int
     default: 300
 attributes:
   check_mode:
     support: full
-    description: Says what would change. Downloads nothing but a key that expires soon.
+    description: Reports what would change. Downloads only a signing key that expires soon.
   diff_mode:
     support: full
-    description: Shows the files of repositories and the versions of packages.
+    description: Shows repository files and package versions.
 """
 
 EXAMPLES = r"""
@@ -151,7 +150,7 @@ EXAMPLES = r"""
         version: "1.37.1-*"
     hold: [kubeadm]
 
-- name: Remove kubeadm again
+- name: Remove kubeadm
   quorum.kubernetes.apt_packages:
     absent:
       - name: kubeadm
@@ -161,13 +160,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changes:
-  description: What was changed, or would be, a sentence each.
+  description: The changes that were made, or would be in check mode.
   returned: always
   type: list
   elements: str
   sample: ["write /etc/apt/sources.list.d/kubernetes.sources", "install kubeadm=1.37.1-*", "hold kubeadm"]
 versions:
-  description: Version of each wanted package after the task.
+  description: Version of each requested package after the task.
   returned: always
   type: dict
   sample: {"kubeadm": "1.37.1-1.1"}
@@ -182,7 +181,8 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.host import apt, options
 from ..module_utils.host.apt_removal import Removal, Unwanted
-from ..module_utils.host.packages import Apt, install
+from ..module_utils.host.package_manager import install
+from ..module_utils.host.packages import Apt
 
 
 def main() -> None:
@@ -209,12 +209,11 @@ def main() -> None:
     unwanted = [Unwanted(**entry) for entry in params["absent"]]
     try:
         host.remove(Removal(SubprocessRunner(), Disk()), unwanted, params["absent_repositories"])
-        seen = install(host, params, params["proxy"])
+        versions = install(host, params, params["proxy"])
     except QuorumError as error:
         module.fail_json(msg=str(error), changes=host.changes)
     for warning in host.warnings:
         module.warn(warning)
-    versions = {name: package.version for name, package in seen.items()}
     module.exit_json(changed=bool(host.changes), changes=host.changes, versions=versions, diff=host.diff)
 
 

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: container_images
-short_description: Pull the images that a host will need, several at a time
+short_description: Pre-pull container images in parallel
 version_added: 0.1.0
 description:
   - Pulls missing images in parallel, with crictl.
-  - kubeadm would pull them one by one while the cluster waits.
-  - A living node writes them to its disk in small portions, so that an etcd on the same storage does not wait.
+  - Otherwise kubeadm would pull them one by one during init, join or upgrade.
+  - On an existing node, flushes them to disk in small batches, so that etcd on the same storage is not stalled.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   images:
@@ -22,15 +22,15 @@ options:
     elements: str
     required: true
   parallel:
-    description: How many images are pulled at the same time.
+    description: Number of concurrent pulls.
     type: int
     default: 3
   attempts:
-    description: How often a pull is tried.
+    description: Number of attempts for each image.
     type: int
     default: 3
   timeout:
-    description: Seconds that one pull may take.
+    description: Timeout of one pull, in seconds.
     type: int
     default: 600
   cri_socket:
@@ -40,14 +40,14 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be pulled. Without a container runtime that is every image.
+    description: Reports what would be pulled. If no container runtime is running, that is every image.
   diff_mode:
     support: none
     description: RV(pulled) lists the images.
 """
 
 EXAMPLES = r"""
-- name: Fetch the images of a worker
+- name: Pull the images of a worker
   quorum.kubernetes.container_images:
     images:
       - registry.k8s.io/kube-proxy:v1.37.1
@@ -56,7 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 pulled:
-  description: References that were pulled, or would be.
+  description: References that were pulled, or would be in check mode.
   returned: always
   type: list
   elements: str

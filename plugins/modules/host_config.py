@@ -14,8 +14,8 @@ description:
   - Loads kernel modules, writes and removes files, sets sysctls, turns swap off, and starts, stops, restarts or reloads
     services.
   - Validates all changed files before it replaces the first one.
-  - Restarts or reloads a service if one of its files has changed or is newer than its start. So the next run does it if
-    this one is killed in between.
+  - Restarts or reloads a service if one of its files has changed or is newer than its start. If a run is
+    interrupted after writing the file, the next run restarts the service.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   files:
@@ -29,7 +29,7 @@ options:
         type: path
         required: true
       content:
-        description: Text of the file.
+        description: Content of the file.
         type: str
         required: true
       mode:
@@ -45,12 +45,12 @@ options:
         type: str
         default: root
       validate:
-        description: Command that must accept the new file before it is installed, as a list. C(%s) is the file.
+        description: Command that must accept the new file before it is installed, as a list. C(%s) is its path.
         type: list
         elements: str
         default: []
   hidden:
-    description: Texts that may be in O(files), but not in the output or in logs, such as passwords.
+    description: Strings in O(files), such as passwords, to mask in the output and in logs.
     type: list
     elements: str
     default: []
@@ -61,14 +61,13 @@ options:
     default: []
   purge:
     description: >-
-      Removes files of earlier runs that are not in O(files) any more. Files of others do not begin with the line, so
-      they stay.
+      Removes files that earlier runs wrote and that are no longer in O(files). Files with another first line are kept.
     type: list
     elements: dict
     default: []
     suboptions:
       pattern:
-        description: Shell pattern of their paths.
+        description: Glob that matches their paths.
         type: str
         required: true
       first_line:
@@ -77,27 +76,27 @@ options:
         required: true
   theirs:
     description: >-
-      Signs that a program serves others on this host. Then the task fails if there are O(files) to write. Otherwise it
-      does nothing.
+      Patterns that detect unmanaged configuration on this host. If one matches, the task changes nothing, and fails if
+      O(files) is not empty.
     type: list
     elements: dict
     default: []
     suboptions:
       path:
-        description: A file. It need not exist.
+        description: File to search. It does not have to exist.
         type: path
         required: true
       pattern:
-        description: Regular expression. If a line of the file begins with it, the program serves others.
+        description: Regular expression that is matched at the start of each line.
         type: str
         required: true
   kernel_modules:
-    description: Kernel modules to load now. Those that are built in count as loaded.
+    description: Kernel modules to load now. Built-in modules count as loaded.
     type: list
     elements: str
     default: []
   sysctls:
-    description: Kernel settings to apply now, by name.
+    description: Sysctls to apply now, by name.
     type: dict
     default: {}
   swap_off:
@@ -107,7 +106,7 @@ options:
       - With V(false), the kubelet no longer turns swap off. Without this option swap is left as it is.
     type: bool
   services:
-    description: Services and the state they must be in.
+    description: Services and their desired state.
     type: list
     elements: dict
     default: []
@@ -136,14 +135,14 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would change. Does not validate a file if the program for it is not installed yet.
+    description: Reports what would change. Skips the validation of a file if the command is not installed yet.
   diff_mode:
     support: full
-    description: Shows the difference of every file.
+    description: Shows the diff of every file.
 """
 
 EXAMPLES = r"""
-- name: Let the kernel forward packets
+- name: Enable IP forwarding
   quorum.kubernetes.host_config:
     kernel_modules: [br_netfilter]
     sysctls:
@@ -168,13 +167,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changes:
-  description: What was changed, or would be, a sentence each.
+  description: The changes that were made, or would be in check mode.
   returned: always
   type: list
   elements: str
   sample: ["write /etc/haproxy/haproxy.cfg", "reload haproxy"]
 services:
-  description: What was done, or would be, with each service. Unchanged services are left out.
+  description: The systemctl actions for each service that changed, or would change in check mode.
   returned: always
   type: dict
   sample: {"haproxy": ["reload"]}

@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Give a host its packages, settings and images in one task."""
+"""Install packages, configure a host and pull images in one task."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ module: host_setup
 short_description: Install packages, configure a host and pull images in one call
 version_added: 0.1.0
 description:
-  - Does the work of M(quorum.kubernetes.apt_packages), M(quorum.kubernetes.host_config) and
-    M(quorum.kubernetes.container_images), in this order. So no host waits for another one between these steps.
-  - All options are checked before the first change. The first step that fails is the last.
+  - Combines M(quorum.kubernetes.apt_packages), M(quorum.kubernetes.host_config) and
+    M(quorum.kubernetes.container_images), in this order. Hosts do not wait for each other between the steps.
+  - Validates all options before the first change, and stops at the first step that fails.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   packages:
@@ -23,7 +23,7 @@ options:
     default: {}
   configurations:
     description: >-
-      Each entry has options of M(quorum.kubernetes.host_config), but not C(hidden). They are done one after the other.
+      Each entry takes the options of M(quorum.kubernetes.host_config) except C(hidden). Entries are applied in order.
     type: list
     elements: dict
     default: []
@@ -33,54 +33,53 @@ options:
     default: {}
   rollout:
     description:
-      - For a host of a running cluster. Check mode ignores it.
+      - Settings for changing a host in a running cluster. Check mode ignores it.
       - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns RV(rollout).
         It only writes repositories and pulls images, and only if nothing else has to change.
       - V(apply) saves a checkpoint on the host and makes the change. Every probe that passed before has to pass again
         within C(timeout) seconds (15). Otherwise files, sysctls and package versions are rolled back and the task
         fails. The checkpoint of an interrupted run is rolled back first.
-      - These keys choose the probes. With C(cri_socket) the runtime responds and starts a pod sandbox, and pulls
-        C(image) if its files change. The Lease of C(node_name) is renewed. A pod reaches the C(services), each a
-        C(address:port). The C(api_server) at C(address:port) is ready. With C(load_balancer), haproxy leads to a ready
-        API server and keepalived runs.
+      - The other keys select the probes. With C(cri_socket), the container runtime must respond, start a pod sandbox
+        and, if its files change, pull C(image). The Lease of C(node_name) must be renewed. A pod must reach each of the
+        C(services), and the C(api_server) must be ready; both are given as C(address:port). With C(load_balancer),
+        haproxy must forward to a ready API server, and keepalived must be running.
       - A healthy API server is not changed unless one of the C(api_server_peers) is ready, if any are given. The same
-        holds for haproxy and C(load_balancer_peers).
+        applies to haproxy and C(load_balancer_peers).
     type: dict
     default: {}
   hidden:
-    description: Texts that may be in files, but not in the output or in logs, such as passwords.
+    description: Strings in files, such as passwords, to mask in the output and in logs.
     type: list
     elements: str
     default: []
   proxy:
-    description: >-
-      The HTTP proxy for packages and signing keys. Its URLs are never shown, not in the differences of files either.
+    description: HTTP proxy for packages and signing keys. Its URLs are masked in all output, including diffs.
     type: dict
     default: {}
     suboptions:
       http_proxy:
-        description: URL of the proxy for C(http) addresses.
+        description: URL of the proxy for C(http) requests.
         type: str
         default: ''
       https_proxy:
-        description: URL of the proxy for C(https) addresses.
+        description: URL of the proxy for C(https) requests.
         type: str
         default: ''
       no_proxy:
-        description: Names, addresses and ranges that are reached directly, with commas between them.
+        description: Comma-separated host names, IP addresses and CIDRs that bypass the proxy.
         type: str
         default: ''
 attributes:
   check_mode:
     support: full
-    description: Says what would change.
+    description: Reports what would change.
   diff_mode:
     support: full
     description: Shows the packages and the files that change.
 """
 
 EXAMPLES = r"""
-- name: Keep the clock right
+- name: Install and configure chrony
   quorum.kubernetes.host_setup:
     packages:
       packages: [{name: chrony}]
@@ -97,7 +96,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changes:
-  description: What was done, or would be.
+  description: The changes that were made, or would be in check mode.
   returned: always
   type: list
   elements: str
@@ -117,11 +116,11 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json
+from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import files, options
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.setup import Setup
+from ..module_utils.host.setup import Setup, Steps
 
 EARLIER_RUN_SECONDS = 900
 STEPS = {
@@ -130,27 +129,27 @@ STEPS = {
     "images": {"type": "dict", "options": {**options.IMAGES, "images": options.WORDS}},
     "rollout": {"type": "dict", "options": options.ROLLOUT},
 }
-"""Checked here and not by AnsibleModule, which would need the documentation of three modules once more."""
+"""Validated here, because AnsibleModule would require the documentation of three modules to be repeated."""
 
 
 class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
-    """Ansible guesses passwords before it hides `no_log` values in syslog, and then misses a URL with a token."""
+    """Redacts syslog messages: Ansible's password heuristic runs before `no_log`, and then misses a token in a URL."""
 
-    def log(self, msg: str, log_args: Json | None = None) -> None:
+    def log(self, msg: str, log_args: object = None) -> None:
         """Log the line, without the fields that repeat it."""
-        super().log(files.without_logins(msg))
+        super().log(files.redact(msg))
 
 
-def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Json:
-    """Do all steps. The result has `failed` and `msg` if one fails, and `warnings`."""
+def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Result:
+    """Run all steps. The result has `warnings`, and `failed` and `msg` if a step fails."""
     checked = ArgumentSpecValidator(STEPS).validate({name: params.get(name, {}) for name in STEPS})
     if checked.error_messages:
         return {"failed": True, "msg": checked.errors.msg, "changes": [], "warnings": []}
-    steps = checked.validated_parameters
+    steps: Steps = checked.validated_parameters
     step = "none" if check_mode else steps["rollout"]["step"]
     setup = Setup(runner, kernel, steps, params["proxy"] if any(params["proxy"].values()) else {}, check_mode)
-    result: Json = {"rollout": ""}
-    # A module outlives a run that is killed. The next run must not begin while this one restarts containerd.
+    result: Result = {"rollout": ""}
+    # A module keeps running if ansible-playbook is killed. The next run must wait while this one restarts containerd.
     exclusive = step == "apply" or (steps["images"]["images"] and not check_mode)
     try:
         with command.sequence(EARLIER_RUN_SECONDS) if exclusive else contextlib.nullcontext():
@@ -159,12 +158,12 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
             elif step == "apply":
                 setup.apply()
             else:
-                setup.at_once()
+                setup.apply_directly()
     except QuorumError as error:
         # Ansible neither counts nor shows the changes of a task that failed.
-        begun = "" if check_mode else "; ".join(setup.changes)
-        steps_taken = f". {'Attempted' if step == 'apply' else 'Steps up to here'}: {begun}."
-        result.update(failed=True, code=error.code, msg=str(error).rstrip(".") + steps_taken if begun else str(error))
+        changes = "" if check_mode else "; ".join(setup.changes)
+        steps_taken = f". {'Attempted' if step == 'apply' else 'Steps so far'}: {changes}."
+        result.update(failed=True, code=error.code, msg=str(error).rstrip(".") + steps_taken if changes else str(error))
     return dict(result, changed=bool(setup.changes), changes=setup.changes, diff=setup.diff, warnings=setup.warnings)
 
 
@@ -184,10 +183,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     runner = SubprocessRunner()
-    result = set_up(module.params, module.check_mode, runner, KernelView(), LongCommand(runner))
-    for warning in result.pop("warnings"):
-        module.warn(warning)
-    module.exit_json(**result)
+    finish(module, lambda: set_up(module.params, module.check_mode, runner, KernelView(), LongCommand(runner)))
 
 
 if __name__ == "__main__":

@@ -2,27 +2,27 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.load_balancer_server."""
+"""Drain an API server in haproxy, or re-enable it."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: load_balancer_server
-short_description: Take an API server out of a running load balancer, and put it back
+short_description: Drain an API server in a running haproxy, or re-enable it
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs on a host with haproxy and uses its admin socket. Writes and reloads nothing.
-  - Never takes out the last server that gets connections.
+  - Runs on a host with haproxy and uses its admin socket. Does not change the configuration or reload haproxy.
+  - Never drains the last available server.
 options:
   name:
-    description: Name of the server in haproxy's configuration. With O(state=ready) empty means all servers.
+    description: Name of the server in haproxy's configuration. With O(state=ready), empty means all servers.
     type: str
     default: ''
   state:
     description:
       - With V(drained) the server gets no new connections. After O(grace) the remaining ones are closed, see O(cut).
-      - With V(ready) its health checks decide again.
+      - With V(ready) the server gets connections again while its health checks pass.
     type: str
     choices: [drained, ready]
     required: true
@@ -36,8 +36,8 @@ options:
     default: 3
   cut:
     description:
-      - Whether the remaining connections are closed. Clients lose the requests that they have under way.
-      - An API server that ends closes them itself, each after the answer to its last request.
+      - Whether the remaining connections are closed. Clients lose their in-flight requests.
+      - An API server that shuts down gracefully closes each connection itself, after its last response.
     type: bool
     default: true
   timeout:
@@ -49,20 +49,20 @@ options:
     type: path
     default: /run/haproxy/admin.sock
   master_socket:
-    description: Socket of haproxy's master process, which knows the old processes after a reload. It may be missing.
+    description: Socket of haproxy's master process, used to find old workers after a reload. It may be missing.
     type: path
     default: /run/haproxy-master.sock
 attributes:
   check_mode:
     support: full
-    description: Says whether the server would be taken out or put back.
+    description: Reports whether the server would be drained or re-enabled.
   diff_mode:
     support: none
     description: There is nothing to show.
 """
 
 EXAMPLES = r"""
-- name: Take cp1 out of the load balancer for its upgrade
+- name: Drain cp1 in the load balancer before its upgrade
   quorum.kubernetes.load_balancer_server:
     name: cp1
     state: drained
@@ -71,7 +71,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 serves:
-  description: Whether the server gets new connections afterwards. For all servers, whether every one does.
+  description: Whether the server gets new connections afterwards. Without O(name), whether all servers do.
   returned: success
   type: bool
 """
@@ -80,46 +80,55 @@ import contextlib
 import os
 import signal
 from collections.abc import Callable
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish, require
+from ..module_utils.core.module import Result, finish, require
 from ..module_utils.host import haproxy
 
 
-def run(params: Json, check_mode: bool, server: haproxy.Server) -> Json:
-    """Take one server out or put it back, and return the module's result."""
-    if check_mode:
-        drained = bool(server.states()[0].admin & haproxy.DRAINED)
-        changed = server.would_drain() if params["state"] == "drained" else drained
-    elif params["state"] == "drained":
-        changed = server.drain(params["grace"], params["cut"])
+class Options(TypedDict):
+    name: str
+    state: str
+    backend: str
+    grace: float
+    cut: bool
+    timeout: float
+    socket: str
+    master_socket: str
+
+
+def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
+    """Drain or re-enable one server."""
+    if params["state"] == "drained":
+        changed = server.would_drain() if check_mode else server.drain(params["grace"], params["cut"])
     else:
-        changed = server.ready(params["timeout"])
+        changed = bool(server.states()[0].admin & haproxy.DRAINED) if check_mode else server.ready(params["timeout"])
     return {"changed": changed, "serves": server.states()[0].serves}
 
 
 def stop_old_workers(master: str) -> None:
-    """End old processes after reloads, so that their clients connect again."""
+    """Terminate the workers from before a reload, so that their clients reconnect."""
     for process in haproxy.old_workers(haproxy.ask(master)) if os.path.exists(master) else ():
         with contextlib.suppress(ProcessLookupError):
             os.kill(process, signal.SIGTERM)
 
 
-def run_all(params: Json, check_mode: bool, send: haproxy.Socket, end: Callable[[], None] = lambda: None) -> Json:
-    """Take a server out or put it back. Without a name, do it for all."""
+def run_all(params: Options, check_mode: bool, send: haproxy.Socket, stop: Callable[[], None] = lambda: None) -> Result:
+    """Drain or re-enable the named server. Without a name, re-enable all servers."""
     if params["state"] == "drained":
         require(params, "name")
     names = [params["name"]] if params["name"] else haproxy.names(send, params["backend"])
     results = [
-        run(params, check_mode, haproxy.Server(send, params["backend"], name, stop_old_workers=end)) for name in names
+        run(params, check_mode, haproxy.Server(send, params["backend"], name, stop_old_workers=stop)) for name in names
     ]
     return {key: (any if key == "changed" else all)(result[key] for result in results) for key in ("changed", "serves")}
 
 
-def work(params: Json, check_mode: bool) -> Json:
-    """Ask the running haproxy."""
+def work(params: Options, check_mode: bool) -> Result:
+    """Apply the options to the running haproxy."""
     try:
         return run_all(
             params, check_mode, haproxy.ask(params["socket"]), lambda: stop_old_workers(params["master_socket"])
@@ -131,7 +140,7 @@ def work(params: Json, check_mode: bool) -> Json:
 
 
 def main() -> None:
-    """Entry point."""
+    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "name": {"type": "str", "default": ""},

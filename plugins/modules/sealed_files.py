@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Seal files of a host with a passphrase and return them."""
+"""Encrypt files of a host with a passphrase and return them."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ module: sealed_files
 short_description: Encrypt files of a host for a backup
 version_added: 0.1.0
 description:
-  - Packs files and directories, encrypts them with a passphrase, and returns the result as text.
-  - Writes nothing to the host. The passphrase is never an argument of a process.
+  - Archives files and directories, encrypts them with a passphrase, and returns the result as text.
+  - Writes nothing to the host. The passphrase never appears on a command line.
 author:
   - quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   paths:
-    description: Files and directories. Those that do not exist are left out.
+    description: Files and directories. Missing paths are skipped.
     type: list
     elements: path
     required: true
   passphrase:
-    description: Passphrase, twelve characters or more.
+    description: Passphrase of at least 12 characters.
     type: str
     required: true
 attributes:
@@ -37,7 +37,7 @@ requirements:
 """
 
 EXAMPLES = r"""
-- name: Seal the CA of etcd
+- name: Encrypt the etcd CA
   quorum.kubernetes.sealed_files:
     paths: [/etc/etcd/pki]
     passphrase: "{{ kube_backup_passphrase }}"
@@ -47,32 +47,29 @@ EXAMPLES = r"""
 
 RETURN = r"""
 sealed:
-  description: The sealed files as text.
+  description: The encrypted archive as text.
   returned: success
   type: str
 paths:
-  description: Those of O(paths) that exist.
+  description: The entries of O(paths) that exist.
   returned: success
   type: list
   elements: str
 """
 
 import os
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import sealed
 
 
-def run(params: Mapping[str, Any], runner: Runner) -> dict[str, Any]:
-    """Seal the files and return the module's result."""
-    content = sealed.pack(params["paths"])
-    there = [path for path in params["paths"] if os.path.exists(path)]
-    return {"changed": False, "sealed": sealed.seal(runner, content, params["passphrase"]), "paths": there}
+def run(paths: list[str], passphrase: str, runner: Runner) -> Result:
+    """Encrypt the files."""
+    encrypted = sealed.seal(runner, sealed.pack(paths), passphrase)
+    return {"changed": False, "sealed": encrypted, "paths": [path for path in paths if os.path.exists(path)]}
 
 
 def main() -> None:
@@ -84,7 +81,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, SubprocessRunner()))
+    finish(module, lambda: run(module.params["paths"], module.params["passphrase"], SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Who holds the locks of dpkg and apt."""
+"""Waits for the locks of dpkg and apt, and finds the processes that hold them."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ LOCKS = (
 )
 
 INTERVAL = 1.0
-"""Seconds between two looks while another program holds a lock."""
+"""Seconds between polls while another process holds a lock."""
 
-FIX = "let it finish, then run again"
+FIX = "wait for that process to finish, then run again"
 
 
 def lock_holder(path: str) -> str:
-    """Who holds a lock of fcntl(2) on a file, as `name (pid)`. Empty if nobody does, or if there is no such file."""
+    """The process that holds an fcntl(2) lock on a file, as `name (pid)`. Empty if there is none."""
     layout = "hhqqi4x"  # struct flock on Linux with 64-bit offsets
     try:
         with open(path, "rb") as stream:
@@ -39,15 +39,15 @@ def lock_holder(path: str) -> str:
         return ""
     if kind == fcntl.F_UNLCK:
         return ""
-    name = host_files.read(f"/proc/{pid}/comm").content or "a program that has ended"
+    name = host_files.read(f"/proc/{pid}/comm").content or "a process that has exited"
     return f"{name.strip()} (pid {pid})"
 
 
 def wait_for_locks(timeout: float) -> None:
-    """Wait until nobody holds the locks. After `timeout` seconds QuorumError names who does."""
+    """Wait until all locks are free. After `timeout` seconds, raise a QuorumError that names the holders."""
     wait_until(
         observe=lambda: {path: lock_holder(path) for path in LOCKS},
-        missing=lambda holders: [f"{who} holds {path}" for path, who in holders.items() if who],
+        missing=lambda holders: [f"{holder} holds {path}" for path, holder in holders.items() if holder],
         timeout=timeout,
         code="E2415",
         fix=FIX,
@@ -55,9 +55,9 @@ def wait_for_locks(timeout: float) -> None:
     )
 
 
-def run_patiently(run: Callable[[], Result], timeout: float) -> Result:
-    """Run a program of apt or dpkg, and retry while another program holds a lock.
+def retry_while_locked(run: Callable[[], Result], timeout: float) -> Result:
+    """Run an apt or dpkg command, and retry for up to `timeout` seconds while another process holds a lock.
 
-    apt itself waits only for dpkg's lock, and dpkg for none. After `timeout` seconds QuorumError names who holds it.
+    apt itself waits only for dpkg's lock, and dpkg does not wait at all.
     """
     return wait_until(run, apt.locks_held, timeout, code="E2415", fix=FIX, interval=INTERVAL)

@@ -1,18 +1,17 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Removes packages that this collection installed, and nothing else.
+"""Removes the packages that this collection installed, and no others.
 
-A file shows that a package is ours, and names the packages that were there before. It is removed last, so that the next
-run can finish a removal that was killed.
+A marker file shows that the collection installed a package, and lists the packages that were installed before. It is
+removed last, so that the next run can finish an interrupted removal.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Protocol
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
@@ -21,7 +20,7 @@ from . import apt, apt_sources
 from . import files as host_files
 from .apt import Installed
 
-# Where systemd finds the units of administrators and of packages.
+# The unit directories of the administrator and of packages.
 UNIT_DIRECTORIES = (
     "/etc/systemd/system",
     "/usr/local/lib/systemd/system",
@@ -31,21 +30,18 @@ UNIT_DIRECTORIES = (
 STOP_TIMEOUT = 180.0
 
 _DEPENDS = re.compile(r"^ (\S+ (?:pre-)?depends on .+?)(?:\.|; however:)$", re.M)
-_GOES = re.compile(r"^(?:Purg|Remv) (\S+) \[", re.M)
+_REMOVED = re.compile(r"^(?:Purg|Remv) (\S+) \[", re.M)
 
 
-class AptGet(Protocol):
-    """Runs apt-get. Raises QuorumError if it fails."""
-
-    def __call__(self, arguments: list[str]) -> Result:
-        """Run it with these arguments."""
+AptGet = Callable[[list[str]], Result]
+"""Runs apt-get with these arguments. Raises QuorumError if it fails."""
 
 
 @dataclass(frozen=True)
 class Unwanted:
-    """A package to remove if the file `proof` has the line `proof_line`, and no line that matches `theirs`.
+    """A package to remove if the marker file `proof` contains `proof_line` and no line that matches `theirs`.
 
-    `service` is its unit, which is stopped first. `leaves` are paths that its programs created.
+    `service` is stopped first. `leaves` are paths that the package created at run time.
     """
 
     name: str
@@ -58,9 +54,9 @@ class Unwanted:
 
 @dataclass(frozen=True)
 class Plan:
-    """What is removed: packages, their services, paths that they leave, and the files of repositories.
+    """The packages, services, leftover paths and repository files to remove.
 
-    `entries` are files in which others had an entry of the same repository, which apt reads again then.
+    `entries` are sources files whose commented-out entries are restored.
     """
 
     packages: tuple[str, ...] = ()
@@ -69,52 +65,53 @@ class Plan:
     files: tuple[str, ...] = ()
     entries: tuple[str, ...] = ()
 
-    def described(self) -> list[str]:
-        """Everything as a list for people."""
+    def steps(self) -> list[str]:
+        """The steps as they are reported in `changes`."""
         return [
             *(f"purge {name}" for name in self.packages),
             *(f"remove {path}" for path in (*self.leaves, *self.files)),
-            *(f"turn the entries in {path} on again" for path in self.entries),
+            *(f"restore the entries in {path}" for path in self.entries),
         ]
 
 
 def dependants(text: str) -> list[str]:
-    """Which packages need others, in dpkg's output: ``docker-ce depends on containerd.io (>= 1.7.27)``."""
+    """The dependency problems in dpkg's output, such as ``docker-ce depends on containerd.io (>= 1.7.27)``."""
     return list(dict.fromkeys(_DEPENDS.findall(text)))
 
 
-def going(text: str) -> list[str]:
+def simulated_removals(text: str) -> list[str]:
     """The packages that apt-get would remove, in the output of a simulation."""
-    return _GOES.findall(text)
+    return _REMOVED.findall(text)
 
 
 class Removal:
-    """Finds what to remove from a host, and removes it."""
+    """Plans and performs the removal of packages from a host."""
 
     def __init__(self, runner: Runner, disk: Disk) -> None:
         self._runner = runner
         self._disk = disk
 
     def plan(self, unwanted: Sequence[Unwanted], repositories: Sequence[str]) -> Plan:
-        """What there is to remove. Raises QuorumError if another package needs one of these."""
-        proven = [each for each in unwanted if self._came_with_kubernetes(each)]
-        seen = self._seen([each.name for each in proven])
-        own = [each for each in proven if not self._comes_from_elsewhere(each, seen.get(each.name))]
-        known = [each.name for each in own if each.name in seen]
-        self._refuse_needed(known)
-        leaves = [path for each in own for path in each.leaves if self._is_left(path)]
+        """Plan the removal. Raises QuorumError if another package depends on one of these."""
+        marked = [package for package in unwanted if self._is_managed(package)]
+        installed = self._installed([package.name for package in marked])
+        managed = [package for package in marked if not self._has_other_provider(package, installed.get(package.name))]
+        to_purge = [package.name for package in managed if package.name in installed]
+        self._check_dependants(to_purge)
+        leaves = [path for package in managed for path in package.leaves if self._has_leftovers(path)]
         paths = [path for name in repositories for path in self._repository_files(name)]
+        sources = apt_sources.files(self._disk) if paths else []
         return Plan(
-            packages=(*known, *self._needed_by_these_alone(known)),
-            services=tuple(each.service for each in own if each.service and each.name in known),
+            packages=(*to_purge, *self._orphaned_dependencies(to_purge)),
+            services=tuple(package.service for package in managed if package.service and package.name in to_purge),
             leaves=tuple(leaves),
             files=tuple(paths),
-            entries=tuple(path for path in apt_sources.files(self._disk) if paths and self._is_off(path)),
+            entries=tuple(path for path in sources if apt_sources.DISABLED in self._disk.read(path)),
         )
 
-    def carry_out(self, plan: Plan, apt_get: AptGet) -> None:
-        """Remove what was planned, the proof last. Raises QuorumError if a container still runs."""
-        self._refuse_mounted(plan.leaves)
+    def apply(self, plan: Plan, apt_get: AptGet) -> None:
+        """Apply the plan, removing the marker files last. Raises QuorumError if a container is still running."""
+        self._check_unmounted(plan.leaves)
         for service in plan.services:
             self._stop(f"{service}.service")
         self._purge(plan.packages, apt_get)
@@ -123,42 +120,39 @@ class Removal:
         for path in plan.files:
             self._disk.remove(path)
         for path in plan.entries:
-            text = apt_sources.turned_on(self._disk.read(path))
+            text = apt_sources.restore_entries(self._disk.read(path))
             with open(self._disk.path(path), "w") as stream:
                 stream.write(text)
 
-    def _is_off(self, path: str) -> bool:
-        return apt_sources.OFF in self._disk.read(path)
-
     def _purge(self, names: Sequence[str], apt_get: AptGet) -> None:
-        """Retry once: if a removal was killed, the next apt-get purge still leaves the configuration."""
+        """Retry once: after an interrupted removal, the first apt-get purge leaves the configuration files."""
         for _attempt in range(2):
             if names:
-                # Never autoremove packages that are not ours, even if apt is configured to.
+                # Never autoremove unrelated packages, even if apt is configured to.
                 apt_get(["purge", "--no-auto-remove", "--yes", apt.ALLOW_HELD, *names])
-            seen = self._seen(names)
-            names = [name for name in names if name in seen]
+            installed = self._installed(names)
+            names = [name for name in names if name in installed]
 
-    def _came_with_kubernetes(self, each: Unwanted) -> bool:
-        proof = self._disk.read(each.proof)
-        if each.theirs and host_files.serves_others(proof, each.theirs):
+    def _is_managed(self, package: Unwanted) -> bool:
+        proof = self._disk.read(package.proof)
+        if package.theirs and host_files.serves_others(proof, package.theirs):
             return False
-        return each.proof_line in map(str.strip, proof.splitlines()) and each.name not in apt.earlier(proof)
+        return package.proof_line in map(str.strip, proof.splitlines()) and package.name not in apt.preinstalled(proof)
 
-    def _seen(self, names: Sequence[str]) -> dict[str, Installed]:
-        """The packages of which dpkg has at least the configuration."""
+    def _installed(self, names: Sequence[str]) -> dict[str, Installed]:
+        """The packages that have not been purged."""
         found = apt.installed(self._runner, names)
-        return {name: package for name, package in found.items() if package.remembered}
+        return {name: package for name, package in found.items() if package.has_files}
 
-    def _comes_from_elsewhere(self, each: Unwanted, seen: Installed | None) -> bool:
-        """True if another package now provides this service. Then its files are not ours."""
-        if not each.service or (seen is not None and seen.unpacked):
+    def _has_other_provider(self, package: Unwanted, installed: Installed | None) -> bool:
+        """Whether another package now provides this service, and so owns its files."""
+        if not package.service or (installed is not None and installed.unpacked):
             return False
-        # A unit that is linked to /dev/null does not count: dpkg does that to a package that was removed, not purged.
-        return any(self._disk.filled(f"{folder}/{each.service}.service") for folder in UNIT_DIRECTORIES)
+        # A masked unit does not count: dpkg masks the units of a package that was removed but not purged.
+        return any(self._disk.filled(f"{directory}/{package.service}.service") for directory in UNIT_DIRECTORIES)
 
-    def _refuse_needed(self, names: Sequence[str]) -> None:
-        """Ask dpkg, because apt would remove the packages that need these."""
+    def _check_dependants(self, names: Sequence[str]) -> None:
+        """Query dpkg, because apt would remove the dependent packages too."""
         if not names:
             return
         result = self._runner.run(["dpkg", "--no-act", "--purge", *names], timeout=60)
@@ -166,12 +160,12 @@ class Removal:
         if needed:
             raise QuorumError(
                 "E2417",
-                f"other packages need what would be removed: {'; '.join(needed)}",
-                "remove those packages first if nobody needs them, or keep all of them",
+                f"other packages depend on the packages to be removed: {'; '.join(needed)}",
+                "remove the dependent packages first if they are unused, or keep all packages",
             )
 
-    def _needed_by_these_alone(self, names: Sequence[str]) -> list[str]:
-        """Dependencies that no other package needs: what apt would autoremove with these packages, and not without."""
+    def _orphaned_dependencies(self, names: Sequence[str]) -> list[str]:
+        """The dependencies that apt would autoremove only once these packages are gone."""
         if not names:
             return []
         before = self._simulate(["autoremove"])
@@ -179,28 +173,32 @@ class Removal:
         if not (before.ok and after.ok):
             # Packages are half installed, so apt cannot tell which dependencies become unneeded.
             return []
-        return [name for name in going(after.stdout) if name not in (*going(before.stdout), *names)]
+        return [
+            name
+            for name in simulated_removals(after.stdout)
+            if name not in (*simulated_removals(before.stdout), *names)
+        ]
 
     def _simulate(self, arguments: list[str]) -> Result:
         return self._runner.run(["apt-get", "--simulate", *arguments], timeout=120)
 
     def _repository_files(self, name: str) -> list[str]:
         sources, key = apt.sources_path(name), apt.key_path(name)
-        own = apt.HEADER in self._disk.read(sources).splitlines()
-        # Remove the sources last: they show that the key is ours.
-        return [path for path in (key, sources) if own and self._disk.exists(path)]
+        managed = apt.HEADER in self._disk.read(sources).splitlines()
+        # The sources file is removed last, because it marks the key as managed.
+        return [path for path in (key, sources) if managed and self._disk.exists(path)]
 
-    def _is_left(self, path: str) -> bool:
+    def _has_leftovers(self, path: str) -> bool:
         return self._disk.exists(path) and (not self._disk.is_place(path) or bool(self._disk.names(path)))
 
-    def _refuse_mounted(self, paths: Sequence[str]) -> None:
-        """Refuse if a container still has its file system there. The paths themselves may be mount points."""
+    def _check_unmounted(self, paths: Sequence[str]) -> None:
+        """Fail if a container's file system is mounted below these paths. They may be mount points themselves."""
         below = [mount for path in paths for mount in self._disk.mounted_below(path)]
         if below:
-            fix = "end what runs there (ctr namespaces list) or unmount it, then run again"
-            raise QuorumError("E2418", f"{below[0]} is mounted", fix)
+            fix = "stop the containers that use it (ctr namespaces list) or unmount it, then run again"
+            raise QuorumError("E2418", f"{below[0]} is still mounted", fix)
 
     def _stop(self, unit: str) -> None:
         self._runner.run(["systemctl", "disable", "--now", unit], timeout=STOP_TIMEOUT)
         if self._runner.run(["systemctl", "is-active", "--quiet", unit], timeout=30).ok:
-            raise QuorumError("E2419", f"{unit} does not stop", f"look at: systemctl status {unit}")
+            raise QuorumError("E2419", f"{unit} did not stop", f"check systemctl status {unit}")

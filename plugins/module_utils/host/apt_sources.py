@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Entries that others wrote for a repository of ours. apt reads no repository that has two entries with different keys.
+"""Disables other sources entries for the repositories of this collection (sources.list(5)).
 
-Such an entry becomes a comment, and an entry again when our own is removed. See sources.list(5).
+apt fails if a repository has two entries with different keys. So the other entry is commented out, and restored when
+the collection's entry is removed.
 """
 
 from __future__ import annotations
@@ -13,12 +14,13 @@ import re
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from .apt import Repository, sources_path
+from .apt import key_path, sources_path
+from .package_manager import Repository
 
-FOLDER = "/etc/apt/sources.list.d"
+DIRECTORY = "/etc/apt/sources.list.d"
 
-OFF = "#quorum.kubernetes has its own entry# "
-"""Start of each line that was turned off."""
+DISABLED = "#quorum.kubernetes has its own entry# "
+"""The prefix of each line that was commented out."""
 
 _LINE = re.compile(r"\s*(?P<types>deb|deb-src)\s+(?:\[[^]]*\]\s*)?(?P<uris>\S+)\s+(?P<suites>\S+)(?P<components>[^#]*)")
 _FIELD = re.compile(r"^(Types|URIs|Suites|Components|Enabled):((?:.*\n?)(?:[ \t].*\n?)*)", re.IGNORECASE | re.MULTILINE)
@@ -27,39 +29,39 @@ Target = tuple[str, str, str, str]
 
 
 def files(disk: Disk) -> list[str]:
-    """The files in which apt looks for repositories."""
-    names = [name for name in disk.names(FOLDER) if name.endswith((".list", ".sources"))]
-    return ["/etc/apt/sources.list", *(f"{FOLDER}/{name}" for name in names)]
+    """The sources files that apt reads."""
+    names = [name for name in disk.names(DIRECTORY) if name.endswith((".list", ".sources"))]
+    return ["/etc/apt/sources.list", *(f"{DIRECTORY}/{name}" for name in names)]
 
 
-def turned_off(path: str, text: str, repository: Repository) -> str:
-    """The text of a file without entries for this repository, unless it is our own file.
+def disable_entries(path: str, text: str, repository: Repository) -> str:
+    """The content of a sources file with its entries for this repository commented out, unless it is the managed file.
 
-    Raises QuorumError if such an entry has something else too.
+    Raises QuorumError if such an entry also lists other URIs, suites, types or components.
     """
     if path == sources_path(repository.name):
         return text
-    own = _targets("deb", " ".join(repository.uris), " ".join(repository.suites), " ".join(repository.components))
+    managed = _targets("deb", " ".join(repository.uris), " ".join(repository.suites), " ".join(repository.components))
     result = []
     for entry in _entries(path, text):
-        theirs = _read(path, entry)
-        if {one[1:3] for one in theirs} & {one[1:3] for one in own}:
-            if theirs - own:
-                more = " ".join(part for part in sorted(theirs - own)[0] if part)
-                fix = f"give '{more}' an entry of its own there, with Signed-By like ours, or remove it"
-                raise QuorumError("E2424", f"{path} has {repository.uris[0]} together with something else", fix)
-            entry = "".join(f"{OFF}{line}" for line in entry.splitlines(keepends=True))
+        targets = _read(path, entry)
+        if {one[1:3] for one in targets} & {one[1:3] for one in managed}:
+            if targets - managed:
+                extra = " ".join(part for part in sorted(targets - managed)[0] if part)
+                fix = f"move '{extra}' to a separate entry with Signed-By {key_path(repository.name)}, or remove it"
+                raise QuorumError("E2424", f"{path} lists {repository.uris[0]} together with other sources", fix)
+            entry = "".join(f"{DISABLED}{line}" for line in entry.splitlines(keepends=True))
         result.append(entry)
     return "".join(result)
 
 
-def turned_on(text: str) -> str:
-    """The text of a file with the entries that `turned_off` made comments."""
-    return re.sub(f"^{re.escape(OFF)}", "", text, flags=re.MULTILINE)
+def restore_entries(text: str) -> str:
+    """Undo `disable_entries`."""
+    return re.sub(f"^{re.escape(DISABLED)}", "", text, flags=re.MULTILINE)
 
 
 def _entries(path: str, text: str) -> list[str]:
-    """The text in parts: lines, or stanzas and what is between them."""
+    """Split a file into lines (.list), or into stanzas and the blank lines between them (.sources)."""
     lines = text.splitlines(keepends=True)
     if path.endswith(".list"):
         return lines
@@ -78,6 +80,6 @@ def _read(path: str, entry: str) -> set[Target]:
 
 
 def _targets(types: str, uris: str, suites: str, components: str) -> set[Target]:
-    """What an entry offers. A flat repository has no components."""
-    places = [uri.rstrip("/") for uri in uris.split()]
-    return set(itertools.product(types.split(), places, suites.split(), components.split() or [""]))
+    """Every combination of type, URI, suite and component in an entry. A flat repository has no components."""
+    urls = [uri.rstrip("/") for uri in uris.split()]
+    return set(itertools.product(types.split(), urls, suites.split(), components.split() or [""]))

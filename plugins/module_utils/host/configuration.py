@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Configures a host: kernel, files and services. Changes only what differs."""
+"""Configures the kernel, files and services of a host, changing only what differs."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ import tempfile
 from collections.abc import Callable
 
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.paths import KUBELET_CONFIG
 from ..core.runner import RC_NOT_FOUND, Runner, run_checked
 from . import files as host_files
 from . import services
 from .files import SeenFile, WantedFile
 from .kernel import NO_SWAP, NO_SWAP_TEXT, KernelView, same_value, swap_devices, with_swap, without_swap
+from .options import ConfigurationOptions
 from .services import SeenService, WantedService
 
 SERVICE_TIMEOUT = 180.0
@@ -24,10 +24,10 @@ SERVICE_TIMEOUT = 180.0
 
 
 class HostConfig:
-    """Configures one host. In check mode it only says what would change.
+    """Configures one host. In check mode it only records what would change.
 
-    The `touched_*` lists name what it has changed, or would. `validates` is false where the program that would validate
-    a file is not yet the one that will read it.
+    The `touched_*` lists name what was changed. `validates` is false if the binary that would validate a file is about
+    to be replaced with another version.
     """
 
     def __init__(self, runner: Runner, kernel: KernelView, check_mode: bool, validates: bool = True) -> None:
@@ -52,27 +52,27 @@ class HostConfig:
             self.changes.append(f"load the kernel module {name}")
             self.touched_modules.append(name)
             if not self._check_mode:
-                fix = f"install the package with the kernel's modules, or a kernel that has {name}"
+                fix = f"install the kernel modules package, or a kernel that includes {name}"
                 run_checked(self._runner, ["modprobe", name], "E2403", fix, timeout=30)
 
     def write_files(self, wanted: list[WantedFile]) -> None:
-        """Validate all files that differ, then put them in place."""
+        """Validate all files that differ, then write them."""
         pairs = [(file, host_files.read(file.path)) for file in wanted]
         differing = [pair for pair in pairs if host_files.differs(*pair)]
-        for file, _seen in differing:
+        for file, _current in differing:
             self._validate(file)
-        for file, seen in differing:
-            self._write(file, seen)
+        for file, current in differing:
+            self._write(file, current)
 
-    def _write(self, file: WantedFile, seen: SeenFile) -> None:
-        verb = "write" if host_files.content_differs(file, seen) else "set the owner and mode of"
+    def _write(self, file: WantedFile, current: SeenFile) -> None:
+        verb = "write" if file.content != current.content else "set the owner and mode of"
         self.changes.append(f"{verb} {file.path}")
-        self.diff.append(host_files.diff_of(file, seen))
+        self.diff.append(host_files.diff_of(file, current))
         self.touched_paths.append(file.path)
-        if host_files.content_differs(file, seen):
+        if file.content != current.content:
             self._changed_paths.add(file.path)
         if not self._check_mode:
-            host_files.put(file, seen)
+            host_files.put(file, current)
 
     def _validate(self, file: WantedFile) -> None:
         if not (file.validate and self._validates):
@@ -85,8 +85,8 @@ class HostConfig:
             return
         if not result.ok:
             lines = (result.stderr or result.stdout).replace(candidate, file.path).strip().splitlines()
-            reason = host_files.without_logins(" | ".join(lines[:4]) or result.reason())
-            raise QuorumError("E2404", f"the new {file.path} is not valid: {reason}")
+            reason = host_files.redact(" | ".join(lines[:4]) or result.reason())
+            raise QuorumError("E2404", f"the new {file.path} failed validation: {reason}")
 
     def remove_files(self, paths: list[str]) -> None:
         """Remove files that must not exist."""
@@ -100,7 +100,7 @@ class HostConfig:
                 os.unlink(path)
 
     def set_sysctls(self, wanted: dict[str, str]) -> None:
-        """Set kernel values that differ."""
+        """Set the sysctls that differ."""
         for name, value in wanted.items():
             if same_value(value, self._kernel.sysctl(name)):
                 continue
@@ -111,57 +111,57 @@ class HostConfig:
             try:
                 self._kernel.set_sysctl(name, value)
             except OSError as error:
-                raise QuorumError("E2405", f"the kernel refuses {name} = {value}: {error.strerror}") from error
+                raise QuorumError("E2405", f"the kernel rejected {name} = {value}: {error.strerror}") from error
 
     def turn_swap_off(self) -> None:
         """Turn swap off, now and whenever the kubelet starts."""
         disk = self._kernel.disk
         self._rewrite_fstab(without_swap)
         devices = swap_devices(disk.read("/proc/swaps"))
-        # On a new node always, because swap that is off now may come back at boot. Nodes without swap stay as they are.
+        # Always on a new node, because swap that is off now may return at boot. Existing nodes without swap stay as is.
         if devices or not disk.filled(KUBELET_CONFIG):
             self.write_files([WantedFile(disk.path(NO_SWAP), NO_SWAP_TEXT)])
         if devices:
             self.changes.append(f"turn off swap on {', '.join(devices)}")
             if not self._check_mode:
-                run_checked(self._runner, ["swapoff", "-a"], "E2406", "free memory, then run again", timeout=300)
+                run_checked(self._runner, ["swapoff", "-a"], "E2406", "free some memory, then run again", timeout=300)
 
-    def let_swap_be(self) -> None:
-        """Let the kubelet start without turning swap off."""
+    def allow_swap(self) -> None:
+        """Stop turning swap off when the kubelet starts."""
         self.remove_files([self._kernel.disk.path(NO_SWAP)])
 
     def give_swap_back(self) -> None:
-        """Undo `turn_swap_off`, so that the host has the swap that it has after a boot."""
+        """Undo `turn_swap_off`, and activate the swap that the host would have after a boot."""
         before = len(self.changes)
         self._rewrite_fstab(with_swap)
-        self.let_swap_be()
+        self.allow_swap()
         if len(self.changes) > before and not self._check_mode:
             self._kernel.disk.remove_if_empty(os.path.dirname(NO_SWAP))
-            # Without a check: what cannot be turned on now comes back with the next boot.
+            # Failures are ignored: swap that cannot be activated now returns at the next boot.
             for verb in (["daemon-reload"], ["start", "swap.target"]):
                 self._runner.run(["systemctl", *verb], timeout=60)
 
     def _rewrite_fstab(self, change: Callable[[str], str]) -> None:
-        seen = host_files.read(self._kernel.disk.path("/etc/fstab"))
-        text = seen.content or ""
+        current = host_files.read(self._kernel.disk.path("/etc/fstab"))
+        text = current.content or ""
         if change(text) != text:
-            self._write(WantedFile(seen.path, change(text), seen.mode, seen.owner, seen.group), seen)
+            self._write(current.edited(change(text)), current)
 
     def settle_services(self, wanted: list[WantedService]) -> None:
         """Start, stop, restart, reload, enable and disable services where needed."""
         self.known_services += wanted
-        seen = {service.name: self._show(service.name) for service in wanted}
-        if any(state.needs_daemon_reload for state in seen.values()):
-            self.changes.append("read the unit files again")
+        current = {service.name: self._show(service.name) for service in wanted}
+        if any(state.needs_daemon_reload for state in current.values()):
+            self.changes.append("reload systemd")
             if not self._check_mode:
                 run_checked(self._runner, ["systemctl", "daemon-reload"], "E2407", timeout=60)
         for service in wanted:
-            self._settle(service, seen[service.name])
+            self._apply_service(service, current[service.name])
 
-    def _settle(self, service: WantedService, seen: SeenService) -> None:
-        if not seen.exists and service.state == "stopped":
+    def _apply_service(self, service: WantedService, current: SeenService) -> None:
+        if not current.exists and service.state == "stopped":
             return
-        verbs = services.actions(service, seen, self._changed_paths, services.file_times(service))
+        verbs = services.actions(service, current, self._changed_paths, services.file_times(service))
         if not verbs:
             return
         self.services[service.name] = verbs
@@ -169,48 +169,39 @@ class HostConfig:
         if self._check_mode:
             return
         for verb in verbs:
-            fix = f"look at: journalctl -u {service.name}"
+            fix = f"read its log: journalctl -u {service.name}"
             run_checked(self._runner, ["systemctl", verb, service.name], "E2407", fix, timeout=SERVICE_TIMEOUT)
 
     def _show(self, name: str) -> SeenService:
-        fix = "systemd must run on this host"
+        fix = "make sure that systemd is running on this host"
         text = run_checked(self._runner, ["systemctl", *services.SHOW, name], "E2407", fix, timeout=30).stdout
         return services.parse_show(text, services.boot_time())
 
 
-def configure(host: HostConfig, parameters: Json) -> None:
-    """Do all steps in the right order: sysctls need their kernel modules, services need their files."""
-    files = [_wanted_file(entry) for entry in parameters["files"]]
-    services = [WantedService(**entry) for entry in parameters["services"]]
-    others = [entry["path"] for entry in parameters["theirs"] if _is_theirs(entry)]
-    if others and files:
-        fix = "use another host for this, or move that file away if nobody needs it"
-        raise QuorumError("E2420", f"{others[0]} serves others too, and would be replaced", fix)
-    if others:
-        return
-    host.load_modules(parameters["kernel_modules"])
+def configure(host: HostConfig, options: ConfigurationOptions) -> None:
+    """Apply a task's options. The order matters: sysctls need their kernel modules, and services need their files."""
+    files = [_wanted_file(**entry) for entry in options["files"]]
+    for entry in options["theirs"]:
+        if host_files.serves_others(host_files.read(entry["path"]).content or "", entry["pattern"]):
+            if not files:
+                return
+            fix = "use another host, or move that file away if it is unused"
+            raise QuorumError("E2420", f"{entry['path']} also configures other services and would be overwritten", fix)
+    host.load_modules(options["kernel_modules"])
     host.write_files(files)
-    host.remove_files([*parameters["absent"], *_left_files(files, parameters["purge"])])
-    host.set_sysctls({name: str(value) for name, value in parameters["sysctls"].items()})
-    if parameters["swap_off"] is not None:
-        (host.turn_swap_off if parameters["swap_off"] else host.let_swap_be)()
-    host.settle_services(services)
+    paths = {file.path for file in files}
+    stale = [
+        path for one in options["purge"] for path in host_files.leftovers(one["pattern"], one["first_line"], paths)
+    ]
+    host.remove_files([*options["absent"], *stale])
+    host.set_sysctls({name: str(value) for name, value in options["sysctls"].items()})
+    if options["swap_off"] is not None:
+        (host.turn_swap_off if options["swap_off"] else host.allow_swap)()
+    host.settle_services([WantedService(**entry) for entry in options["services"]])
 
 
-def _wanted_file(entry: Json) -> WantedFile:
-    """Read one entry of `files`."""
+def _wanted_file(path: str, content: str, mode: str, owner: str, group: str, validate: list[str]) -> WantedFile:
     try:
-        return WantedFile(**{**entry, "mode": int(entry["mode"], 8)})
+        return WantedFile(path, content, int(mode, 8), owner, group, validate)
     except ValueError as error:
-        raise QuorumError("E2408", f"mode {entry['mode']!r} of {entry['path']} is not octal") from error
-
-
-def _left_files(files: list[WantedFile], purge: list[dict[str, str]]) -> list[str]:
-    """Leftovers: files that earlier runs wrote."""
-    wanted = {file.path for file in files}
-    return [path for entry in purge for path in host_files.left(entry["pattern"], entry["first_line"], wanted)]
-
-
-def _is_theirs(entry: dict[str, str]) -> bool:
-    """Whether the file shows that the program serves others."""
-    return host_files.serves_others(host_files.read(entry["path"]).content or "", entry["pattern"])
+        raise QuorumError("E2408", f"mode {mode!r} of {path} is not octal") from error

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Settings that somebody added to containerd's config.toml, such as the NVIDIA Container Toolkit's runtime; pure.
+"""Finds manual changes in containerd's config.toml, such as the runtime that the NVIDIA Container Toolkit adds.
 
-The file has the checksum of what the role wrote. If that no longer matches, the settings that workloads depend on count
-as manual: runtimes, storage, registries and imports. Tools also write hundreds of defaults, which are ignored. Hosts
-have no TOML parser, so this reads what tools and manuals write: tables, and ``key = value``.
+The file contains a checksum of what the role wrote. If it no longer matches, the settings that workloads depend on
+count as manual changes: runtimes, storage, registries and imports. Tools also write hundreds of defaults, which are
+ignored. Python 3.9 has no TOML parser, so this parses only what such tools write: tables and ``key = value`` lines.
 """
 
 from __future__ import annotations
@@ -14,20 +14,20 @@ import json
 import re
 from collections.abc import Iterator, Mapping
 from fnmatch import fnmatchcase
-from typing import Any
 
 from ..core.module import Json
+from .files import HIDDEN
+from .runtime import CONTAINERD
 
 Path = tuple[str, ...]
 
 DROP_INS = "/etc/containerd/conf.d/*.toml"
-HIDDEN = "(hidden)"
 _RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
 _IMAGES = ("plugins", "io.containerd.cri.v1.images")
 _VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
-# Where a setting is, and its values that need no line in the inventory. The first match counts; * is any name.
+# The settings to watch, each with its default values; None ignores it. The first match counts, and * matches any key.
 _WATCHED: Mapping[Path, tuple[object, ...] | None] = {
-    ("root",): ("/var/lib/containerd",),
+    ("root",): (CONTAINERD.data_directory,),
     ("state",): ("/run/containerd",),
     (*_IMAGES, "snapshotter"): ("overlayfs",),
     (*_IMAGES, "registry", "configs", "*"): (),
@@ -37,6 +37,7 @@ _WATCHED: Mapping[Path, tuple[object, ...] | None] = {
     (*_RUNTIME, "runtimes", "*"): (),
 }
 _CHECKSUM = re.compile(r"^# Checksum of the settings as they were written: (\w{16})\n", re.MULTILINE)
+# The container_runtime role leaves the same lines out of the checksum, so this pattern must not change.
 _CREDENTIAL = re.compile(r"^(password|auth|identitytoken) = .*", re.MULTILINE)
 _KEY_PART = re.compile(r"\"([^\"]*)\"|'([^']*)'|([\w-]+)")
 _STRING = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'[^']*'")
@@ -46,7 +47,7 @@ _STATEMENT = re.compile(rf"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|{_PAIR})", re.MUL
 
 
 def manual(text: str) -> Json:
-    """The manual settings of the file, in the form of `kube_containerd_config`. Credentials are left out."""
+    """The manual settings in the file, in the format of `kube_containerd_config`, with credentials masked."""
     checksum = _CHECKSUM.search(text)
     covered = _CREDENTIAL.sub("", text[checksum.end() :]).strip() if checksum else ""
     if checksum and hashlib.sha256(covered.encode()).hexdigest().startswith(checksum[1]):
@@ -54,23 +55,20 @@ def manual(text: str) -> Json:
     found: Json = {}
     for path, value in _settings(text):
         if path == ("imports",) and isinstance(value, list):
-            others = [pattern for pattern in value if pattern not in (DROP_INS, "/etc/containerd/config.toml")]
+            others = [pattern for pattern in value if pattern not in (DROP_INS, CONTAINERD.config)]
             found.update({"imports": others} if others else {})
-        for pattern, defaults in _WATCHED.items():
-            if len(path) >= len(pattern) and all(map(fnmatchcase, path, pattern)):
-                if defaults is not None and value not in defaults:
-                    _put(found, path, HIDDEN if path[-2:-1] == ("auth",) else value)
-                break
+        defaults = _WATCHED.get(_watched(path))
+        if defaults is not None and value not in defaults:
+            _put(found, path, HIDDEN if path[-2:-1] == ("auth",) else value)
     return found
 
 
-def dropped(edits: Mapping[str, Any], config: Mapping[str, Any]) -> Json:
-    """The part of `manual`'s result that is lost if the file is written with this `kube_containerd_config`."""
-    wanted = {path for path, _value in _leaves(config)}
-    units = {_unit(path) for path in map(_in_version_3, wanted)}
+def dropped(edits: Mapping[str, object], config: Json) -> Json:
+    """The manual settings that would be lost if the file were written with this `kube_containerd_config`."""
+    units = {_unit(_in_version_3(path)) for path, _value in _leaves(config)}
     found: Json = {}
     for path, value in _leaves(edits):
-        if path == ("imports",):
+        if path == ("imports",) and isinstance(value, list):
             others = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
             found.update({"imports": others} if others else {})
         elif _unit(path) not in units:
@@ -78,20 +76,24 @@ def dropped(edits: Mapping[str, Any], config: Mapping[str, Any]) -> Json:
     return found
 
 
-def names(edits: Mapping[str, Any]) -> list[str]:
-    """These settings for a message: ``runtimes.nvidia``, ``root``."""
+def names(edits: Mapping[str, object]) -> list[str]:
+    """Short names of these settings for a message, such as ``runtimes.nvidia`` or ``root``."""
     units = dict.fromkeys(_unit(path) for path, _value in _leaves(edits))
     return [".".join(one[len(_RUNTIME) :] if one[:3] == _RUNTIME else one[2:] or one) for one in units]
 
 
+def _watched(path: Path) -> Path:
+    """The first pattern in _WATCHED that the path starts with, or ()."""
+    return next((one for one in _WATCHED if len(path) >= len(one) and all(map(fnmatchcase, path, one))), ())
+
+
 def _unit(path: Path) -> Path:
-    """The setting that a value belongs to. A runtime or a registry counts as one setting."""
-    patterns = (one for one in _WATCHED if len(path) >= len(one) and all(map(fnmatchcase, path, one)))
-    return path[: len(next(patterns, path))]
+    """The setting that a value belongs to. A whole runtime or registry counts as one setting."""
+    return path[: len(_watched(path) or path)]
 
 
 def _in_version_3(path: Path) -> Path:
-    """Version 2 of the format has one plugin for runtimes and images."""
+    """Translate a path from config version 2, which has a single plugin for runtimes and images."""
     if path[:2] != _VERSION_2:
         return path
     if path[2:3] == ("registry",) or path[2:] == ("containerd", "snapshotter"):
@@ -99,7 +101,7 @@ def _in_version_3(path: Path) -> Path:
     return (*_RUNTIME[:2], *path[2:])
 
 
-def _leaves(table: Mapping[str, Any], prefix: Path = ()) -> Iterator[tuple[Path, Any]]:
+def _leaves(table: Mapping[str, object], prefix: Path = ()) -> Iterator[tuple[Path, object]]:
     for key, value in table.items():
         if isinstance(value, Mapping):
             yield from _leaves(value, (*prefix, key))
@@ -107,7 +109,7 @@ def _leaves(table: Mapping[str, Any], prefix: Path = ()) -> Iterator[tuple[Path,
             yield (*prefix, key), value
 
 
-def _settings(text: str) -> Iterator[tuple[Path, Any]]:
+def _settings(text: str) -> Iterator[tuple[Path, object]]:
     table: Path = ()
     for statement in _STATEMENT.finditer(text):
         if statement["table"]:
@@ -123,7 +125,7 @@ def _path(dotted: str) -> Path:
     return tuple("".join(groups) for groups in _KEY_PART.findall(dotted))
 
 
-def _value(text: str) -> Any:
+def _value(text: str) -> object:
     """A scalar, or a list of strings."""
     if text.startswith("["):
         return [_value(item) for item in _STRING.findall(text)]
@@ -133,7 +135,7 @@ def _value(text: str) -> Any:
         return text.strip("'\"")
 
 
-def _put(target: Json, path: Path, value: Any) -> None:
+def _put(target: Json, path: Path, value: object) -> None:
     for key in path[:-1]:
         target = target.setdefault(key, {})
     target[path[-1]] = value

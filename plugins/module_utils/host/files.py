@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Files of a host: read them, compare them with what is wanted, and write them."""
+"""Reads files on a host, compares them with their desired state, and writes them atomically."""
 
 from __future__ import annotations
 
@@ -15,14 +15,17 @@ import stat
 import tempfile
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from ..core.errors import QuorumError
 
+HIDDEN = "(hidden)"
+CREDENTIAL_KEYS = "password|token|authorization|api.?key"
+"""A key that ends with one of these words holds a credential, and so does the key `auth`."""
+
 _LOGIN = re.compile(r"(?<=://)[^/\s]+(?=@)")
-# Credentials in containerd's configuration, also where a log has the file's text with escapes.
+# Credentials in containerd's configuration, also when a log line quotes the file with escaped newlines.
 _CREDENTIAL = re.compile(
-    r"""((?:password|token|authorization|api.?key|\bauth)["']?[ \t]*=[ \t]*)"""
+    rf"""((?:{CREDENTIAL_KEYS}|\bauth)["']?[ \t]*=[ \t]*)"""
     r"""(?:\[[^\]]*\]|"{3}[\s\S]*?"{3}|(?:(?!\\n).)+)""",
     re.IGNORECASE,
 )
@@ -30,7 +33,7 @@ _CREDENTIAL = re.compile(
 
 @dataclass(frozen=True)
 class WantedFile:
-    """A text file as it should be. `validate` is a command that checks it; ``%s`` stands for the file."""
+    """The desired state of a text file. `validate` is a command that checks it, with ``%s`` for its path."""
 
     path: str
     content: str
@@ -42,7 +45,7 @@ class WantedFile:
 
 @dataclass(frozen=True)
 class SeenFile:
-    """A file as it is. `content` is None if there is none."""
+    """The current state of a file. `content` is None if it does not exist."""
 
     path: str
     content: str | None = None
@@ -50,34 +53,28 @@ class SeenFile:
     owner: str = ""
     group: str = ""
 
+    def edited(self, content: str) -> WantedFile:
+        """This file with new content, keeping its owner and mode."""
+        return WantedFile(self.path, content, self.mode, self.owner, self.group)
 
-def without_logins(text: str) -> str:
-    """The text without the names, passwords and tokens in its URLs, and without credentials of registries."""
+
+def redact(text: str) -> str:
+    """Mask the user information in URLs, and registry credentials."""
     return _CREDENTIAL.sub(r"\1********", _LOGIN.sub("********", text))
 
 
-def content_differs(wanted: WantedFile, seen: SeenFile) -> bool:
-    """Whether the text has to be written."""
-    return wanted.content != seen.content
+def differs(wanted: WantedFile, current: SeenFile) -> bool:
+    """Whether the content, owner, group or mode has to change."""
+    return current != SeenFile(current.path, wanted.content, wanted.mode, wanted.owner, wanted.group)
 
 
-def attributes_differ(wanted: WantedFile, seen: SeenFile) -> bool:
-    """Whether owner, group or permissions have to be set on a file that exists."""
-    return (wanted.mode, wanted.owner, wanted.group) != (seen.mode, seen.owner, seen.group)
-
-
-def differs(wanted: WantedFile, seen: SeenFile) -> bool:
-    """Whether the file has to change."""
-    return content_differs(wanted, seen) or attributes_differ(wanted, seen)
-
-
-def diff_of(wanted: WantedFile, seen: SeenFile) -> dict[str, str]:
-    """The entry of Ansible's diff for a file that changes, without the logins in URLs: no_log only knows new ones."""
-    before, after = without_logins(seen.content or ""), without_logins(wanted.content)
-    if not content_differs(wanted, seen):
-        before = f"owner {seen.owner}:{seen.group}, mode {seen.mode:04o}\n"
+def diff_of(wanted: WantedFile, current: SeenFile) -> dict[str, str]:
+    """Ansible's diff for a file that changes. It is redacted, because no_log does not know the old credentials."""
+    before, after = redact(current.content or ""), redact(wanted.content)
+    if wanted.content == current.content:
+        before = f"owner {current.owner}:{current.group}, mode {current.mode:04o}\n"
         after = f"owner {wanted.owner}:{wanted.group}, mode {wanted.mode:04o}\n"
-    return {"before_header": seen.path, "after_header": wanted.path, "before": before, "after": after}
+    return {"before_header": current.path, "after_header": wanted.path, "before": before, "after": after}
 
 
 def read(path: str) -> SeenFile:
@@ -87,7 +84,7 @@ def read(path: str) -> SeenFile:
     except (FileNotFoundError, NotADirectoryError):
         return SeenFile(path)
     if not stat.S_ISREG(info.st_mode):
-        raise QuorumError("E2401", f"{path} is not a regular file", "move it away and run again")
+        raise QuorumError("E2401", f"{path} is not a regular file", "move or remove it, then run again")
     with open(path, encoding="utf-8", errors="replace") as stream:
         content = stream.read()
     mode = stat.S_IMODE(info.st_mode)
@@ -99,24 +96,24 @@ def serves_others(content: str, pattern: str) -> bool:
     return bool(re.search(f"^(?:{pattern})", content, re.MULTILINE))
 
 
-def left(pattern: str, first_line: str, wanted: Collection[str]) -> list[str]:
-    """Leftovers: files that match the shell pattern and begin with this line, but are not wanted any more."""
+def leftovers(pattern: str, first_line: str, wanted: Collection[str]) -> list[str]:
+    """The files that match the glob and start with this line, but are no longer wanted."""
     found = (path for path in sorted(glob.glob(pattern)) if path not in wanted and os.path.isfile(path))
     return [path for path in found if (read(path).content or "").splitlines()[:1] == [first_line]]
 
 
-def put(wanted: WantedFile, seen: SeenFile) -> None:
-    """Make the file as wanted."""
-    if content_differs(wanted, seen):
+def put(wanted: WantedFile, current: SeenFile) -> None:
+    """Bring the file to its desired state."""
+    if wanted.content != current.content:
         replace(wanted.path, wanted.content.encode(), lambda new: _set_attributes(new, wanted))
     else:
         _set_attributes(wanted.path, wanted)
 
 
 def make_directory(path: str) -> None:
-    """Make a directory and its parents, which everybody may enter.
+    """Create a directory and its parents with mode 0755.
 
-    With the umask of a hardened host, the user etcd could not reach its certificates.
+    With the umask of a hardened host, the etcd user could not read its certificates.
     """
     umask = os.umask(0o022)
     try:
@@ -125,11 +122,8 @@ def make_directory(path: str) -> None:
         os.umask(umask)
 
 
-def replace(path: str, content: bytes, settle: Callable[[str], None]) -> None:
-    """Replace a file in one step, so that readers see either the old or the new content.
-
-    `settle` gets the path of the new file and sets its owner and mode before the file appears.
-    """
+def replace(path: str, content: bytes, set_attributes: Callable[[str], None]) -> None:
+    """Replace a file atomically. `set_attributes` is called with the temporary file before it is renamed."""
     directory = os.path.dirname(path)
     make_directory(directory)
     handle, temporary = tempfile.mkstemp(prefix=f".{os.path.basename(path)}.", dir=directory)
@@ -138,7 +132,7 @@ def replace(path: str, content: bytes, settle: Callable[[str], None]) -> None:
             stream.write(content)
             stream.flush()
             os.fsync(stream.fileno())
-        settle(temporary)
+        set_attributes(temporary)
         os.replace(temporary, path)
     except BaseException:
         os.unlink(temporary)
@@ -153,7 +147,7 @@ def _set_attributes(path: str, wanted: WantedFile) -> None:
     os.chmod(path, wanted.mode)
 
 
-def _name(find: Callable[[int], tuple[Any, ...]], number: int) -> str:
+def _name(find: Callable[[int], tuple[object, ...]], number: int) -> str:
     """The name of a user or group, or its number if it has none."""
     try:
         return str(find(number)[0])

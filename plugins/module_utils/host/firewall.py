@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Finds the rules that Kubernetes and its network plugins leave in the packet filter. Pure.
+"""Finds the firewall rules that Kubernetes and CNI plugins leave behind, so that a reset can remove them.
 
-These are the chains KUBE-* and CNI-* and those of pod networks, rules in other chains that jump to them or have such a
-network's comment, the nftables tables of all of them, and IPVS services on addresses of kube-ipvs0.
+These are the KUBE-* and CNI-* chains, the chains of CNI plugins, rules in other chains that jump to them or carry a
+plugin's comment, their nftables tables, and the IPVS services on the addresses of kube-ipvs0.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _IPVS_SERVICE = re.compile(r"^-A (-[tu]) (\[?[0-9a-fA-F.:]+\]?):(\d+) ")
 
 
 def own_chains(saved: str) -> list[str]:
-    """Our chains in iptables-save's output as ``table/chain``."""
+    """The Kubernetes chains in the output of iptables-save, as ``table/chain``."""
     return [
         f"{table}/{chain}"
         for table, lines in _tables(saved).items()
@@ -34,14 +34,14 @@ def own_chains(saved: str) -> list[str]:
 
 
 def removal(saved: str) -> str:
-    """The input for ``iptables-restore --noflush`` that removes our rules. `saved` is the output of iptables-save.
+    """The input for ``iptables-restore --noflush`` that removes the Kubernetes rules in this iptables-save output.
 
-    Each table changes in one step: delete jumps from other chains, empty our chains by declaring them, delete them.
+    Each table changes atomically: declaring the chains flushes them, then the jumps to them and the chains are deleted.
     """
     text = ""
     for table, lines in _tables(saved).items():
         chains = [chain for chain in _chains(lines) if OWN_CHAIN.match(chain)]
-        rules = [line for line in lines if line.startswith("-A ") and _is_ours_elsewhere(line)]
+        rules = [line for line in lines if line.startswith("-A ") and _is_rule_in_other_chain(line)]
         if chains or rules:
             commands = [f":{chain} - [0:0]" for chain in chains]
             commands += [f"-D{rule[2:]}" for rule in rules]
@@ -51,7 +51,7 @@ def removal(saved: str) -> str:
 
 
 def own_nft_tables(listed: str) -> list[tuple[str, str]]:
-    """Our tables in the output of ``nft list tables``, as family and name."""
+    """The Kubernetes tables in the output of ``nft list tables``, as family and name."""
     found = [match.groups() for match in map(_NFT_TABLE.match, listed.splitlines()) if match]
     return [(str(family), str(name)) for family, name in found if name in OWN_NFT_TABLES]
 
@@ -59,11 +59,8 @@ def own_nft_tables(listed: str) -> list[tuple[str, str]]:
 def own_ipvs_services(saved: str, addresses: Iterable[str]) -> list[list[str]]:
     """Arguments of ``ipvsadm`` that delete the services of ``ipvsadm --save --numeric`` on kube-ipvs0's addresses."""
     own = set(addresses)
-    found = []
-    for match in map(_IPVS_SERVICE.match, saved.splitlines()):
-        if match and match.group(2).strip("[]") in own:
-            found.append(["--delete-service", match.group(1), f"{match.group(2)}:{match.group(3)}"])
-    return found
+    services = [match.groups() for match in map(_IPVS_SERVICE.match, saved.splitlines()) if match]
+    return [["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in own]
 
 
 def _tables(saved: str) -> dict[str, list[str]]:
@@ -81,8 +78,8 @@ def _chains(lines: Iterable[str]) -> list[str]:
     return [line[1:].split()[0] for line in lines if line.startswith(":")]
 
 
-def _is_ours_elsewhere(rule: str) -> bool:
-    """Whether this is our rule in a chain that is not ours. Rules in our chains are removed with their chain."""
+def _is_rule_in_other_chain(rule: str) -> bool:
+    """Whether this is a Kubernetes rule in another chain. Rules in Kubernetes chains are removed with the chain."""
     try:
         words = shlex.split(rule)
     except ValueError:

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Picks one public key out of a key file by its fingerprint (OpenPGP, RFC 9580), without gpg. Pure.
+"""Extracts one public key from an OpenPGP key file (RFC 9580) by its fingerprint.
 
-All other keys are left out, because apt would trust them too.
+All other keys are dropped, because apt would trust them too.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ _ARMOR = re.compile(
 
 @dataclass(frozen=True)
 class Packet:
-    """One packet: its type, its content, and all its octets."""
+    """A packet's type, its body, and its complete encoding."""
 
     tag: int
     body: bytes
@@ -36,7 +36,7 @@ class Packet:
 
 
 def normal_fingerprint(text: str) -> str:
-    """A fingerprint in upper case, without blanks and colons."""
+    """A fingerprint in upper case, without spaces and colons."""
     return re.sub(r"[\s:]", "", text).upper()
 
 
@@ -56,9 +56,9 @@ def _decode(body: str) -> bytes:
     try:
         octets = base64.b64decode("".join(lines), validate=True)
     except binascii.Error as error:
-        raise QuorumError("E2411", f"the key file is damaged: {error}") from error
+        raise QuorumError("E2411", f"the key file is corrupt: {error}") from error
     if checksum and checksum[1:] != base64.b64encode(crc24(octets)).decode():
-        raise QuorumError("E2411", "the key file is damaged: its checksum does not match")
+        raise QuorumError("E2411", "the key file is corrupt: its checksum does not match")
     return octets
 
 
@@ -84,14 +84,14 @@ def armor(octets: bytes) -> str:
 
 
 def packets(octets: bytes) -> Iterator[Packet]:
-    """Split octets into packets (RFC 9580, section 4.2). Raises QuorumError when they are not whole."""
+    """Split octets into packets (RFC 9580, section 4.2). Raises QuorumError if they are truncated."""
     position = 0
     while position < len(octets):
         start = position
         tag, length, position = _header(octets, position)
         end = position + length
         if end > len(octets):
-            raise QuorumError("E2411", "the key file ends in the middle of a packet")
+            raise QuorumError("E2411", "the key file is truncated")
         yield Packet(tag, octets[position:end], octets[start:end])
         position = end
 
@@ -151,33 +151,32 @@ def keys(data: bytes) -> dict[str, bytes]:
 
 
 def extract(data: bytes, wanted: str) -> bytes:
-    """The key with the wanted fingerprint. If it is missing, QuorumError names those that are there."""
+    """The key with this fingerprint. If it is missing, QuorumError lists the fingerprints in the file."""
     found = keys(data)
     key = found.get(normal_fingerprint(wanted))
     if key is None:
-        there = ", ".join(found) or "no key"
         raise QuorumError(
             "E2412",
-            f"the signing key has another fingerprint: there is {there}, wanted is {normal_fingerprint(wanted)}",
-            "compare the fingerprint with the one its owner publishes, then correct the URL or the fingerprint",
+            f"expected the signing key {normal_fingerprint(wanted)}, but found {', '.join(found) or 'no key'}",
+            "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
         )
     return key
 
 
-def end(key: bytes) -> float:
-    """When a primary key of version 4 expires, in seconds since the epoch. Infinity if it never does.
+def expiry(key: bytes) -> float:
+    """When a version 4 primary key expires, as a Unix timestamp; infinity if it never does.
 
-    Its newest signature on its own user ids decides (RFC 9580, section 5.2.3.13). To renew the key, its owner adds one.
-    The signatures are not verified here, because apt does that.
+    The newest self-signature decides (RFC 9580, section 5.2.3.13): the owner renews a key by adding one. Signatures are
+    not verified here, because apt does that.
     """
-    own, *others = packets(dearmor(key))
-    key_id = bytes.fromhex(fingerprint(own.body))[-8:]
+    primary, *others = packets(dearmor(key))
+    key_id = bytes.fromhex(fingerprint(primary.body))[-8:]
     signatures = [_subpackets(each.body) for each in others if each.tag == SIGNATURE and each.body[:2] in _CERTIFYING]
-    # Somebody else may have signed the key too.
-    own_ones = [each for each in signatures if each.get(_ISSUER, each.get(_ISSUER_FINGERPRINT, b""))[-8:] == key_id]
-    newest = max(own_ones, key=lambda each: each.get(_CREATED, b""), default={})
+    # The key may also carry third-party signatures.
+    self_signed = [each for each in signatures if each.get(_ISSUER, each.get(_ISSUER_FINGERPRINT, b""))[-8:] == key_id]
+    newest = max(self_signed, key=lambda each: each.get(_CREATED, b""), default={})
     lifetime = int.from_bytes(newest.get(_LIFETIME, b""), "big")
-    return int.from_bytes(own.body[1:5], "big") + lifetime if lifetime else math.inf
+    return int.from_bytes(primary.body[1:5], "big") + lifetime if lifetime else math.inf
 
 
 # First octets of version 4 signatures that bind a user id to its key (RFC 9580, section 5.2.1).
@@ -188,13 +187,13 @@ _CREATED, _LIFETIME, _ISSUER, _ISSUER_FINGERPRINT = 2, 9, 16, 33
 
 
 def _subpackets(signature: bytes) -> dict[int, bytes]:
-    """The subpackets of a version 4 signature by type. Signed ones replace unsigned ones."""
+    """The subpackets of a version 4 signature by type. Hashed subpackets override unhashed ones."""
     try:
         signed = 6 + _number(signature, 4, 2)
         added = signed + 2 + _number(signature, signed, 2)
         return dict([*_split(signature[signed + 2 : added]), *_split(signature[6:signed])])
     except (KeyError, IndexError) as error:
-        raise QuorumError("E2411", "the key file has a damaged signature") from error
+        raise QuorumError("E2411", "the key file has a corrupt signature") from error
 
 
 def _split(area: bytes) -> Iterator[tuple[int, bytes]]:

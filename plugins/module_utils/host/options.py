@@ -1,9 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The options of apt_packages, host_config and container_images, which host_setup takes all at once."""
+"""The argument specs of apt_packages, host_config and container_images, which host_setup combines, and their types."""
 
 from __future__ import annotations
+
+from typing import TypedDict
+
+from ..core.module import Json
+from .runtime import CONTAINERD
 
 WORDS = {"type": "list", "elements": "str", "default": []}
 PATHS = {"type": "list", "elements": "path", "default": []}
@@ -22,7 +27,7 @@ _REPOSITORY = {
     "uris": {"type": "list", "elements": "str", "required": True},
     "suites": {**WORDS, "default": ["/"]},
     "components": WORDS,
-    # The address and the fingerprint of a public key are no secrets.
+    # The URL and the fingerprint of a public key are not secrets.
     "key_url": {**_TEXT, "no_log": False},
     "key_fingerprint": {**_TEXT, "no_log": False},
 }
@@ -65,7 +70,7 @@ IMAGES = {
     "parallel": {"type": "int", "default": 3},
     "attempts": {"type": "int", "default": 3},
     "timeout": {"type": "int", "default": 600},
-    "cri_socket": {"type": "str", "default": "unix:///run/containerd/containerd.sock"},
+    "cri_socket": {"type": "str", "default": CONTAINERD.cri_socket},
 }
 
 _OPTIONAL_TEXT = {"type": "str", "default": ""}
@@ -81,3 +86,44 @@ ROLLOUT = {
     "load_balancer_peers": WORDS,
     "timeout": {"type": "int", "default": 15},
 }
+
+
+class PackageOptions(TypedDict):
+    """The entries are passed on as the arguments of Repository and Package."""
+
+    repositories: list[Json]
+    packages: list[Json]
+    fetch: list[Json]
+    hold: list[str]
+    lock_timeout: int
+
+
+class Purge(TypedDict):
+    pattern: str
+    first_line: str
+
+
+class SharedFile(TypedDict):
+    path: str
+    pattern: str
+
+
+class ConfigurationOptions(TypedDict):
+    """`files` and `services` are passed on as the arguments of WantedFile and WantedService."""
+
+    files: list[Json]
+    absent: list[str]
+    purge: list[Purge]
+    theirs: list[SharedFile]
+    kernel_modules: list[str]
+    sysctls: dict[str, object]
+    swap_off: bool | None
+    services: list[Json]
+
+
+class ImageOptions(TypedDict):
+    images: list[str]
+    parallel: int
+    attempts: int
+    timeout: int
+    cri_socket: str

@@ -1,25 +1,24 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The packages, repositories and holds of one host, as apt and dpkg change them."""
+"""The apt implementation of PackageManager."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from ..core.disk import Disk
-from ..core.module import Json
 from ..core.runner import Result, Runner
 from . import apt, apt_keys, apt_sources, writeback
 from . import files as host_files
-from . import proxy as host_proxy
-from .apt import Installed, Package, Repository
-from .apt_locks import run_patiently, wait_for_locks
+from .apt import Installed
+from .apt_locks import retry_while_locked, wait_for_locks
 from .apt_removal import Removal, Unwanted
 from .configuration import HostConfig
 from .files import WantedFile
 from .kernel import KernelView
+from .package_manager import Package, Repository, missing
 
 JOURNAL = "/var/lib/dpkg/updates"
 TRANSACTION_TIMEOUT = 1800.0
@@ -46,58 +45,61 @@ class Apt:
         self._host = HostConfig(runner, KernelView(), check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
 
+    def installed(self, names: Sequence[str]) -> dict[str, Installed]:
+        """See PackageManager."""
+        return apt.installed(self._runner, names)
+
     def settle(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
     ) -> dict[str, Installed]:
-        """Write repositories, install and download packages, then hold them. Returns what is installed afterwards."""
+        """See PackageManager."""
         names = [package.name for package in packages]
-        before = apt.installed(self._runner, names)
-        needed = apt.missing(packages, before)
+        before = self.installed(names)
+        needed = missing(packages, before)
         if needed and not self._check_mode:
             wait_for_locks(self._lock_timeout)
-            needed = apt.missing(packages, apt.installed(self._runner, names))
-        fetched = apt.installed(self._runner, [package.name for package in fetch])
-        later = apt.missing(fetch, fetched)
-        there = sorted(name for name, package in {**before, **fetched}.items() if package.unpacked)
-        self._write_repositories(repositories, there, refresh=bool(needed or later))
+            needed = missing(packages, self.installed(names))
+        fetched = self.installed([package.name for package in fetch])
+        to_fetch = missing(fetch, fetched)
+        present = sorted(name for name, package in {**before, **fetched}.items() if package.unpacked)
+        self._write_repositories(repositories, present, refresh=bool(needed or to_fetch))
         if needed:
             self._install(needed)
-        if later and not self._check_mode:
-            self._fetch(later, updated=bool(needed))
-        seen = apt.installed(self._runner, sorted({*names, *hold}))
-        self._hold(apt.unheld(hold, seen))
-        return seen
+        if to_fetch and not self._check_mode:
+            self._fetch(to_fetch, updated=bool(needed))
+        after = self.installed(sorted({*names, *hold}))
+        self._hold(apt.unheld(hold, after))
+        return after
 
     def remove(self, removal: Removal, unwanted: Sequence[Unwanted], repositories: Sequence[str]) -> None:
-        """Purge packages that this collection installed, then what they leave, then their repositories."""
+        """Purge the packages that this collection installed, then remove their leftover files and repositories."""
         plan = removal.plan(unwanted, repositories)
         if plan.packages and not self._check_mode:
             wait_for_locks(self._lock_timeout)
             self._repair()
             plan = removal.plan(unwanted, repositories)
-        described = plan.described()
-        self.changes.extend(described)
-        if described:
-            self.diff.append({"before": "".join(f"{line}\n" for line in described), "after": ""})
+        steps = plan.steps()
+        self.changes.extend(steps)
+        if steps:
+            self.diff.append({"before": "".join(f"{line}\n" for line in steps), "after": ""})
         if not self._check_mode:
-            removal.carry_out(plan, self._apt_get)
+            removal.apply(plan, self._apt_get)
 
-    def _write_repositories(self, repositories: list[Repository], there: list[str], refresh: bool) -> None:
+    def _write_repositories(self, repositories: list[Repository], present: list[str], refresh: bool) -> None:
         for repository in repositories:
             self._write_key(repository, refresh)
-            text = host_files.read(apt.sources_path(repository.name)).content or ""
-            # Without the file, all these packages were there before the repository.
-            earlier = apt.earlier(text) if apt.HEADER in text.splitlines() else there
-            seen = [host_files.read(path) for path in apt_sources.files(Disk())]
-            texts = [apt_sources.turned_off(one.path, one.content or "", repository) for one in seen]
+            path = apt.sources_path(repository.name)
+            text = host_files.read(path).content or ""
+            # Without a managed sources file, the packages that are present were installed by somebody else.
+            preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
+            sources = (file for file in map(host_files.read, apt_sources.files(Disk())) if file.content)
             self._host.write_files(
                 [
-                    WantedFile(one.path, new, one.mode, one.owner, one.group)
-                    for one, new in zip(seen, texts)
-                    if one.content
+                    file.edited(apt_sources.disable_entries(file.path, file.content or "", repository))
+                    for file in sources
                 ]
             )
-            self._host.write_files([WantedFile(apt.sources_path(repository.name), repository.sources(earlier))])
+            self._host.write_files([WantedFile(path, apt.sources(repository, preinstalled))])
 
     def _write_key(self, repository: Repository, refresh: bool) -> None:
         text = host_files.read(apt.key_path(repository.name)).content or ""
@@ -109,13 +111,13 @@ class Apt:
         self._host.write_files([WantedFile(apt.key_path(repository.name), text)])
 
     def _install(self, packages: list[Package]) -> None:
-        before = apt.installed(self._runner, [package.name for package in packages])
-        self.changes.extend(f"install {package.argument}" for package in packages)
+        before = self.installed([package.name for package in packages])
+        self.changes.extend(f"install {apt.argument(package)}" for package in packages)
         self.diff.append(
             {
                 "before_header": "installed packages",
                 "after_header": "installed packages",
-                "before": "".join(f"{name} {seen.version} ({seen.status})\n" for name, seen in before.items()),
+                "before": "".join(f"{name} {old.version} ({old.status})\n" for name, old in before.items()),
                 "after": "".join(f"{package.name} {package.version or '(newest)'}\n" for package in packages),
             }
         )
@@ -126,13 +128,13 @@ class Apt:
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
         options += [f"--option=Dpkg::Options::={option}" for option in KEEP_CONFIGURATION]
         # apt allows downgrades only for a whole transaction, so the packages that may need one get their own.
-        present = {name for name, seen in before.items() if seen.unpacked}
-        replacing = [package for package in packages if package.allow_downgrade and package.name in present]
-        others = [package for package in packages if package not in replacing]
-        if replacing:
-            self._apt_get(["install", *options, "--allow-downgrades", *(package.argument for package in replacing)])
+        present = {name for name, package in before.items() if package.unpacked}
+        downgradable = [package for package in packages if package.allow_downgrade and package.name in present]
+        others = [package for package in packages if package not in downgradable]
+        if downgradable:
+            self._apt_get(["install", *options, "--allow-downgrades", *map(apt.argument, downgradable)])
         if others:
-            self._apt_get(["install", *options, *(package.argument for package in others)])
+            self._apt_get(["install", *options, *map(apt.argument, others)])
 
     def _fetch(self, packages: list[Package], updated: bool) -> None:
         """Download packages into apt's cache. This does not count as a change of the host."""
@@ -140,7 +142,7 @@ class Apt:
             self._apt_get(["update"])
         options = ["--yes", "--download-only", "--no-install-recommends", apt.ALLOW_HELD]
         options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
-        self._apt_get(["install", *options, *(package.argument for package in packages)])
+        self._apt_get(["install", *options, *map(apt.argument, packages)])
 
     def _repair(self) -> None:
         """Configure packages that an interrupted run left half installed."""
@@ -148,7 +150,7 @@ class Apt:
         journal = os.listdir(JOURNAL) if os.path.isdir(JOURNAL) else []
         if audit.stdout.strip() or journal:
             self.changes.append("configure the packages that were left half installed")
-            # Ignore a failure: apt-get may still replace the broken package by the wanted version.
+            # Ignore a failure: apt-get may still replace the broken package with the desired version.
             self._run(["dpkg", *KEEP_CONFIGURATION, "--configure", "--pending"])
 
     def _apt_get(self, arguments: list[str]) -> Result:
@@ -161,7 +163,9 @@ class Apt:
         return result
 
     def _run(self, argv: list[str]) -> Result:
-        return run_patiently(lambda: self._runner.run(argv, None, ENVIRONMENT, TRANSACTION_TIMEOUT), self._lock_timeout)
+        return retry_while_locked(
+            lambda: self._runner.run(argv, None, ENVIRONMENT, TRANSACTION_TIMEOUT), self._lock_timeout
+        )
 
     def _hold(self, names: list[str]) -> None:
         if not names:
@@ -172,12 +176,3 @@ class Apt:
         result = self._run(["apt-mark", "hold", *names])
         if not result.ok:
             raise apt.apt_error("apt-mark hold", result)
-
-
-def install(host: Apt, parameters: Json, proxy: Mapping[str, str]) -> dict[str, Installed]:
-    """Do what a task asks for, with downloads through this proxy. Returns what is installed afterwards."""
-    repositories = [Repository(**entry) for entry in parameters["repositories"]]
-    urls = [url for one in repositories for url in (*one.uris, one.key_url)]
-    os.environ.update(host_proxy.environment(proxy, urls))
-    packages, fetch = ([Package(**entry) for entry in parameters[option]] for option in ("packages", "fetch"))
-    return host.settle(repositories, packages, parameters["hold"], fetch)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What pod networks leave on a host, as data.
+"""The interfaces, files and rules that CNI plugins leave on a host.
 
-Patterns are those of fnmatch. Each matches only what such a network makes: others have interfaces and rules too.
+Patterns use fnmatch syntax. Each must match only what the plugin creates, and nothing of other software.
 """
 
 from __future__ import annotations
@@ -17,15 +17,15 @@ from typing import NamedTuple
 from ..core.disk import Disk
 from ..core.runner import Runner
 
-_CLASSIFIED = re.compile(r"^qdisc clsact \S+ dev (\S+)", re.MULTILINE)
-_FIRST = re.compile(r"^0:", re.MULTILINE)
-_MOVED = re.compile(r"^100:\s+from all lookup local\b", re.MULTILINE)
-_TO_PROXY = re.compile(r"^(\d+):\s+from all fwmark 0x[2a]00/0xf00 lookup (200[45])\b", re.MULTILINE)
+_CLSACT_DEVICE = re.compile(r"^qdisc clsact \S+ dev (\S+)", re.MULTILINE)
+_PRIORITY_0 = re.compile(r"^0:", re.MULTILINE)
+_MOVED_LOCAL_RULE = re.compile(r"^100:\s+from all lookup local\b", re.MULTILINE)
+_PROXY_RULE = re.compile(r"^(\d+):\s+from all fwmark 0x[2a]00/0xf00 lookup (200[45])\b", re.MULTILINE)
 _PROGRAM = re.compile(r"^filter protocol (\S+) pref (\d+) bpf .*\bcil_", re.MULTILINE)
 
 
 class PodNetwork(NamedTuple):
-    """One network. `chains` are beginnings of iptables' chains, `comments` those of its rules in chains of others."""
+    """A CNI plugin. `chains` are prefixes of iptables chains, `comments` prefixes of its comments in other chains."""
 
     interfaces: tuple[str, ...] = ()
     paths: tuple[str, ...] = ()
@@ -93,56 +93,56 @@ NETWORKS: dict[str, PodNetwork] = {
 
 
 def of_all(field: str) -> tuple[str, ...]:
-    """The patterns of all networks for one kind of remains."""
+    """One field's patterns from all plugins."""
     return tuple(pattern for network in NETWORKS.values() for pattern in getattr(network, field))
 
 
 def matching(names: Iterable[str], field: str) -> list[str]:
-    """The names that belong to a pod network."""
+    """The names that match a plugin's patterns for this field."""
     patterns = of_all(field)
     return [name for name in names if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)]
 
 
 def paths(disk: Disk) -> Iterator[str]:
-    """The files and directories of pod networks that are there."""
+    """The files and directories of CNI plugins that exist on this host."""
     for pattern in of_all("paths"):
         directory, name = posixpath.split(pattern)
         yield from (f"{directory}/{one}" for one in fnmatch.filter(disk.names(directory), name))
 
 
 def removals(runner: Runner) -> list[tuple[str, ...]]:
-    """Commands that remove what networks leave in the kernel besides interfaces and the packet filter."""
+    """The commands that remove the plugins' IP sets, routes, routing rules and tc filters."""
     listed = runner.run(["ipset", "list", "-name"], timeout=10).stdout.split()
     protocols = filter(None, (network.route_protocol for network in NETWORKS.values()))
     routes = [("ip", family, "route", "{}", "proto", protocol) for protocol in protocols for family in ("-4", "-6")]
     return [
         *(("ipset", "destroy", name) for name in matching(listed, "ip_sets")),
-        *(tuple(word.format("flush") for word in route) for route in routes if _shows(runner, route)),
+        *(tuple(word.format("flush") for word in route) for route in routes if _has_routes(runner, route)),
         *_rules(runner),
         *_programs(runner),
     ]
 
 
-def _shows(runner: Runner, route: Sequence[str]) -> bool:
+def _has_routes(runner: Runner, route: Sequence[str]) -> bool:
     return bool(runner.run([word.format("show") for word in route], timeout=10).stdout.strip())
 
 
 def _rules(runner: Runner) -> Iterator[tuple[str, ...]]:
-    """Cilium's rules of routing. It also moves the kernel's first one, by which a host knows its own addresses."""
+    """Cilium's routing rules. It also moves the rule for the local table from priority 0 to 100."""
     for family in ("-4", "-6"):
-        shown = runner.run(["ip", family, "rule", "show"], timeout=10).stdout
-        if _MOVED.search(shown) and not _FIRST.search(shown):
+        output = runner.run(["ip", family, "rule", "show"], timeout=10).stdout
+        if _MOVED_LOCAL_RULE.search(output) and not _PRIORITY_0.search(output):
             yield ("ip", family, "rule", "add", "pref", "0", "table", "local")
             yield ("ip", family, "rule", "delete", "pref", "100", "table", "local")
-        for priority, table in _TO_PROXY.findall(shown):
+        for priority, table in _PROXY_RULE.findall(output):
             yield ("ip", family, "rule", "delete", "pref", priority, "table", table)
 
 
 def _programs(runner: Runner) -> Iterator[tuple[str, ...]]:
-    """Cilium's programs on interfaces that stay. From Linux 6.6 on they go with their files in /sys/fs/bpf."""
-    devices = _CLASSIFIED.findall(runner.run(["tc", "qdisc", "show"], timeout=10).stdout)
+    """Cilium's BPF programs on interfaces that remain. Since Linux 6.6, removing /sys/fs/bpf/cilium detaches them."""
+    devices = _CLSACT_DEVICE.findall(runner.run(["tc", "qdisc", "show"], timeout=10).stdout)
     for device in (name for name in devices if not matching([name], "interfaces")):
-        for side in ("ingress", "egress"):
-            shown = runner.run(["tc", "filter", "show", "dev", device, side], timeout=10).stdout
-            for protocol, number in dict.fromkeys(_PROGRAM.findall(shown)):
-                yield ("tc", "filter", "delete", "dev", device, side, "protocol", protocol, "pref", number)
+        for direction in ("ingress", "egress"):
+            output = runner.run(["tc", "filter", "show", "dev", device, direction], timeout=10).stdout
+            for protocol, number in dict.fromkeys(_PROGRAM.findall(output)):
+                yield ("tc", "filter", "delete", "dev", device, direction, "protocol", protocol, "pref", number)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The HTTP proxy for what this collection downloads on a host. Pure."""
+"""The HTTP proxy settings for downloads on a host."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from urllib.parse import urlsplit
 
 
 def environment(proxy: Mapping[str, str], urls: Iterable[str]) -> dict[str, str]:
-    """The environment in which apt and Python download these URLs through a proxy; {} without one.
+    """The environment variables with which apt and Python download these URLs; {} without a proxy.
 
-    `proxy` has http_proxy, https_proxy and no_proxy. Neither program knows the ranges in no_proxy, so the hosts of the
-    URLs that lie in one are added by their address.
+    `proxy` has http_proxy, https_proxy and no_proxy. Neither apt nor Python supports CIDRs in no_proxy, so the IP
+    addresses of URLs inside such a CIDR are added one by one.
     """
     if not proxy:
         return {}
@@ -22,12 +22,12 @@ def environment(proxy: Mapping[str, str], urls: Iterable[str]) -> dict[str, str]
     hosts = sorted({urlsplit(url).hostname or "" for url in urls})
     return {
         **proxy,
-        "no_proxy": ",".join(direct + [host for host in hosts if any(_lies_in(host, one) for one in direct)]),
+        "no_proxy": ",".join(direct + [host for host in hosts if any(_is_in_cidr(host, one) for one in direct)]),
     }
 
 
-def _lies_in(host: str, network: str) -> bool:
+def _is_in_cidr(host: str, network: str) -> bool:
     try:
         return ipaddress.ip_address(host) in ipaddress.ip_network(network, strict=False)
-    except ValueError:  # one of them is a name
+    except ValueError:  # one of them is a host name
         return False

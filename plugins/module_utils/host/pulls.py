@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pulls the images that a host lacks, with crictl."""
+"""Pulls missing container images with crictl."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from concurrent.futures import ThreadPoolExecutor
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Result, Runner
 from . import images as host_images
 from . import writeback
+from .options import ImageOptions
+from .runtime import CONTAINERD
 
 PAUSE = 5.0
-"""Seconds before the second try of a pull. Each later pause is longer by as much."""
-STORE = "/var/lib/containerd"
+"""Seconds before the first retry of a pull. The pause grows by this much with every retry."""
 
 
 class Images:
@@ -47,25 +47,26 @@ class Images:
         failed: dict[str, list[str]] = {}
         for reference, result in results.items():
             if not result.ok:
-                # What stands before the cause repeats the image and its address.
+                # The text before the cause only repeats the image and its URL.
                 failed.setdefault(result.reason().rpartition('": ')[2], []).append(reference)
         if failed:
             causes = (f"{', '.join(references)} ({cause})" for cause, references in failed.items())
             raise QuorumError(
                 "E2422",
-                f"images cannot be pulled: {'; '.join(causes)}",
+                f"failed to pull images: {'; '.join(causes)}",
                 "check kube_image_repository, kube_registry_mirrors and the network of this host",
             )
 
 
-def pull_missing(runner: Runner, parameters: Json, check_mode: bool) -> list[str]:
-    """Do what a task asks for. Returns the references that were pulled, or would be."""
-    present = host_images.present(runner, parameters["cri_socket"])
+def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> list[str]:
+    """Apply a task's options. Return the references that were pulled, or would be in check mode."""
+    present = host_images.present(runner, options["cri_socket"])
     if present is None and not check_mode:
-        raise QuorumError("E2421", "the container runtime does not answer crictl", "look at: journalctl -u containerd")
-    missing = host_images.missing_images(parameters["images"], present or [])
+        fix = f"read the container runtime's log: {CONTAINERD.log_command}"
+        raise QuorumError("E2421", f"crictl cannot list the images at {options['cri_socket']}", fix)
+    missing = host_images.missing_images(options["images"], present or [])
     if missing and not check_mode:
-        images = Images(runner, parameters["cri_socket"], parameters["attempts"], parameters["timeout"])
-        with writeback.in_portions(runner, Disk(), STORE):
-            images.pull_all(missing, parameters["parallel"])
+        images = Images(runner, options["cri_socket"], options["attempts"], options["timeout"])
+        with writeback.in_portions(runner, Disk(), CONTAINERD.data_directory):
+            images.pull_all(missing, options["parallel"])
     return missing

@@ -9,8 +9,9 @@ import re
 from collections.abc import Mapping, Sequence
 
 from ..core.disk import Disk
-from . import theirs, toml
+from . import toml
 from .apt import HEADER
+from .runtime import CONTAINERD
 
 _SANDBOX = re.compile(r"^\s*sandbox(?:_image)? = [\"']([^/\"']+)/", re.MULTILINE)
 _MIRROR = re.compile(r"^\s*\[host\.[\"']https?://([^/\"']+)", re.MULTILINE)
@@ -19,22 +20,22 @@ _NAME = re.compile(r"(?=.*[a-z])([a-z0-9.-]+)(:\d+)?")
 
 
 def _host(url: str) -> dict[str, object]:
-    """containerd adds ``/v2`` to the URL of a mirror, unless the URL contains it already, as for projects of Harbor."""
+    """containerd appends ``/v2`` to a mirror's URL. Turn that off if the URL already has it, as with Harbor."""
     settings: dict[str, object] = {"capabilities": ["pull", "resolve"]}
     return {**settings, "override_path": True} if "/v2/" in url.rstrip("/") else settings
 
 
-def hosts_files(mirrors: Mapping[str, Sequence[str]], folder: str) -> list[dict[str, str]]:
+def hosts_files(mirrors: Mapping[str, Sequence[str]], directory: str) -> list[dict[str, str]]:
     """One file (`path`, `content`) for each registry. containerd tries the mirrors in this order, then the registry."""
     files = []
     for registry, urls in mirrors.items():
         document = toml.dump({"host": {url: _host(url) for url in urls}})
-        files.append({"path": f"{folder}/{registry}/hosts.toml", "content": f"{HEADER}\n{document}"})
+        files.append({"path": f"{directory}/{registry}/hosts.toml", "content": f"{HEADER}\n{document}"})
     return files
 
 
 def manifests(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:
-    """The addresses of an image's manifest: at the mirrors of its registry, as containerd asks them, or else there."""
+    """The URLs from which containerd requests an image's manifest: the registry's mirrors, or else the registry."""
     urls = mirrors.get(registry) or mirrors.get("_default") or ()
     roots = [url.rstrip("/") if _host(url).get("override_path") else f"{url.rstrip('/')}/v2" for url in urls]
     if roots:
@@ -44,13 +45,10 @@ def manifests(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, ta
 
 
 def source(disk: Disk) -> str:
-    """The name that this host must find to get images: of a mirror, of its proxy, or of the registry of Kubernetes.
-
-    "" if it asks an address.
-    """
-    registry = _SANDBOX.search(disk.read(theirs.CONTAINERD))
+    """The host name that must resolve for image pulls: the mirror, the proxy or the registry. "" for an IP address."""
+    registry = _SANDBOX.search(disk.read(CONTAINERD.config))
     name = registry[1] if registry else "registry.k8s.io"
-    ways = [_MIRROR.search(disk.read(f"/etc/containerd/certs.d/{one}/hosts.toml")) for one in (name, "_default")]
-    way = next(filter(None, (*ways, _PROXY.search(disk.read("/etc/containerd/proxy.env")))), None)
-    found = _NAME.fullmatch((way[1] if way else name).lower())
+    mirrors = [_MIRROR.search(disk.read(f"/etc/containerd/certs.d/{one}/hosts.toml")) for one in (name, "_default")]
+    via = next(filter(None, (*mirrors, _PROXY.search(disk.read("/etc/containerd/proxy.env")))), None)
+    found = _NAME.fullmatch((via[1] if via else name).lower())
     return found[1] if found else ""

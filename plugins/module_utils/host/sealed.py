@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Files that are sealed with a passphrase: a tar archive that openssl encrypts.
+"""Tar archives that openssl encrypts with a passphrase.
 
-openssl reads the passphrase from standard input, never from an argument. An HMAC-SHA256 of the encrypted text shows a
-wrong passphrase or a changed archive before anything is decrypted (encrypt-then-MAC).
+openssl reads the passphrase from standard input, never from an argument. An HMAC-SHA256 of the ciphertext detects a
+wrong passphrase or a modified archive before anything is decrypted (encrypt-then-MAC).
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from . import files as host_files
 
-# OWASP's advice for PBKDF2 with HMAC-SHA256 (Password Storage Cheat Sheet, 2023).
+# OWASP's recommendation for PBKDF2 with HMAC-SHA256 (Password Storage Cheat Sheet, 2023).
 ITERATIONS = 600_000
 FORMAT = "quorum.kubernetes sealed 1"
 CIPHER = ("enc", "-aes-256-cbc", "-pbkdf2", "-iter", str(ITERATIONS), "-md", "sha256", "-pass", "stdin")
@@ -35,23 +35,23 @@ MINIMUM_LENGTH = 12
 # A tmpfs on every host with systemd, so that unencrypted secrets never reach a disk.
 MEMORY = "/run/quorum"
 PREFIX = "sealed-"
-ABANDONED = 600.0  # seconds after which a directory is a leftover: openssl may take 120
+STALE_SECONDS = 600.0  # an older directory is left from a killed run: openssl times out after 120 s
 
 
 def refuse_weak(passphrase: str) -> None:
-    """Raise QuorumError for a passphrase that is too short. Nothing is ever sealed with such a one."""
+    """Raise QuorumError if the passphrase is too short or contains a line break."""
     if len(passphrase) < MINIMUM_LENGTH or "\n" in passphrase:
         raise QuorumError(
             "E2350",
-            f"the passphrase of the backup is missing, has fewer than {MINIMUM_LENGTH} characters, or a line break",
+            f"the backup passphrase is missing, is shorter than {MINIMUM_LENGTH} characters, or contains a line break",
             "Set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment.",
         )
 
 
 def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None) -> bytes:
-    """A tar archive of those paths that exist, and of texts by their names.
+    """A tar archive of those paths that exist, plus `texts` as files with these names.
 
-    Links are replaced by their targets, because on a new host they would lead nowhere.
+    Symlinks are followed, because they would dangle on a new host.
     """
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", dereference=True) as archive:
@@ -79,14 +79,14 @@ def files(content: bytes) -> dict[str, bytes]:
 
 
 def read_text(content: bytes, name: str) -> str:
-    """One text of an archive, "" if it is not in it."""
+    """The content of one file in an archive, or "" if it is missing."""
     return files(content).get(name, b"").decode()
 
 
 def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] = ()) -> list[str]:
-    """Write the files of an archive that lie below the path ``below``, with their modes and owners, except ``without``.
+    """Extract the files under ``below`` with their modes and owners, except those in ``without``.
 
-    Returns their paths, sorted. Writes nothing if there is anything else than files and directories.
+    Returns their sorted paths. Extracts nothing if an entry is neither a file nor a directory, or has .. in its path.
     """
     wanted = below.strip("/")
     with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:
@@ -94,7 +94,7 @@ def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] =
         members = [member for member in members if f"/{member.name}" not in without]
         for member in members:
             if ".." in member.name.split("/") or not (member.isfile() or member.isdir()):
-                raise QuorumError("E2352", f"the sealed archive holds something unexpected: {member.name}")
+                raise QuorumError("E2352", f"the encrypted archive contains an unsafe entry: {member.name}")
         for member in members:
             _write(archive, member, os.path.join(root, member.name))
     return sorted(os.path.join(root, member.name) for member in members if member.isfile())
@@ -117,21 +117,21 @@ def seal(runner: Runner, content: bytes, passphrase: str) -> str:
     refuse_weak(passphrase)
     data = _openssl(runner, content, passphrase, "-salt")
     salt = secrets.token_bytes(16)
-    sealed = {"format": FORMAT, "salt": _coded(salt), "mac": _coded(_mac(passphrase, salt, data)), "data": _coded(data)}
+    sealed = {"format": FORMAT, "salt": _b64(salt), "mac": _b64(_mac(passphrase, salt, data)), "data": _b64(data)}
     return json.dumps(sealed, indent=1) + "\n"
 
 
 def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
-    """Return what was sealed. Raises QuorumError if the passphrase is wrong or the text was changed."""
+    """Verify and decrypt. Raises QuorumError if the passphrase is wrong or the text was modified."""
     refuse_weak(passphrase)
     try:
         sealed = json.loads(text)
         salt, mac, data = (base64.b64decode(sealed[name], validate=True) for name in ("salt", "mac", "data"))
-        known = sealed["format"] == FORMAT
+        is_known_format = sealed["format"] == FORMAT
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2351", "the sealed part of the backup is damaged") from error
-    if not known or not hmac.compare_digest(mac, _mac(passphrase, salt, data)):
-        raise QuorumError("E2351", "the passphrase is wrong, or the sealed part of the backup was changed")
+        raise QuorumError("E2351", "the encrypted part of the backup is corrupt") from error
+    if not is_known_format or not hmac.compare_digest(mac, _mac(passphrase, salt, data)):
+        raise QuorumError("E2351", "the passphrase is wrong, or the encrypted part of the backup was modified")
     return _openssl(runner, data, passphrase, "-d")
 
 
@@ -141,8 +141,8 @@ def _mac(passphrase: str, salt: bytes, data: bytes) -> bytes:
 
 
 def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) -> bytes:
-    """Let openssl read and write files in memory that only this user may read. They are removed afterwards."""
-    with tempfile.TemporaryDirectory(prefix=PREFIX, dir=_memory()) as directory:
+    """Run openssl on temporary files in memory that only this user can read."""
+    with tempfile.TemporaryDirectory(prefix=PREFIX, dir=_tmpfs_directory()) as directory:
         source, target = os.path.join(directory, "in"), os.path.join(directory, "out")
         with open(source, "wb", opener=private) as file:
             file.write(content)
@@ -150,22 +150,22 @@ def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) ->
             ["openssl", *CIPHER, direction, "-in", source, "-out", target], passphrase + "\n", None, 120
         )
         if not result.ok:
-            raise QuorumError("E2351", f"openssl could not seal or open the backup: {result.reason()}")
+            raise QuorumError("E2351", f"openssl could not encrypt or decrypt the backup: {result.reason()}")
         with open(target, "rb") as file:
             return file.read()
 
 
-def _memory() -> str | None:
-    """The directory in memory, after removing leftovers of killed runs. None if there is no such directory."""
+def _tmpfs_directory() -> str | None:
+    """Create the tmpfs directory and remove the leftovers of killed runs. None if /run is not writable."""
     if not os.access(os.path.dirname(MEMORY), os.W_OK):
         return None
     os.makedirs(MEMORY, mode=0o700, exist_ok=True)
     for entry in os.scandir(MEMORY):
         # Ignore errors: another run may remove the same leftover now.
-        if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > ABANDONED:
+        if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > STALE_SECONDS:
             shutil.rmtree(entry.path, ignore_errors=True)
     return MEMORY
 
 
-def _coded(data: bytes) -> str:
+def _b64(data: bytes) -> str:
     return base64.b64encode(data).decode()

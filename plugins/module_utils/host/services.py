@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""systemd services: their state, and what must be done to reach the wanted state.
+"""The state of systemd services, and the actions that bring them to the desired state.
 
-A service is restarted if one of its files is newer than its start. So if a run is killed after it wrote a file, the
-next run still restarts the service.
+A service is restarted if one of its files is newer than the service's start time. So if a run is killed after writing
+a file, the next run still restarts the service.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ _RUNNING = ("active", "activating", "reloading")
 
 @dataclass(frozen=True)
 class WantedService:
-    """A service as it should be; `state` is started or stopped. None leaves it, or `enabled`, as it is."""
+    """The desired state of a service. `state` is started or stopped. None leaves `state` or `enabled` unchanged."""
 
     name: str
     state: str | None = None
@@ -41,9 +41,9 @@ class WantedService:
 
 @dataclass(frozen=True)
 class SeenService:
-    """A service as systemd shows it. Times are seconds since the epoch, 0 if it never started.
+    """The current state of a service. Times are Unix timestamps, or 0 if it never started.
 
-    A service that runs is not `ready` while it starts. Its process starts at `started_at`.
+    While it is activating, it is `running` but not `ready`. `settled_at` is its last state change, such as a reload.
     """
 
     exists: bool = False
@@ -57,26 +57,26 @@ class SeenService:
 
 @functools.lru_cache(maxsize=1)
 def boot_time() -> float:
-    """When the monotonic clock was zero. Read once, so that the same start always gets the same time."""
+    """The wall-clock time at which the monotonic clock was zero. Cached, so that start times are comparable."""
     return time.time() - time.clock_gettime(time.CLOCK_MONOTONIC)
 
 
 def last_said(runner: Runner, unit: str) -> str:
-    """The last words of a service, without what systemd says about it (`--unit` would add that)."""
+    """The last log lines of a service, without systemd's own messages about it, which `--unit` would include."""
     argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]
     return last_words.of(runner.run(argv, timeout=10).stdout.splitlines())
 
 
 def file_times(service: WantedService) -> dict[str, float]:
-    """When each file was written after whose change the service is restarted or reloaded; 0 for a missing one."""
+    """The modification time of each file in `restart_on` and `reload_on`; 0 for a missing file."""
     return {path: Disk().modified(path) for path in (*service.restart_on, *service.reload_on)}
 
 
 def parse_show(text: str, booted: float) -> SeenService:
-    """Read what ``systemctl show`` prints. `booted` is what `boot_time` returns."""
+    """Parse the output of ``systemctl show``. `booted` is the result of `boot_time`."""
     values = dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
 
-    def moment(name: str) -> float:
+    def timestamp(name: str) -> float:
         microseconds = int(values.get(name) or 0)
         return booted + microseconds / 1e6 if microseconds else 0.0
 
@@ -86,27 +86,27 @@ def parse_show(text: str, booted: float) -> SeenService:
         enabled=values.get("UnitFileState", "").startswith("enabled"),
         needs_daemon_reload=values.get("NeedDaemonReload") == "yes",
         # Timers have no process.
-        started_at=moment("ExecMainStartTimestampMonotonic") or moment("ActiveEnterTimestampMonotonic"),
-        settled_at=moment("StateChangeTimestampMonotonic"),
+        started_at=timestamp("ExecMainStartTimestampMonotonic") or timestamp("ActiveEnterTimestampMonotonic"),
+        settled_at=timestamp("StateChangeTimestampMonotonic"),
         ready=values.get("ActiveState") == "active",
     )
 
 
-def actions(wanted: WantedService, seen: SeenService, changed: Iterable[str], mtimes: dict[str, float]) -> list[str]:
-    """The verbs of systemctl that bring a service to its wanted state, in order; empty when it is there.
+def actions(wanted: WantedService, current: SeenService, changed: Iterable[str], mtimes: dict[str, float]) -> list[str]:
+    """The systemctl verbs that bring a service to its desired state, in order.
 
-    `changed` are the paths this run changes, `mtimes` the times of the other files, in seconds since the epoch.
+    `changed` are the paths that this run changes, and `mtimes` is the result of `file_times`.
     """
     verbs: list[str] = []
-    if wanted.enabled is not None and wanted.enabled != seen.enabled:
+    if wanted.enabled is not None and wanted.enabled != current.enabled:
         verbs.append("enable" if wanted.enabled else "disable")
     if wanted.state == "stopped":
-        return verbs + (["stop"] if seen.running else [])
-    if not seen.running:
+        return verbs + (["stop"] if current.running else [])
+    if not current.running:
         return verbs + (["start"] if wanted.state == "started" else [])
-    if _is_newer(wanted.restart_on, seen.started_at, changed, mtimes):
+    if _is_newer(wanted.restart_on, current.started_at, changed, mtimes):
         return [*verbs, "restart"]
-    if _is_newer(wanted.reload_on, seen.settled_at, changed, mtimes):
+    if _is_newer(wanted.reload_on, current.settled_at, changed, mtimes):
         return [*verbs, "reload"]
     return verbs
 

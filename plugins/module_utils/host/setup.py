@@ -1,70 +1,82 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Packages, settings and images of one host: at once on a new host, and as a step of a rollout on a running one."""
+"""Installs packages, applies configuration and pulls images: directly on a new host, as a rollout step on a node."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
-from . import apt, checkpoint, probes, rollout
+from . import checkpoint, probes, rollout
 from .configuration import HostConfig, configure
 from .kernel import KernelView
-from .packages import Apt, install
+from .options import ConfigurationOptions, ImageOptions, PackageOptions
+from .package_manager import Package, PackageManager, install, missing
+from .packages import Apt
 from .pulls import pull_missing
 
 BROKEN, HEALTHY = "broken", "healthy"
 
 
-class Setup:
-    """The work of one call of host_setup. `steps` are its validated options."""
+class Steps(TypedDict):
+    """The validated options of host_setup."""
 
-    def __init__(self, runner: Runner, kernel: KernelView, steps: Json, proxy: Json, check_mode: bool) -> None:
+    packages: PackageOptions
+    configurations: list[ConfigurationOptions]
+    images: ImageOptions
+    rollout: Json
+
+
+class Setup:
+    """One call of host_setup."""
+
+    def __init__(
+        self, runner: Runner, kernel: KernelView, steps: Steps, proxy: Mapping[str, str], check_mode: bool
+    ) -> None:
         self._runner, self._kernel, self._steps, self._proxy = runner, kernel, steps, proxy
         self._check_mode = check_mode
-        self._installs = self._missing_packages()
-        self._apt = self._new_apt(check_mode)
+        self._packages: PackageManager = self._package_manager(check_mode)
+        self._to_install = self._missing_packages()
         self._host = self._new_host(check_mode)
         self._other_changes: list[str] = []
         self._warnings: list[str] = []
 
     @property
     def changes(self) -> list[str]:
-        """What was done, or would be."""
-        return [*self._apt.changes, *self._host.changes, *self._other_changes]
+        """The changes that were made, or would be in check mode."""
+        return [*self._packages.changes, *self._host.changes, *self._other_changes]
 
     @property
     def diff(self) -> list[dict[str, str]]:
-        """Ansible's diff of it."""
-        return self._apt.diff + self._host.diff
+        return self._packages.diff + self._host.diff
 
     @property
     def warnings(self) -> list[str]:
-        """What the user should know."""
-        return self._apt.warnings + self._warnings
+        return self._packages.warnings + self._warnings
 
-    def at_once(self) -> None:
-        """Do everything without a checkpoint: the host has nothing to lose."""
-        install(self._apt, self._steps["packages"], self._proxy)
+    def apply_directly(self) -> None:
+        """Apply everything without a checkpoint, probes or rollback."""
+        install(self._packages, self._steps["packages"], self._proxy)
         self._configure(self._host)
         self._pull()
 
     def stage(self) -> str:
-        """Validate the change. Return the state of the host if it needs a step of the rollout, otherwise "".
+        """Validate the change. Return BROKEN or HEALTHY if the host needs a rollout step, otherwise "".
 
-        Without such a step, only repositories, holds and images are left. They cannot disturb the host.
+        In that last case only repositories, holds and images can differ. They are not disruptive and are applied now.
         """
         if checkpoint.load(self._kernel.disk):
             return BROKEN
         planned = self._plan()
-        if planned.changes or self._installs:
+        if planned.changes or self._to_install:
             return BROKEN if rollout.is_broken(self._rollout().probes) else HEALTHY
-        install(self._apt, self._steps["packages"], self._proxy)
+        install(self._packages, self._steps["packages"], self._proxy)
         self._pull()
         return ""
 
@@ -75,16 +87,16 @@ class Setup:
         if interrupted:
             self._roll_back_interrupted_run()
         planned = self._plan()
-        if not (planned.changes or self._installs):
-            self.at_once()
+        if not (planned.changes or self._to_install):
+            self.apply_directly()
             return
         step = self._rollout(planned.touched_paths)
         baseline = step.baseline(interrupted.probes if interrupted else ())
 
         def change() -> None:
-            taken = checkpoint.take(self._runner, self._kernel, planned, self._installs)
-            checkpoint.save(disk, replace(taken, probes=[probe.name for probe in baseline.required]))
-            install(self._apt, self._steps["packages"], self._proxy)
+            snapshot = checkpoint.take(self._runner, self._kernel, planned, self._to_install)
+            checkpoint.save(disk, replace(snapshot, probes=[probe.name for probe in baseline.required]))
+            install(self._packages, self._steps["packages"], self._proxy)
             self._configure(self._host)
 
         self._warnings += step.run(rollout.Change(change, self._roll_back, partial(checkpoint.discard, disk)), baseline)
@@ -93,17 +105,18 @@ class Setup:
     def _roll_back_interrupted_run(self) -> None:
         try:
             self._roll_back()
-        except QuorumError as error:  # the inventory may still repair the host
+        except QuorumError as error:  # applying the inventory may still repair the host
             self._warnings.append(f"The change of an interrupted run was not rolled back completely: {error}")
         step = self._rollout()
         self._warnings += step.await_recovery([probe for probe in step.probes if probe.vital])
         checkpoint.discard(self._kernel.disk)
-        self._installs = self._missing_packages()
+        self._to_install = self._missing_packages()
         self._other_changes.append("roll back the change of an interrupted run")
 
     def _missing_packages(self) -> list[str]:
-        wanted = [apt.Package(**entry) for entry in self._steps["packages"]["packages"]]
-        return [one.name for one in apt.missing(wanted, apt.installed(self._runner, [one.name for one in wanted]))]
+        desired = [Package(**entry) for entry in self._steps["packages"]["packages"]]
+        installed = self._packages.installed([package.name for package in desired])
+        return [package.name for package in missing(desired, installed)]
 
     def _plan(self) -> HostConfig:
         planned = self._new_host(check_mode=True)
@@ -121,7 +134,7 @@ class Setup:
 
     def _roll_back(self) -> None:
         saved = checkpoint.load(self._kernel.disk) or checkpoint.Checkpoint()
-        checkpoint.restore(self._runner, self._new_host(False), self._new_apt(False), saved)
+        checkpoint.restore(self._runner, self._new_host(False), self._package_manager(False), saved)
 
     def _rollout(self, changed_paths: Sequence[str] = ()) -> rollout.Rollout:
         options = self._steps["rollout"]
@@ -129,12 +142,12 @@ class Setup:
             probes.API_SERVER: [partial(probes.api_ready, peer) for peer in options["api_server_peers"]],
             probes.HAPROXY: [partial(probes.api_ready, peer) for peer in options["load_balancer_peers"]],
         }
-        own = probes.of_host(self._runner, self._kernel.disk, options, changed_paths)
-        return rollout.Rollout(own, peers, options["timeout"])
+        host_probes = probes.of_host(self._runner, self._kernel.disk, options, changed_paths)
+        return rollout.Rollout(host_probes, peers, options["timeout"])
 
-    def _new_apt(self, check_mode: bool) -> Apt:
+    def _package_manager(self, check_mode: bool) -> Apt:
         return Apt(self._runner, check_mode, self._steps["packages"]["lock_timeout"], time.time())
 
     def _new_host(self, check_mode: bool) -> HostConfig:
-        # An old containerd may refuse the configuration that is meant for its successor.
-        return HostConfig(self._runner, self._kernel, check_mode, validates=not (check_mode and self._installs))
+        # The installed containerd may reject a configuration that is meant for the version to be installed.
+        return HostConfig(self._runner, self._kernel, check_mode, validates=not (check_mode and self._to_install))

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Data as TOML 1.0: strings, integers, floats, booleans, lists of those, and tables. Pure.
+"""Writes TOML 1.0: strings, integers, floats, booleans, arrays of these, and tables.
 
-Keys keep their order, since for containerd's mirrors the order of tables is the order in which they are tried.
+Keys keep their order, because containerd tries mirrors in the order of their tables.
 """
 
 from __future__ import annotations
@@ -11,18 +11,17 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
 
-def dump(data: Mapping[str, Any]) -> str:
-    """The whole document. Raises ValueError for what TOML or this writer cannot express (None, lists of tables)."""
+def dump(data: Mapping[str, object]) -> str:
+    """Serialize a document. Raises ValueError for unsupported values, such as None or arrays of tables."""
     return "\n".join(_table(data, ())) + "\n"
 
 
-def _table(data: Mapping[str, Any], path: tuple[str, ...]) -> Iterator[str]:
-    """Plain values first: in TOML everything after a table's heading belongs to that table."""
+def _table(data: Mapping[str, object], path: tuple[str, ...]) -> Iterator[str]:
+    """Plain values first: in TOML everything after a table header belongs to that table."""
     values = {key: value for key, value in data.items() if not isinstance(value, Mapping)}
     tables = {key: value for key, value in data.items() if isinstance(value, Mapping)}
     if path and (values or not tables):
@@ -38,7 +37,7 @@ def _key(key: str) -> str:
     return key if _BARE_KEY.fullmatch(key) else _string(key)
 
 
-def _value(value: Any, path: tuple[str, ...]) -> str:
+def _value(value: object, path: tuple[str, ...]) -> str:
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, str):
@@ -47,9 +46,9 @@ def _value(value: Any, path: tuple[str, ...]) -> str:
         return repr(value)
     if isinstance(value, (list, tuple)):
         return f"[{', '.join(_value(item, path) for item in value)}]"
-    raise ValueError(f"{'.'.join(path)}: TOML has no form for {type(value).__name__}")
+    raise ValueError(f"{'.'.join(path)}: cannot write {type(value).__name__} as TOML")
 
 
 def _string(text: str) -> str:
-    """A basic string; its escapes are those of JSON, but for DEL, which TOML wants escaped too."""
+    """A basic string. TOML uses JSON's escapes, and also requires DEL to be escaped."""
     return json.dumps(text, ensure_ascii=False).replace("\x7f", "\\u007f")

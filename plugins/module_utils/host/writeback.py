@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Brings large writes to the disk in small portions, so that an etcd on the same storage does not wait for them.
+"""Flushes large writes to disk in small batches, so that they do not stall etcd on the same storage.
 
-Left alone, the kernel collects hundreds of MiB and then writes them at once. etcd confirms nothing until its own few
-bytes are on the disk behind these, and every client of the API waits as long. Virtual machines may share their storage,
-so this is for workers too.
+By default the kernel collects hundreds of MiB of dirty pages and writes them at once. etcd's fsync has to wait for
+them, and so does every API client. This applies to workers too, because virtual machines may share their storage.
 """
 
 from __future__ import annotations
@@ -19,8 +18,8 @@ from ..core.disk import Disk
 from ..core.paths import KUBELET_CONFIG
 from ..core.runner import Runner
 
-PORTION_KIB = 4096
-LOOK_SECONDS = 0.05
+BATCH_KIB = 4096
+POLL_SECONDS = 0.05
 SYNC_SECONDS = 60.0
 # The kernel counts dirty pages for the whole host, so a busy database would cause one flush after another.
 PAUSE_SECONDS = 0.2
@@ -30,26 +29,26 @@ _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
 
 @contextlib.contextmanager
 def in_portions(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]:
-    """While the block runs, flush the file systems of these directories whenever another portion waits in memory.
+    """While the block runs, sync the file systems of these directories whenever a batch of dirty pages builds up.
 
-    A host that is no node yet writes as fast as it can.
+    A host that is not a node yet writes at full speed.
     """
     if not disk.filled(KUBELET_CONFIG):
         yield
         return
     done = threading.Event()
 
-    def flush(left: int) -> None:
-        # Only growth counts, because what a flush leaves belongs to other file systems.
-        while not done.wait(LOOK_SECONDS):
-            waiting = _waiting_kib(disk)
-            left = min(left, waiting)
-            if waiting - left >= PORTION_KIB:
+    def flush(baseline: int) -> None:
+        # Only growth counts: pages that are still dirty after a sync belong to other file systems.
+        while not done.wait(POLL_SECONDS):
+            dirty = _dirty_kib(disk)
+            baseline = min(baseline, dirty)
+            if dirty - baseline >= BATCH_KIB:
                 runner.run(["sync", "--file-system", *directories], timeout=SYNC_SECONDS)
-                left = _waiting_kib(disk)
+                baseline = _dirty_kib(disk)
                 done.wait(PAUSE_SECONDS)
 
-    thread = threading.Thread(target=flush, args=[_waiting_kib(disk)], daemon=True)
+    thread = threading.Thread(target=flush, args=[_dirty_kib(disk)], daemon=True)
     thread.start()
     try:
         yield
@@ -58,6 +57,6 @@ def in_portions(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]
         thread.join()
 
 
-def _waiting_kib(disk: Disk) -> int:
+def _dirty_kib(disk: Disk) -> int:
     found = _DIRTY.search(disk.read("/proc/meminfo"))
     return int(found[1]) if found else 0

@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Reads X.509 certificates on hosts that have no cryptography library for Python.
+"""Reads the few fields of X.509 certificates that the collection needs (RFC 5280, section 4.1).
 
-kubeadm join checks the SHA-256 of the CA's SubjectPublicKeyInfo (RFC 5280, section 4.1). This reader only walks through
-the DER structure and never interprets keys.
+It only walks the DER structure. It does not interpret keys or verify signatures.
 """
 
 from __future__ import annotations
@@ -58,11 +57,11 @@ def certificate_der(pem: str) -> bytes:
     """The DER bytes of the first certificate in a PEM text (others, such as intermediates, follow it)."""
     found = _PEM.search(pem)
     if not found:
-        raise QuorumError("E2150", "the text holds no PEM certificate")
+        raise QuorumError("E2150", "no PEM certificate found")
     try:
         return base64.b64decode("".join(found.group(1).split()), validate=True)
     except binascii.Error as error:
-        raise QuorumError("E2150", f"the PEM certificate is damaged: {error}") from error
+        raise QuorumError("E2150", f"the PEM certificate is corrupt: {error}") from error
 
 
 def public_key_info(der: bytes) -> bytes:
@@ -82,7 +81,7 @@ def node_name(pem: str) -> str:
 
 
 def not_after(pem: str) -> float:
-    """When the first certificate in a PEM text ends, in epoch seconds (RFC 5280, section 4.1.2.5)."""
+    """When the first certificate in a PEM text expires, as a Unix timestamp (RFC 5280, section 4.1.2.5)."""
     value = _children(_field(certificate_der(pem), _VALIDITY_POSITION).content)[-1]
     text = value.content.decode(errors="replace")
     if value.tag == _UTC_TIME:
@@ -90,11 +89,11 @@ def not_after(pem: str) -> float:
     try:
         return float(calendar.timegm(time.strptime(text, "%Y%m%d%H%M%SZ")))
     except ValueError as error:
-        raise QuorumError("E2150", "the certificate has no end where X.509 has it") from error
+        raise QuorumError("E2150", "the certificate has no valid notAfter date") from error
 
 
 def alternative_names(pem: str) -> list[str]:
-    """DNS names and addresses that the first certificate in a PEM text is valid for (RFC 5280, section 4.2.1.6)."""
+    """The DNS and IP SANs of the first certificate in a PEM text (RFC 5280, section 4.2.1.6)."""
     to_be_signed = _children(_read(certificate_der(pem)).content)[0]
     extensions = [field for field in _children(to_be_signed.content) if field.tag == _EXPLICIT_EXTENSIONS]
     for extension in _children(_read(extensions[0].content).content) if extensions else []:
@@ -115,11 +114,11 @@ def _field(der: bytes, position: int) -> Tlv:
     """A sequence in the to-be-signed part of a DER certificate; positions do not count the optional version."""
     certificate = _read(der)
     if certificate.tag != _SEQUENCE or len(certificate.encoded) != len(der):
-        raise QuorumError("E2150", "the certificate is not one DER sequence")
+        raise QuorumError("E2150", "the certificate is not a single DER sequence")
     to_be_signed = _children(certificate.content)[0]
     fields = [field for field in _children(to_be_signed.content) if field.tag != _EXPLICIT_VERSION]
     if len(fields) <= position or fields[position].tag != _SEQUENCE:
-        raise QuorumError("E2150", "the certificate has no public key where X.509 has it")
+        raise QuorumError("E2150", "the certificate lacks a field that X.509 requires")
     return fields[position]
 
 
@@ -130,19 +129,19 @@ def _children(content: bytes) -> list[Tlv]:
         children.append(child)
         content = content[len(child.encoded) :]
     if not children:
-        raise QuorumError("E2150", "the certificate is cut short")
+        raise QuorumError("E2150", "the certificate is truncated")
     return children
 
 
 def _read(data: bytes) -> Tlv:
     """The element at the start of data. Tags above 30 and indefinite lengths do not occur in certificates."""
     if len(data) < 2:
-        raise QuorumError("E2150", "the certificate is cut short")
+        raise QuorumError("E2150", "the certificate is truncated")
     length, header = data[1], 2
     if length & 0x80:
         size = length & 0x7F
         length, header = int.from_bytes(data[2 : 2 + size], "big"), 2 + size
     end = header + length
     if end > len(data):
-        raise QuorumError("E2150", "the certificate is cut short")
+        raise QuorumError("E2150", "the certificate is truncated")
     return Tlv(data[0], data[header:end], data[:end])

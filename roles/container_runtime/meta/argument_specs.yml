@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Configure containerd and fetch the images a host will need
+    short_description: Configure containerd and pre-pull the host's images
     options:
       container_runtime_sandbox_image:
         type: str
@@ -11,11 +11,11 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Images that are fetched beforehand.
+        description: Images to pre-pull.
       container_runtime_pull_parallel:
         type: int
         default: 3
-        description: Number of images that are fetched at the same time.
+        description: Number of concurrent image pulls.
       container_runtime_socket:
         type: str
         default: unix:///run/containerd/containerd.sock
@@ -23,10 +23,10 @@ argument_specs:
       container_runtime_is_node:
         type: bool
         default: false
-        description: Whether the host is a node already. Then the role starts its kubelet if it does not run.
+        description: Whether the host is already a node. If so, the role starts a stopped kubelet.
       container_runtime_mirrors:
         type: dict
-        description: URLs of the mirrors of each registry, by its name. They are tried in this order, and the registry itself last.
+        description: Mirror URLs for each registry name. They are tried in this order, and the registry itself last.
       container_runtime_config:
         type: dict
         description: Your settings for containerd. They are merged over the defaults.

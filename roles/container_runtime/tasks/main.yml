@@ -1,5 +1,5 @@
 ---
-- name: Configure containerd, start the kubelet at boot, and pull the images
+- name: Configure containerd, enable the kubelet and pull images
   quorum.kubernetes.host_setup:
     configurations: ["{{ __container_runtime_settings }}"]
     images: "{{ __container_runtime_pulls }}"

@@ -1,5 +1,5 @@
 ---
-# Every containerd 2 reads version 3 of the format.
+# Every containerd 2.x supports config version 3.
 __container_runtime_base_config:
   version: 3
   plugins:
@@ -20,10 +20,10 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
-# For host/containerd_edits.py. It appears in diffs, so it does not cover credentials.
+# Lets host/containerd_edits.py detect manual changes. It appears in diffs, so it must not cover credentials.
 __container_runtime_checksum: >-
   {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
-# Passwords and tokens of registries.
+# Registry passwords and tokens.
 __container_runtime_secrets: >-
   {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
      | map('dict2items') | flatten | map(attribute='value.auth', default={}) | map('dict2items') | flatten
@@ -32,7 +32,7 @@ __container_runtime_crictl:
   runtime-endpoint: "{{ container_runtime_socket }}"
   image-endpoint: "{{ container_runtime_socket }}"
   timeout: 10
-# Texts, since the lookup of a template copies all variables, and so the plans of all hosts.
+# Inline content, because a template lookup copies all variables, including the plans of all hosts.
 __container_runtime_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
 __container_runtime_files:
   - path: /etc/containerd/config.toml
@@ -47,7 +47,7 @@ __container_runtime_files:
       {{ __container_runtime_head }}
       {{ __container_runtime_crictl | to_nice_yaml }}
 __container_runtime_proxy_files:
-  - path: /etc/containerd/proxy.env  # every user can read the settings of a unit, and a URL may have a password
+  - path: /etc/containerd/proxy.env  # not in the unit, which every user can read: a URL may contain a password
     mode: "0600"
     content: |
       # Ansible managed (quorum.kubernetes)
@@ -63,14 +63,14 @@ __container_runtime_settings:
   files: >-
     {{ __container_runtime_files + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files)
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
-  # Removes mirrors and a proxy that are not in the inventory any more.
+  # Removes mirrors and a proxy that are no longer in the inventory.
   purge:
     - pattern: /etc/containerd/certs.d/*/hosts.toml
-      first_line: &ours "# Ansible managed (quorum.kubernetes)"
+      first_line: &managed "# Ansible managed (quorum.kubernetes)"
     - pattern: /etc/containerd/proxy.env
-      first_line: *ours
+      first_line: *managed
     - pattern: /etc/systemd/system/containerd.service.d/proxy.conf
-      first_line: *ours
+      first_line: *managed
   services:
     - name: containerd
       state: started

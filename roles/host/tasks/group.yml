@@ -1,8 +1,8 @@
-# After main.yml has staged the change. The groups have the order of the rollout.
+# Runs after main.yml has staged the change. Hosts are added to the groups in rollout order.
 ---
-- name: Group | Group the hosts by their turn in the rollout
+- name: Group | Group the hosts by rollout tier
   ansible.builtin.add_host:
     name: "{{ item[0] }}"
     groups: "quorum_rollout_{{ 'broken' if item[1] == 'broken' else quorum_plan.hosts[item[0]].rollout.tier }}"
   loop: "{{ __host_pending }}"
-  changed_when: false  # a group exists in this run only
+  changed_when: false  # in-memory groups are not a change

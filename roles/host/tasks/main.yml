@@ -1,23 +1,23 @@
 ---
-- name: Read the settings of packages
+- name: Load the package variables
   ansible.builtin.import_role:
     name: quorum.kubernetes.kube_packages
     tasks_from: settings
     public: true
 
-- name: Read the settings of the kernel
+- name: Load the kernel variables
   ansible.builtin.import_role:
     name: quorum.kubernetes.node
     tasks_from: settings
     public: true
 
-- name: Read the settings of containerd
+- name: Load the containerd variables
   ansible.builtin.import_role:
     name: quorum.kubernetes.container_runtime
     tasks_from: settings
     public: true
 
-- name: Read the settings of haproxy
+- name: Load the load balancer variables
   ansible.builtin.import_role:
     name: quorum.kubernetes.load_balancer
     tasks_from: settings

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Install Kubernetes' packages and the container runtime in exact versions
+    short_description: Install pinned versions of the Kubernetes packages and the container runtime
     options:
       kube_packages_node: &node
         type: bool
@@ -11,7 +11,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Packages of the distribution that the cluster needs on this host, such as haproxy. The playbooks set it.
+        description: Distribution packages that the cluster needs on this host, such as haproxy. The playbooks set it.
       kube_packages_allow_downgrade:
         type: bool
         default: false
@@ -22,12 +22,12 @@ argument_specs:
         elements: dict
         default: []
         description: >-
-          Additional packages of the distribution, each with a C(name) and an optional C(version). They may pin a required package.
+          Additional distribution packages, each with a C(name) and an optional C(version). They may pin a required package.
       kube_packages_only:
         type: list
         elements: str
         default: []
-        description: Which of a node's packages are installed. Empty installs all of them.
+        description: The node packages to install. Empty installs all of them.
       kube_packages_fetch:
         type: bool
         default: false
@@ -35,14 +35,14 @@ argument_specs:
       kube_packages_os:
         type: dict
         default: {}
-        description: Distribution of the host as C(id) and C(codename). They are filled in where a URL has C({os}) and C({codename}).
+        description: Distribution of the host as C(id) and C(codename). They replace C({os}) and C({codename}) in URLs.
       kube_packages_lock_timeout: &lock_timeout
         type: int
         default: 300
-        description: Seconds to wait while another program uses the package database. The playbooks wait 900 on hosts that are not nodes.
+        description: Seconds to wait while another process locks the package database. The playbooks wait 900 on hosts that are not nodes.
       kube_packages_version:
         type: str
-        description: Version of kubeadm, kubelet and kubectl, three numbers.
+        description: Version of kubeadm, kubelet and kubectl, such as C(1.37.1).
       kube_packages_repository:
         type: str
         description: Package repository of Kubernetes. C({minor}) is filled in.
@@ -55,7 +55,7 @@ argument_specs:
       kube_packages_containerd_version:
         type: str
         description: >-
-          Version of containerd.io. C(*) stands for any ending. Without C(kube_containerd_version) the playbooks keep a supported one.
+          Version of containerd.io. A trailing C(*) matches any suffix. Without C(kube_containerd_version) the playbooks keep a supported one.
       kube_packages_containerd_repository:
         type: dict
         description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are filled in.
@@ -66,14 +66,14 @@ argument_specs:
         type: str
         description: OpenPGP fingerprint that this key must have.
   removable:
-    short_description: Refuse if other packages need one of these
+    short_description: Fail if other packages depend on the packages to remove
     options: &unwanted
       kube_packages_node: *node
       kube_packages_unwanted:
         type: list
         elements: dict
         default: []
-        description: Packages that are removed with those of a node, in the form of O(absent) of M(quorum.kubernetes.apt_packages).
+        description: Additional packages to remove, in the format of O(absent) of M(quorum.kubernetes.apt_packages).
       kube_packages_lock_timeout: *lock_timeout
   absent:
     short_description: Purge the packages, their leftovers and their repositories

@@ -1,4 +1,4 @@
-# Only after Kubernetes has been removed from the host. Packages stay if others need or installed them.
+# Run this only after Kubernetes is removed from the host. Packages that this collection did not install are kept.
 ---
 - name: Absent | Purge the packages, their leftovers and their repositories
   quorum.kubernetes.apt_packages:

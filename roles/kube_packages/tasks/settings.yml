@@ -1,3 +1,3 @@
-# Without a task: role host only needs the variables of this role.
+# No tasks: the host role imports this file only to load this role's variables.
 ---
 []

@@ -1,7 +1,7 @@
 ---
-# Ansible works out an expression on each host anew, wherever its variable is used. So a whole list is one expression.
+# Ansible evaluates an expression again on every use and for every host, so each list is a single expression.
 
-# A kubelet that is older than the cluster stays: only upgrade.yml drains its node.
+# A kubelet that is older than the cluster keeps its version, because only upgrade.yml drains the node.
 __kube_packages_version: "{{ quorum_host.version | default('') or kube_packages_version }}"
 __kube_packages_minor: "{{ __kube_packages_version.split('.')[:2] | join('.') }}"
 __kube_packages_os_id: "{{ kube_packages_os.id | default('debian') }}"
@@ -26,39 +26,37 @@ __kube_packages_node_packages: >-
       {'name': 'kubectl', 'version': __kube_packages_version ~ '-*'}]
      | map('combine', {'allow_downgrade': kube_packages_allow_downgrade | bool}) | list
      + [{'name': 'kubernetes-cni'}, {'name': 'cri-tools'}] }}
-__kube_packages_of_distribution: >-
+__kube_packages_distribution: >-
   {{ kube_packages_required | rejectattr('name', 'in', kube_packages_more | map(attribute='name') | list) | list + kube_packages_more }}
-# Packages of a node that are installed now. With kube_packages_fetch the others are downloaded.
+# The node packages to install now. With kube_packages_fetch, the others are downloaded.
 __kube_packages_now: "{{ kube_packages_only or __kube_packages_held }}"
 __kube_packages_wanted: >-
   {{ {'repositories': __kube_packages_node_repositories,
-      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + __kube_packages_of_distribution,
+      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + __kube_packages_distribution,
       'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_now) if kube_packages_fetch | bool else [],
       'hold': __kube_packages_held}
-     if kube_packages_node | bool else {'packages': __kube_packages_of_distribution} }}
-__kube_packages_patience:
-  lock_timeout: "{{ kube_packages_lock_timeout }}"
-__kube_packages_settings: "{{ __kube_packages_wanted | combine(__kube_packages_patience) }}"
+     if kube_packages_node | bool else {'packages': __kube_packages_distribution} }}
+__kube_packages_settings: "{{ __kube_packages_wanted | combine({'lock_timeout': kube_packages_lock_timeout}) }}"
 
-# These files show that we installed the packages. They name the packages that the host had before, which stay.
-__kube_packages_of_kubernetes: /etc/apt/sources.list.d/kubernetes.sources
-__kube_packages_of_containerd: /etc/apt/sources.list.d/containerd.sources
+# Marker files: they show that this role installed the packages, and list the preinstalled packages, which are kept.
+__kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
+__kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources
 __kube_packages_node_absent:
   - name: kubelet
-    proof: "{{ __kube_packages_of_kubernetes }}"
+    proof: "{{ __kube_packages_kubernetes_sources }}"
     service: kubelet
   - name: kubeadm
-    proof: "{{ __kube_packages_of_kubernetes }}"
-    leaves: [/usr/local/bin/etcdutl]  # which upgrades and backups install
+    proof: "{{ __kube_packages_kubernetes_sources }}"
+    leaves: [/usr/local/bin/etcdutl]  # installed by upgrades and backups
   - name: kubectl
-    proof: "{{ __kube_packages_of_kubernetes }}"
+    proof: "{{ __kube_packages_kubernetes_sources }}"
   - name: kubernetes-cni
-    proof: "{{ __kube_packages_of_kubernetes }}"
+    proof: "{{ __kube_packages_kubernetes_sources }}"
   - name: cri-tools
-    proof: "{{ __kube_packages_of_kubernetes }}"
+    proof: "{{ __kube_packages_kubernetes_sources }}"
     leaves: [/etc/crictl.yaml]
   - name: containerd.io
-    proof: "{{ __kube_packages_of_containerd }}"
+    proof: "{{ __kube_packages_containerd_sources }}"
     service: containerd
     leaves: "{{ __kube_packages_containerd_leaves }}"
 __kube_packages_containerd_leaves:

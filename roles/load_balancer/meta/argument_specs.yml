@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Put haproxy, and keepalived where there are peers, in front of the API servers
+    short_description: Load-balance the API servers with haproxy, and with keepalived for a virtual IP
     options:
       load_balancer_backends:
         type: list
         elements: dict
         default: []
-        description: All API servers of the cluster as C(name), C(address) and C(port), also those that are not built yet.
+        description: All API servers of the cluster as C(name), C(address) and C(port), including those that have not joined yet.
       load_balancer_bind_addresses:
         type: list
         elements: str
@@ -19,22 +19,22 @@ argument_specs:
       load_balancer_stats_port:
         type: int
         default: 8404
-        description: Port on 127.0.0.1 for statistics. keepalived checks haproxy there. 0 means none.
+        description: Port on 127.0.0.1 for statistics. keepalived checks haproxy there. 0 disables it.
       load_balancer_vip:
         type: str
         default: ""
-        description: Virtual address that keepalived moves between this host and its peers. Without one there is no keepalived.
+        description: Virtual IP that keepalived moves between this host and its peers. Empty disables keepalived.
       load_balancer_vip_prefix:
         type: int
         default: 32
-        description: Prefix length of the virtual address.
+        description: Prefix length of the virtual IP.
       load_balancer_vip_interface:
         type: str
         default: ""
-        description: Interface of the virtual address.
+        description: Interface of the virtual IP.
       load_balancer_vip_router_id:
         type: int
-        description: VRRP id from 1 to 255. No other VRRP in the network may have it.
+        description: VRRP router ID, from 1 to 255. It must be unique in the network.
       load_balancer_priority:
         type: int
         default: 100
@@ -42,7 +42,7 @@ argument_specs:
       load_balancer_address:
         type: str
         default: ""
-        description: Address that this host uses to speak to the other load balancer hosts.
+        description: Source address of this host's VRRP packets.
       load_balancer_peers:
         type: list
         elements: str
@@ -52,15 +52,15 @@ argument_specs:
         type: dict
         default: {}
         description: >-
-          What else this host serves while the endpoint moves: C(binds) for haproxy, such as C(*:6443), and C(addresses)
+          The previous listeners to keep while the endpoint moves: C(binds) for haproxy, such as C(*:6443), and C(addresses)
           for keepalived, such as C(10.0.0.10/24 dev eth0).
       load_balancer_unneeded:
         type: list
         elements: str
         choices: [haproxy, keepalived]
         default: []
-        description: Programs that this host needs for no endpoint any more. C(tasks_from=absent) stops them.
+        description: Services that this host no longer needs. C(tasks_from=absent) stops them.
   absent:
-    short_description: Stop haproxy or keepalived on a host that needs it for no endpoint any more
+    short_description: Stop haproxy or keepalived on a host that no longer needs it
   balance:
-    short_description: Let haproxy decide by its checks which API servers get connections
+    short_description: Re-enable all drained API servers in haproxy

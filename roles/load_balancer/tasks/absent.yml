@@ -1,5 +1,5 @@
 ---
-- name: Absent | Stop what no endpoint needs any more
+- name: Absent | Stop load balancer services that are no longer needed
   quorum.kubernetes.host_config:
     absent: "{{ __load_balancer_programs[item].files | map(attribute='path') }}"
     theirs: "{{ __load_balancer_programs[item].theirs }}"

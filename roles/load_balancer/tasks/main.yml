@@ -1,4 +1,4 @@
 ---
-- name: Put haproxy in front of the API servers
+- name: Configure the API server load balancer
   quorum.kubernetes.host_setup:
     configurations: ["{{ __load_balancer_settings }}"]

@@ -1,9 +1,9 @@
 ---
-# keepalived's settings on this host, where there is a virtual address.
+# This host's keepalived settings, if there is a virtual IP.
 __load_balancer_vip: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
 __load_balancer_everywhere: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
-# Ansible looks in the role of the task, which may be role host.
+# Ansible resolves templates relative to the task's role, which may be the host role.
 __load_balancer_templates: ../load_balancer/templates
 __load_balancer_haproxy_files:
   - path: /etc/haproxy/haproxy.cfg
@@ -29,19 +29,19 @@ __load_balancer_files: >-
   {{ __load_balancer_haproxy_files + (__load_balancer_keepalived_files if load_balancer_vip else []) }}
 __load_balancer_services: >-
   {{ __load_balancer_haproxy_services + (__load_balancer_keepalived_services if load_balancer_vip else []) }}
-# Sections that this collection never writes. With one of them the program serves others on that host.
+# Sections that this collection never writes. If one is present, the service also has unmanaged configuration.
 __load_balancer_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
     pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
 __load_balancer_keepalived_theirs:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))
-# Without a virtual address we do not configure keepalived, so it may serve others.
+# Without a virtual IP this role leaves keepalived alone, so its configuration does not matter.
 __load_balancer_theirs: >-
   {{ __load_balancer_haproxy_theirs + (__load_balancer_keepalived_theirs if load_balancer_vip else []) }}
 __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
-  # With a plan the checks know better (E1052): sections of others may serve this API too.
+  # With a plan, check E1052 decides instead, because unmanaged sections may also serve this API.
   theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_theirs }}"
   services: "{{ __load_balancer_services }}"
 __load_balancer_programs:

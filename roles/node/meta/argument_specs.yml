@@ -7,22 +7,22 @@ argument_specs:
         type: list
         elements: str
         default: [overlay, br_netfilter]
-        description: Kernel modules that are loaded now and at boot. Those of ipvs are added if kube-proxy uses it.
+        description: Kernel modules that are loaded now and at boot. The IPVS modules are added if kube-proxy runs in ipvs mode.
       node_sysctls:
         type: dict
         default: {}
-        description: Further kernel settings by name. They override the role's own.
+        description: Additional sysctls by name. They override the role's values.
       node_pod_subnet:
         type: str
-        description: Pod range, or two with a comma between. With an IPv6 range the host forwards IPv6.
+        description: Pod CIDR, or two separated by a comma. An IPv6 CIDR enables IPv6 forwarding.
       node_router_interfaces:
         type: list
         elements: str
         default: []
-        description: Interfaces that get their settings from an IPv6 router. They still do when the host forwards IPv6.
+        description: Interfaces that must keep accepting router advertisements when IPv6 forwarding is on.
       node_kernel_defaults:
         type: bool
-        description: Whether to set what a kubelet with C(protectKernelDefaults) needs.
+        description: Whether to set the sysctls that the kubelet requires with C(protectKernelDefaults).
       node_proxy_mode:
         type: str
         choices: [iptables, nftables, ipvs]

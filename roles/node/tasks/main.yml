@@ -1,4 +1,4 @@
 ---
-- name: Configure the kernel for pods, and turn swap off
+- name: Configure kernel modules, sysctls and swap
   quorum.kubernetes.host_setup:
     configurations: ["{{ __node_settings }}"]

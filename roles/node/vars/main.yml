@@ -7,7 +7,7 @@ __node_ipv4_sysctls:
   net.bridge.bridge-nf-call-ip6tables: 1
 __node_ipv6_sysctls:
   net.ipv6.conf.all.forwarding: 1
-# A kernel that forwards packets ignores IPv6 routers, and forgets their routes, unless this is 2.
+# With forwarding on, the kernel ignores router advertisements and drops their routes, unless accept_ra is 2.
 __node_router_sysctls: >-
   {{ dict(node_router_interfaces | map('regex_replace', '^(.+)$', 'net/ipv6/conf/\1/accept_ra') | product([2]))
      if ':' in node_pod_subnet else {} }}
@@ -24,7 +24,7 @@ __node_all_sysctls: >-
                                    __node_kubelet_sysctls if node_kernel_defaults | bool else {},
                                    quorum_host.sysctls | default({}), node_sysctls) }}
 __node_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
-# Texts, since the lookup of a template copies all variables, and so the plans of all hosts.
+# Inline content, because a template lookup copies all variables, including the plans of all hosts.
 __node_files:
   - path: /etc/modules-load.d/90-kubernetes.conf
     content: |
@@ -38,7 +38,7 @@ __node_files:
       {% for name, value in __node_all_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}
-# A separate file: kubeadm_info reads these interfaces from it, because a router may be silent for a while.
+# A separate file: kubeadm_info reads these interfaces from it, because router advertisements may pause for a while.
 __node_router_files:
   - path: /etc/sysctl.d/90-kubernetes-routers.conf
     content: |
@@ -48,6 +48,6 @@ __node_router_files:
       {% endfor %}
 __node_settings:
   kernel_modules: "{{ __node_modules }}"
-  sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # in this order
+  sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: "{{ __node_files + (__node_router_files if __node_router_sysctls else []) }}"

@@ -28,8 +28,8 @@ def test_the_filter_lists_the_stops(current: str, target: str, stops: list[str])
     ("current", "target", "text"),
     [
         ("1.37.1", "1.36.4", "downgrades are not supported"),
-        ("1.37", "1.37.1", "wants versions of three numbers, got '1.37'"),
-        (1.37, "1.37.1", "quorum.kubernetes.upgrade_path wants"),
+        ("1.37", "1.37.1", "got '1.37'"),
+        (1.37, "1.37.1", "quorum.kubernetes.upgrade_path"),
         ("1.37.1", None, "got None"),
     ],
 )

@@ -9,7 +9,8 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import one_line
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Installed, Package, Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Installed
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 KUBEADM = Package("kubeadm", "1.37.1-*")
@@ -29,33 +30,8 @@ def test_the_output_of_dpkg_query_is_read() -> None:
     }
 
 
-@pytest.mark.parametrize(
-    ("seen", "is_missing"),
-    [
-        (None, True),
-        (Installed("ii ", "1.37.1-1.1"), False),
-        (Installed("hi ", "1.37.1-3.1"), False),
-        (Installed("ii ", "1.37.10-1.1"), True),
-        (Installed("ii ", "1.36.3-1.1"), True),
-        (Installed("iU ", "1.37.1-1.1"), True),
-        (Installed("iF ", "1.37.1-1.1"), True),
-        (Installed("iHR", "1.37.1-1.1"), True),
-        (Installed("rc ", "1.37.1-1.1"), True),
-    ],
-)
-def test_a_package_counts_only_when_it_is_whole_and_of_the_wanted_version(
-    seen: Installed | None, is_missing: bool
-) -> None:
-    installed = {"kubeadm": seen} if seen else {}
-    assert apt.missing([KUBEADM], installed) == ([KUBEADM] if is_missing else [])
-
-
-def test_without_a_version_any_will_do() -> None:
-    assert apt.missing([Package("haproxy")], {"haproxy": Installed("ii ", "2.6.12-1")}) == []
-
-
 def test_a_version_is_passed_to_apt_as_a_pattern() -> None:
-    assert [KUBEADM.argument, Package("haproxy").argument] == ["kubeadm=1.37.1-*", "haproxy"]
+    assert [apt.argument(KUBEADM), apt.argument(Package("haproxy"))] == ["kubeadm=1.37.1-*", "haproxy"]
 
 
 def test_what_is_not_held_or_not_there_is_named() -> None:
@@ -65,7 +41,7 @@ def test_what_is_not_held_or_not_there_is_named() -> None:
 
 def test_a_flat_repository_in_deb822_form() -> None:
     repository = Repository("kubernetes", ("https://example.com/deb/",), ("/",), (), "https://example.com/key", "AB")
-    assert repository.sources() == (
+    assert apt.sources(repository) == (
         "# Ansible managed (quorum.kubernetes)\n"
         "Types: deb\n"
         "URIs: https://example.com/deb/\n"
@@ -76,7 +52,7 @@ def test_a_flat_repository_in_deb822_form() -> None:
 
 def test_a_repository_with_components_in_deb822_form() -> None:
     repository = Repository("containerd", ("https://example.com",), ("bookworm",), ("stable", "test"), "", "")
-    assert "Suites: bookworm\nComponents: stable test\n" in repository.sources()
+    assert "Suites: bookworm\nComponents: stable test\n" in apt.sources(repository)
 
 
 @pytest.mark.parametrize(
@@ -86,10 +62,13 @@ def test_a_repository_with_components_in_deb822_form() -> None:
         ("W: GPG error: x InRelease: The following signatures couldn't be verified: NO_PUBKEY 656052C9", "another key"),
         (f"{SQV} Signing key on 668E is bad: The primary key is not live   because: Expired on 2025-01-01", "expired"),
         (f"{SQV} Missing key 775B56306A15, which is needed to verify signature.", "another key"),
-        (f"{SQV} Policy rejected it   because: SHA1 is not considered secure since 2026-02-01", "no longer trusts"),
+        (
+            f"{SQV} Policy rejected it   because: SHA1 is not considered secure since 2026-02-01",
+            "default-sequoia.config",
+        ),
         ("E: Version '9.9.9-*' for 'kubeadm' was not found", "apt-cache madison"),
-        ("E: Packages need to be removed but remove is disabled.", "remove what conflicts yourself"),
-        ("E: Unable to locate package kubeadm", "address of the package repository"),
+        ("E: Packages need to be removed but remove is disabled.", "--simulate"),
+        ("E: Unable to locate package kubeadm", "URL of the package repository"),
         ("E: Conflicting values set for option Signed-By regarding source x", "remove the other entry"),
         ("something else", "run the same command"),
         ("W: GPG error: https://a InRelease: EXPKEYSIG 234654DA9A296436", "kube_package_key_url"),

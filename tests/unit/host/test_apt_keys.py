@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_keys, openpgp
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Repository
 from ansible_collections.quorum.kubernetes.tests.unit.host import test_openpgp
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_openpgp import (
     ENDS_IN_2027,
@@ -51,7 +51,7 @@ def test_a_repository_that_still_has_the_old_key_is_warned_of(
     monkeypatch: pytest.MonkeyPatch, now: float, said: str
 ) -> None:
     text, (warning,) = renewed(monkeypatch, ENDS_IN_2027, ENDS_IN_2027, now)
-    assert openpgp.end(text) == openpgp.end(ENDS_IN_2027)
+    assert openpgp.expiry(text) == openpgp.expiry(ENDS_IN_2027)
     assert said in warning and "https://example.com/key has no renewed key" in warning
 
 

@@ -19,8 +19,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal
     Removal,
     Unwanted,
     dependants,
-    going,
+    simulated_removals,
 )
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Repository
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.packages import Apt
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -105,7 +106,7 @@ def test_who_needs_a_package_is_read() -> None:
 
 
 def test_what_a_simulation_takes_away_is_read() -> None:
-    assert going(SIMULATED) == ["containerd.io", "libseccomp2", "old-kernel"]
+    assert simulated_removals(SIMULATED) == ["containerd.io", "libseccomp2", "old-kernel"]
 
 
 def test_packages_go_with_what_they_alone_needed_and_all_that_they_leave(prepared: Path) -> None:
@@ -181,7 +182,7 @@ def test_what_did_not_come_with_kubernetes_stays_and_so_does_what_serves_others_
 
 
 def test_a_package_that_was_there_before_its_repository_stays_with_all_that_is_its(prepared: Path) -> None:
-    sources = apt.Repository("containerd", ("https://example.com/",), ("/",), (), "", "").sources(["containerd.io"])
+    sources = apt.sources(Repository("containerd", ("https://example.com/",), ("/",), (), "", ""), ["containerd.io"])
     file(prepared, SOURCES, sources)
     runner = packages()
     assert host(runner, prepared)[1].plan([CONTAINERD], ["containerd"]) == Plan(files=(KEY, SOURCES))
@@ -190,10 +191,10 @@ def test_a_package_that_was_there_before_its_repository_stays_with_all_that_is_i
 
 def test_the_entry_that_the_host_had_before_is_read_again(prepared: Path) -> None:
     entry = "deb https://example.com/ /\n"
-    there = file(prepared, "/etc/apt/sources.list.d/docker.list", f"{apt_sources.OFF}{entry}")
+    there = file(prepared, "/etc/apt/sources.list.d/docker.list", f"{apt_sources.DISABLED}{entry}")
     apt_get, removal = host(packages(), prepared)
     apt_get.remove(removal, [CONTAINERD], ["containerd"])
-    assert apt_get.changes[-1] == "turn the entries in /etc/apt/sources.list.d/docker.list on again"
+    assert apt_get.changes[-1] == "restore the entries in /etc/apt/sources.list.d/docker.list"
     assert there.read_text() == entry
 
 
@@ -208,7 +209,7 @@ def test_what_still_runs_in_containerd_keeps_its_files(prepared: Path) -> None:
         mounts.write("overlay /var/lib/containerd/tmp\\040mounts/1 overlay rw 0 0\n")
     runner = packages()
     apt_get, removal = host(runner, prepared)
-    with pytest.raises(QuorumError, match="E2418 /var/lib/containerd/tmp mounts/1 is mounted"):
+    with pytest.raises(QuorumError, match="E2418 /var/lib/containerd/tmp mounts/1 is still mounted"):
         apt_get.remove(removal, [CONTAINERD], ["containerd"])
     assert not any(line.startswith("systemctl") or " purge --yes" in line for line in runner.lines())
     # Before the pods are gone there is something like that on every node, and only a prediction is asked for.
@@ -218,7 +219,7 @@ def test_what_still_runs_in_containerd_keeps_its_files(prepared: Path) -> None:
 def test_a_unit_that_does_not_stop_keeps_its_package(prepared: Path) -> None:
     runner = packages().on("systemctl is-active containerd.service")
     apt_get, removal = host(runner, prepared)
-    with pytest.raises(QuorumError, match=r"E2419 containerd\.service does not stop"):
+    with pytest.raises(QuorumError, match=r"E2419 containerd\.service"):
         apt_get.remove(removal, [CONTAINERD], ["containerd"])
     assert not any(line.startswith("apt-get") and " purge --yes" in line for line in runner.lines())
 
@@ -233,7 +234,7 @@ def test_what_apt_only_removed_is_purged_as_well(prepared: Path) -> None:
         asked.append(arguments)
         return Result(0)
 
-    Removal(runner, Disk(str(prepared))).carry_out(Plan(packages=("containerd.io", "runc:i386")), apt_get)
+    Removal(runner, Disk(str(prepared))).apply(Plan(packages=("containerd.io", "runc:i386")), apt_get)
     named = [[name for name in arguments[1:] if not name.startswith("--")] for arguments in asked]
     assert named == [["containerd.io", "runc:i386"], ["containerd.io"]]
 
@@ -285,7 +286,7 @@ def test_what_runs_on_a_disk_behind_a_link_keeps_its_files(prepared: Path) -> No
     with (prepared / "proc/self/mounts").open("a") as mounts:
         mounts.write(f"overlay {prepared}/disk/1/rootfs overlay rw 0 0\n")
     apt_get, removal = host(packages(), prepared)
-    with pytest.raises(QuorumError, match=f"E2418 {prepared}/disk/1/rootfs is mounted"):
+    with pytest.raises(QuorumError, match=f"E2418 {prepared}/disk/1/rootfs is still mounted"):
         apt_get.remove(removal, [CONTAINERD], [])
 
 
@@ -296,4 +297,4 @@ def test_a_folder_that_cannot_be_removed_is_named(prepared: Path, monkeypatch: p
     (prepared / "opt/containerd").mkdir(parents=True)
     monkeypatch.setattr(os, "rmdir", busy)
     with pytest.raises(QuorumError, match="E2117 /opt/containerd cannot be removed"):
-        host(packages(), prepared)[1].carry_out(Plan(leaves=("/opt/containerd",)), lambda arguments: Result(0))
+        host(packages(), prepared)[1].apply(Plan(leaves=("/opt/containerd",)), lambda arguments: Result(0))

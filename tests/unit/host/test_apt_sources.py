@@ -8,8 +8,12 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Repository
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_sources import OFF, turned_off, turned_on
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_sources import (
+    DISABLED,
+    disable_entries,
+    restore_entries,
+)
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Repository
 
 FLAT = Repository("kubernetes", ("https://pkgs.example.com/v1.37/deb/",), ("/",), (), "", "")
 SUITE = Repository("containerd", ("https://docker.example.com/linux/debian",), ("bookworm",), ("stable",), "", "")
@@ -40,10 +44,10 @@ def test_an_entry_of_the_same_repository_becomes_a_comment_and_comes_back(
     path: str, entry: str, repository: Repository
 ) -> None:
     other = f"\n{DEBIAN}" if path.endswith(".sources") else "deb http://deb.debian.org/debian bookworm main\n"
-    off = turned_off(path, entry + other, repository)
-    assert off == "".join(f"{OFF}{line}" for line in entry.splitlines(keepends=True)) + other
-    assert turned_off(path, off, repository) == off
-    assert turned_on(off) == entry + other
+    off = disable_entries(path, entry + other, repository)
+    assert off == "".join(f"{DISABLED}{line}" for line in entry.splitlines(keepends=True)) + other
+    assert disable_entries(path, off, repository) == off
+    assert restore_entries(off) == entry + other
 
 
 @pytest.mark.parametrize(
@@ -59,7 +63,7 @@ def test_an_entry_of_the_same_repository_becomes_a_comment_and_comes_back(
     ],
 )
 def test_what_apt_does_not_read_twice_stays(path: str, text: str) -> None:
-    assert [turned_off(path, text, repository) for repository in (FLAT, SUITE)] == [text, text]
+    assert [disable_entries(path, text, repository) for repository in (FLAT, SUITE)] == [text, text]
 
 
 @pytest.mark.parametrize(
@@ -75,6 +79,10 @@ def test_what_apt_does_not_read_twice_stays(path: str, text: str) -> None:
     ],
 )
 def test_an_entry_that_has_something_else_too_is_named(path: str, text: str, more: str) -> None:
-    with pytest.raises(QuorumError, match=f"{path} has https://docker.example.com/linux/debian together") as error:
-        turned_off(path, text, SUITE)
+    with pytest.raises(QuorumError, match=f"{path} lists https://docker.example.com/linux/debian together") as error:
+        disable_entries(path, text, SUITE)
     assert more in str(error.value)
+
+
+def test_entries_that_an_earlier_release_disabled_are_restored() -> None:
+    assert restore_entries("#quorum.kubernetes has its own entry# deb https://a /\n") == "deb https://a /\n"

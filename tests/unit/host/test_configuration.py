@@ -61,7 +61,7 @@ def test_a_wrong_mode_is_set_without_writing_the_file(tmp_path: Path) -> None:
 def test_no_file_is_put_in_place_when_one_is_not_valid(tmp_path: Path) -> None:
     good, bad = tmp_path / "good", tmp_path / "bad"
     runner = FakeRunner().on("checker", Result(1, "", "line 1: nonsense"))
-    with pytest.raises(QuorumError, match="bad is not valid: line 1: nonsense"):
+    with pytest.raises(QuorumError, match=r"bad .*: line 1: nonsense"):
         config(tmp_path, runner).write_files([mine(good, "a"), mine(bad, "b", "checker", "-f", "%s")])
     assert not good.exists()
     assert not bad.exists()
@@ -120,7 +120,7 @@ def test_a_module_that_is_built_in_is_not_loaded(tmp_path: Path) -> None:
 
 
 def test_a_sysctl_the_kernel_does_not_have_is_an_error(tmp_path: Path) -> None:
-    with pytest.raises(QuorumError, match=r"the kernel refuses net\.nonsense = 1"):
+    with pytest.raises(QuorumError, match=r"E2405 .* net\.nonsense = 1"):
         config(tmp_path).set_sysctls({"net.nonsense": "1"})
 
 

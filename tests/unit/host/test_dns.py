@@ -13,7 +13,7 @@ NAME = "kubernetes.default.svc.cluster.local"
 
 
 def test_the_question_is_that_of_the_standard() -> None:
-    asked = dns.question("a.bc.", 0x1234)
+    asked = dns.query("a.bc.", 0x1234)
     assert asked == b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00" + b"\x01a\x02bc\x00" + b"\x00\x01\x00\x01"
 
 
@@ -60,5 +60,5 @@ def test_a_name_may_have_an_ipv6_address_alone() -> None:
 
 
 def test_silence_and_strange_answers_are_none() -> None:
-    assert answering(lambda _question: b"", tries=2) == "no answer"
-    assert answering(lambda _question: b"??") == "an answer to another question"
+    assert answering(lambda _question: b"", tries=2) == "no response"
+    assert answering(lambda _question: b"??") == "a response to another query"

@@ -73,7 +73,7 @@ def test_what_never_comes_is_explained(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_what_a_run_can_do_without_holds_it_up_for_seconds_only(monkeypatch: pytest.MonkeyPatch) -> None:
     server = Server(monkeypatch, TimeoutError("timed out"))
     with pytest.raises(QuorumError, match=r"E2413 .*timed out"):
-        download.download(URL, patient=False)
+        download.download(URL, retry=False)
     assert (server.waited, server.slept) == ([5], [])
 
 
@@ -92,4 +92,4 @@ def test_a_file_that_the_server_packed_has_another_length(monkeypatch: pytest.Mo
 def test_a_certificate_that_cannot_be_verified_is_not_blamed_on_the_network(monkeypatch: pytest.MonkeyPatch) -> None:
     Server(monkeypatch, OSError("[SSL: CERTIFICATE_VERIFY_FAILED] unable to get local issuer certificate"))
     with pytest.raises(QuorumError, match=r"E2413 .*ca-certificates"):
-        download.download(URL, patient=False)
+        download.download(URL, retry=False)

@@ -137,7 +137,7 @@ def test_every_form_of_a_packet_length_is_read(header: bytes, length: int) -> No
 
 
 def test_an_empty_file_has_no_key() -> None:
-    with pytest.raises(QuorumError, match="there is no key"):
+    with pytest.raises(QuorumError, match=r"E2412 .* no key"):
         openpgp.extract(base64.b64decode(""), FIRST)
 
 
@@ -151,17 +151,17 @@ def test_an_empty_file_has_no_key() -> None:
     ids=["first copy", "prolonged", "without an end"],
 )
 def test_a_key_ends_when_gpg_says(key: bytes, end: float) -> None:
-    assert openpgp.end(key) == end
+    assert openpgp.expiry(key) == end
 
 
 def test_the_newest_signature_counts_wherever_it_stands() -> None:
     first, later = (list(openpgp.packets(openpgp.dearmor(key))) for key in (ENDS_IN_2027, ENDS_IN_2029))
     key, user_id, signature = first[:3]
     for signatures in ([signature, later[2]], [later[2], signature]):
-        assert openpgp.end(b"".join(packet.octets for packet in [key, user_id, *signatures])) == 1861963200.0
+        assert openpgp.expiry(b"".join(packet.octets for packet in [key, user_id, *signatures])) == 1861963200.0
 
 
 def test_a_damaged_signature_is_refused() -> None:
     key, user_id, _signature, *_others = openpgp.packets(openpgp.dearmor(ENDS_IN_2027))
     with pytest.raises(QuorumError, match="E2411"):
-        openpgp.end(key.octets + user_id.octets + b"\xc2\x04\x04\x13\x16\x08")
+        openpgp.expiry(key.octets + user_id.octets + b"\xc2\x04\x04\x13\x16\x08")

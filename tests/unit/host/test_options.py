@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
+import inspect
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import options
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Package, Repository
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import WantedService
 
 
@@ -25,4 +25,18 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services im
     ],
 )
 def test_options_have_the_names_of_what_takes_them(option, taken_by):
-    assert set(option["options"]) == {field.name for field in fields(taken_by)}
+    assert set(option["options"]) == set(inspect.signature(taken_by).parameters)
+
+
+@pytest.mark.parametrize(
+    ("spec", "typed"),
+    [
+        (options.PACKAGES, options.PackageOptions),
+        (options.CONFIGURATION, options.ConfigurationOptions),
+        (options.CONFIGURATION["purge"]["options"], options.Purge),
+        (options.CONFIGURATION["theirs"]["options"], options.SharedFile),
+        (options.IMAGES, options.ImageOptions),
+    ],
+)
+def test_the_types_have_the_keys_of_the_argument_specs(spec, typed):
+    assert set(spec) == set(typed.__annotations__)

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host import (
     packages,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Package, Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.packages import Apt
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host import test_openpgp
@@ -92,7 +92,7 @@ def test_repository_packages_and_hold_of_a_bare_host(disk: Disk) -> None:
 def test_nothing_is_downloaded_when_everything_is_there(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
     disk.files = {
         apt.key_path(REPOSITORY.name): openpgp.armor(openpgp.extract(TWO_KEYS, FIRST)),
-        apt.sources_path(REPOSITORY.name): REPOSITORY.sources(),
+        apt.sources_path(REPOSITORY.name): apt.sources(REPOSITORY),
     }
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", HELD)
@@ -109,7 +109,7 @@ def test_what_is_there_before_the_repository_is_written_down_once(disk: Disk) ->
     _apt(runner).settle([REPOSITORY], wanted, [])
     first = disk.files[apt.sources_path(REPOSITORY.name)]
     assert first.splitlines()[:2] == ["# Ansible managed (quorum.kubernetes)", "# There before: kubeadm kubectl"]
-    assert first.splitlines()[2:] == REPOSITORY.sources().splitlines()[1:]
+    assert first.splitlines()[2:] == apt.sources(REPOSITORY).splitlines()[1:]
     host = _apt(FakeRunner().on("dpkg-query", Result(0, "".join(f"{each.name}\tii \t1.37.1-1.1\n" for each in wanted))))
     host.settle([REPOSITORY], wanted, [])
     assert (host.changes, disk.files[apt.sources_path(REPOSITORY.name)]) == ([], first)
@@ -120,13 +120,13 @@ def test_what_is_only_downloaded_may_have_been_there_before_the_repository_too(d
     older = Result(0, "containerd.io\tii \t2.2.0-1\n")
     runner = FakeRunner().on("dpkg-query kubeadm", NEW).on("dpkg-query containerd.io", older).on("apt-get")
     _apt(runner).settle([REPOSITORY], [KUBEADM], [], [Package("containerd.io", "2.3.7-*")])
-    assert disk.files[apt.sources_path(REPOSITORY.name)] == REPOSITORY.sources(["containerd.io", "kubeadm"])
+    assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["containerd.io", "kubeadm"])
 
 
 def test_what_came_from_the_repository_was_not_there_before_it(disk: Disk) -> None:
-    disk.files = {apt.sources_path(REPOSITORY.name): REPOSITORY.sources().replace("example.com", "example.org")}
+    disk.files = {apt.sources_path(REPOSITORY.name): apt.sources(REPOSITORY).replace("example.com", "example.org")}
     _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
-    assert disk.files[apt.sources_path(REPOSITORY.name)] == REPOSITORY.sources()
+    assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY)
 
 
 def test_apt_does_not_read_somebody_elses_entry_of_the_same_repository(
@@ -139,13 +139,13 @@ def test_apt_does_not_read_somebody_elses_entry_of_the_same_repository(
         host = _apt(FakeRunner().on("dpkg-query", HELD))
         host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
         assert tuple(host.changes[-2:]) == expected
-    assert disk.files[theirs].startswith(apt_sources.OFF)
+    assert disk.files[theirs].startswith(apt_sources.DISABLED)
 
 
 def test_a_repository_of_somebody_elses_is_no_sign_of_where_a_package_came_from(disk: Disk) -> None:
     disk.files = {apt.sources_path(REPOSITORY.name): "Types: deb\nURIs: https://example.org/\nSuites: /\n"}
     _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
-    assert disk.files[apt.sources_path(REPOSITORY.name)] == REPOSITORY.sources(["kubeadm"])
+    assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["kubeadm"])
 
 
 def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
@@ -153,7 +153,7 @@ def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
     if not disk.files:
         disk.files = {
             apt.key_path(ENDING.name): test_openpgp.ENDS_IN_2027.decode(),
-            apt.sources_path(ENDING.name): ENDING.sources(),
+            apt.sources_path(ENDING.name): apt.sources(ENDING),
         }
     host = _apt(FakeRunner().on("dpkg-query", HELD), check_mode, now)
     host.settle([ENDING], [KUBEADM], ["kubeadm"])
@@ -168,7 +168,7 @@ def test_a_key_that_ends_is_renewed_though_nothing_is_installed(
     planned = _settle_ending(disk, now, check_mode=True)
     host = _settle_ending(disk, now)
     assert planned.changes == host.changes == ["write /etc/apt/keyrings/kubernetes.asc"]
-    assert openpgp.end(disk.files[apt.key_path(ENDING.name)].encode()) == openpgp.end(test_openpgp.ENDS_IN_2029)
+    assert openpgp.expiry(disk.files[apt.key_path(ENDING.name)].encode()) == openpgp.expiry(test_openpgp.ENDS_IN_2029)
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     again = _settle_ending(disk, now)
     assert (host.warnings, again.changes, again.warnings) == ([], [], [])
@@ -268,7 +268,7 @@ def test_a_network_that_is_down_is_named_where_the_installation_fails(disk: Disk
     failed = Result(100, "", "E: Version '1.37.1-*' for 'kubeadm' was not found")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", update)
     runner.on("apt-get install", failed)
-    with pytest.raises(QuorumError, match=r"Temporary failure resolving 'example.com'.*Fix: let this host reach"):
+    with pytest.raises(QuorumError, match=r"Temporary failure resolving 'example.com'.*Fix: .*DNS"):
         _apt(runner).settle([], [KUBEADM], [])
 
 

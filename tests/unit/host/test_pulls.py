@@ -39,7 +39,7 @@ def test_every_image_that_failed_is_named_and_each_cause_once(slept: list[float]
     runner = FakeRunner().on("crictl pull good", Result(0)).on("crictl pull gone", Result(1, "", "not found"))
     for name in ("bad", "worse"):
         runner.on(f"crictl pull {name}", Result(1, "", line.format(name)))
-    with pytest.raises(QuorumError, match=r"pulled: bad, worse \(dial tcp: no such host\); gone \(not found\)\. Fix"):
+    with pytest.raises(QuorumError, match=r"E2422 .*: bad, worse \(dial tcp: no such host\); gone \(not found\)\. Fix"):
         _images(runner).pull_all(["bad", "good", "worse", "gone"], parallel=2)
 
 

@@ -91,6 +91,6 @@ def test_an_archive_that_would_write_elsewhere_writes_nothing(tmp_path: Path, na
         entry = tarfile.TarInfo(name)
         entry.type, entry.linkname = kind, "/etc"
         archive.addfile(entry)
-    with pytest.raises(QuorumError, match=f"E2352 .*something unexpected: {name}"):
+    with pytest.raises(QuorumError, match=f"E2352 .*: {name}"):
         sealed.unpack(buffer.getvalue(), "/pki", str(tmp_path / "root"))
     assert not (tmp_path / "root").exists()

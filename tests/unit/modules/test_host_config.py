@@ -80,7 +80,7 @@ def test_a_program_that_serves_others_is_left_as_it_is(tmp_path: Path) -> None:
                 [] if others else [f"remove {target}"]
             )
     target.write_text("vrrp_instance VI_1 {\n")
-    with pytest.raises(QuorumError, match=r"E2420 .*/x\.cfg serves others too"):
+    with pytest.raises(QuorumError, match=r"E2420 .*/x\.cfg "):
         _run(tmp_path, FakeRunner(), files=[_file(target, "a\n")], **given)
     assert target.read_text() == "vrrp_instance VI_1 {\n"
 

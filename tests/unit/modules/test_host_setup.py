@@ -4,6 +4,7 @@
 """One call does the work of three modules in their order, and says what it did also when it fails."""
 
 import json
+import os
 import syslog
 
 import pytest
@@ -66,7 +67,7 @@ def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
     result = set_up(tmp_path, runner)
     assert (result["failed"], result["code"]) == (True, "E2404")
     assert result["changes"] == ["install haproxy", f"write {tmp_path}/a"]
-    assert result["msg"].endswith(f"Steps up to here: install haproxy; write {tmp_path}/a.")
+    assert result["msg"].endswith(f": install haproxy; write {tmp_path}/a.")
     assert [line for line in runner.lines() if "crictl" in line] == []
 
 
@@ -92,7 +93,7 @@ def test_steps_that_are_left_out_run_no_program(tmp_path):
 
 
 def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, capsys, monkeypatch):
-    monkeypatch.setattr(packages.os, "environ", {})
+    monkeypatch.setattr(os, "environ", {})
     (tmp_path / "a").write_text("https_proxy=http://me:hunter1@proxy.example.com")
     url = "http://me:hunter2@proxy.example.com"
     given = {"configurations": [writes(tmp_path / "a", f"https_proxy={url}")], "proxy": {"https_proxy": url}}
@@ -106,7 +107,7 @@ def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, ca
 @pytest.mark.parametrize("url", ["http://me:hunter2@proxy:3128", "http://hunter2@proxy:3128"])
 def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatch):
     logged = []
-    monkeypatch.setattr(packages.os, "environ", {})
+    monkeypatch.setattr(os, "environ", {})
     monkeypatch.setattr(syslog, "syslog", lambda _level, line: logged.append(line))
     files = writes(tmp_path / "a", f"http_proxy={url}\nhttps_proxy={url}")
     given = {"configurations": [files], "proxy": {"http_proxy": url, "https_proxy": url}}

@@ -19,6 +19,6 @@ def test_what_another_host_seals_is_what_it_has(tmp_path: Path, monkeypatch: pyt
     runner = SubprocessRunner()
     key, other = tmp_path / "ca.key", str(tmp_path / "ca.crt")
     key.write_text(KEY)
-    result = sealed_files.run({"paths": [str(key), other], "passphrase": PASSPHRASE}, runner)
+    result = sealed_files.run([str(key), other], PASSPHRASE, runner)
     assert (result["changed"], result["paths"]) == (False, [str(key)])
-    assert sealed.names(sealed.unseal(runner, result["sealed"], PASSPHRASE)) == [str(key).lstrip("/")]
+    assert sealed.names(sealed.unseal(runner, str(result["sealed"]), PASSPHRASE)) == [str(key).lstrip("/")]

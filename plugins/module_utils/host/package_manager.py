@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The interface to a host's package manager. apt is the only implementation."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from fnmatch import fnmatchcase
+from typing import NamedTuple, Protocol
+
+from .options import PackageOptions
+from .proxy import environment
+
+
+class Repository(NamedTuple):
+    """A signed repository. `name` is the base name of its files. Only apt has `suites` and `components`."""
+
+    name: str
+    uris: Sequence[str]
+    suites: Sequence[str]
+    components: Sequence[str]
+    key_url: str
+    key_fingerprint: str
+
+
+class Package(NamedTuple):
+    """A desired package. `version` may end with ``*``; empty means any version."""
+
+    name: str
+    version: str = ""
+    allow_downgrade: bool = False
+
+
+class InstalledPackage(Protocol):
+    """A package in the host's database. It is `whole` if its installation has finished."""
+
+    @property
+    def version(self) -> str: ...
+    @property
+    def whole(self) -> bool: ...
+    @property
+    def held(self) -> bool: ...
+
+
+class PackageManager(Protocol):
+    """Installs packages and records what it changed, or would change in check mode."""
+
+    changes: list[str]
+    diff: list[dict[str, str]]
+    warnings: list[str]
+
+    def installed(self, names: Sequence[str]) -> Mapping[str, InstalledPackage]:
+        """Those of these packages that are in the database, by name."""
+
+    def settle(
+        self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
+    ) -> Mapping[str, InstalledPackage]:
+        """Configure repositories, install `packages`, download `fetch` and hold `hold`. Return what is installed."""
+
+
+def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage]) -> list[Package]:
+    """The packages that are not fully installed in the desired version."""
+    versions = {name: package.version for name, package in installed.items() if package.whole}
+    return [
+        package
+        for package in desired
+        if package.name not in versions or not fnmatchcase(versions[package.name], package.version or "*")
+    ]
+
+
+def install(manager: PackageManager, options: PackageOptions, proxy: Mapping[str, str]) -> dict[str, str]:
+    """Apply a task's options, downloading through the proxy. Return the resulting version of each package."""
+    repositories = [Repository(**entry) for entry in options["repositories"]]
+    os.environ.update(environment(proxy, [url for one in repositories for url in (*one.uris, one.key_url)]))
+    packages, fetch = ([Package(**entry) for entry in entries] for entries in (options["packages"], options["fetch"]))
+    installed = manager.settle(repositories, packages, options["hold"], fetch)
+    return {name: package.version for name, package in installed.items()}

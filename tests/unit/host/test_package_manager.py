@@ -1,0 +1,34 @@
+"""Which packages have to be installed."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt import Installed
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, missing
+
+KUBEADM = Package("kubeadm", "1.37.1-*")
+
+
+@pytest.mark.parametrize(
+    ("seen", "is_missing"),
+    [
+        (None, True),
+        (Installed("ii ", "1.37.1-1.1"), False),
+        (Installed("hi ", "1.37.1-3.1"), False),
+        (Installed("ii ", "1.37.10-1.1"), True),
+        (Installed("ii ", "1.36.3-1.1"), True),
+        (Installed("iU ", "1.37.1-1.1"), True),
+        (Installed("iF ", "1.37.1-1.1"), True),
+        (Installed("iHR", "1.37.1-1.1"), True),
+        (Installed("rc ", "1.37.1-1.1"), True),
+    ],
+)
+def test_a_package_counts_only_when_it_is_whole_and_of_the_wanted_version(
+    seen: Installed | None, is_missing: bool
+) -> None:
+    installed = {"kubeadm": seen} if seen else {}
+    assert missing([KUBEADM], installed) == ([KUBEADM] if is_missing else [])
+
+
+def test_without_a_version_any_will_do() -> None:
+    assert missing([Package("haproxy")], {"haproxy": Installed("ii ", "2.6.12-1")}) == []
