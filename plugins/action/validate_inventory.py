@@ -34,7 +34,7 @@ class ActionModule(ControllerAction):
             confirmations = CONFIRMATIONS if confirmations is None else confirmations
             task_vars = {**task_vars, "groups": inventory_sources.groups(task_vars)}
             raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations)
-            unread += tuple(broken_variables.misread_names(task_vars, self._loader))
+            unread += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
         raw.unread, raw.deferred = unread, {}  # discard what an earlier playbook of this run deferred
         checked = report.check_inventory(raw, date.today(), self.arguments["operation"])

@@ -10,14 +10,14 @@ short_description: Count the round trips of a run and measure its CPU time
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Counts for each host the modules that ran over a connection, the results and the changes. Measures the CPU time of
-    the controller, with its workers and ssh.
+  - Counts each host's round trips (modules that ran over a connection), results and changes.
+  - Measures the controller's CPU time, including Ansible's workers and ssh.
   - Tasks that only run on the controller are not round trips.
 requirements:
   - enabled in the configuration, for example C(ANSIBLE_CALLBACKS_ENABLED=quorum.kubernetes.cost)
 options:
   file:
-    description: A file for the counts as JSON. Without it the counts are printed.
+    description: Write the counts to this file as JSON instead of printing them.
     type: str
     default: ''
     env:
@@ -29,18 +29,21 @@ options:
 
 import functools
 import json
+import re
 import resource
 import time
 from pathlib import Path
-from typing import Any
 
-from ansible import constants as C
+from ansible.executor.stats import AggregateStats
+from ansible.executor.task_result import CallbackTaskResult
 from ansible.plugins.callback import CallbackBase
 from ansible.plugins.loader import action_loader
 
 from ..plugin_utils.cost import Cost
 
 LOCAL = frozenset({"localhost", "127.0.0.1", "::1"})
+# Actions that Ansible's strategy runs itself.
+STRATEGY_ACTIONS = re.compile(r"(ansible\.(builtin|legacy)\.)?(include_tasks|include_role|meta)")
 
 
 class CallbackModule(CallbackBase):
@@ -56,19 +59,19 @@ class CallbackModule(CallbackBase):
         self._started = time.monotonic()
         self._cost = Cost()
 
-    def v2_runner_on_ok(self, result: Any) -> None:
+    def v2_runner_on_ok(self, result: CallbackTaskResult) -> None:
         """Count a result."""
         self._count(result)
 
-    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
-        """Count a failure, which was a round trip too."""
+    def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
+        """Count a failure, which also made a round trip."""
         self._count(result)
 
-    def v2_runner_on_skipped(self, result: Any) -> None:
-        """Count a skipped result, which was no round trip. Ansible does not leave this in the result."""
+    def v2_runner_on_skipped(self, result: CallbackTaskResult) -> None:
+        """Count a skipped result, which made no round trip. Ansible removes `skipped` from the result."""
         self._count(result, ran=False)
 
-    def v2_playbook_on_stats(self, stats: Any) -> None:
+    def v2_playbook_on_stats(self, stats: AggregateStats) -> None:
         """Write or print the counts."""
         elapsed, cpu = time.monotonic() - self._started, cpu_seconds()
         target = self.get_option("file")
@@ -78,8 +81,8 @@ class CallbackModule(CallbackBase):
         for line in ["", *self._cost.lines(elapsed, cpu)]:
             self._display.display(line)
 
-    def _count(self, result: Any, ran: bool = True) -> None:
-        """Count for the host that did the work, also if the task was delegated."""
+    def _count(self, result: CallbackTaskResult, ran: bool = True) -> None:
+        """Count the result for the host that ran the task, which may be a delegate."""
         host = (result.task_fields.get("delegate_to") if ran else "") or result.host.get_name()
         local = host in LOCAL or result.task_fields.get("connection") == "local"
         self._cost.add(host, result.result, connected=ran and not local and needs_connection(result.task.action))
@@ -87,8 +90,8 @@ class CallbackModule(CallbackBase):
 
 @functools.cache
 def needs_connection(action: str) -> bool:
-    """Return whether an action connects to the host. Its plugin says so, and a plain module always does."""
-    if action in C._ACTION_ALL_INCLUDES or action in C._ACTION_META:
+    """Return whether an action connects to the host. A module without an action plugin always does."""
+    if STRATEGY_ACTIONS.fullmatch(action):
         return False
     plugin = action_loader.get(action, class_only=True)
     return bool(getattr(plugin, "_requires_connection", True))

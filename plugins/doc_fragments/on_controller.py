@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Attributes of the modules whose work an action plugin does on the controller."""
+"""Attributes of the modules that are implemented by an action plugin on the controller."""
 
 from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """What they do in check mode and diff mode."""
+    """Support for check mode and diff mode."""
 
     DOCUMENTATION = r"""
 attributes:

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: after_variables
-short_description: The name of a file of tasks, if all files of variables can be read
+short_description: Return a task file name after checking that all variable files can be parsed
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Ansible reads C(group_vars) and C(host_vars) before the first task, and its error names no file.
-  - It reads the names of imported files still earlier. So this lookup can name all files and lines that are wrong.
+  - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
+  - The file name of C(import_tasks) is evaluated earlier, so there this lookup can report each invalid file and line.
 options:
   _terms:
     description: The file to import.
@@ -28,26 +28,26 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: The terms as they are.
+  description: The terms, unchanged.
   type: list
   elements: str
 """
 
 from datetime import date
-from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
 from ..module_utils.checks import report
 from ..module_utils.inventory.model import RawInventory
 from ..plugin_utils import broken_variables, say, workers
+from ..plugin_utils.ansible_types import TaskVars
 
 
 class LookupModule(LookupBase):
     """See DOCUMENTATION."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **_options: Any) -> list[str]:
-        """Print what is wrong, and return the terms. Ansible itself ends at such a file."""
+    def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
+        """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         workers.spare()  # here, because every playbook of this collection comes by before its first task
         broken = tuple(broken_variables.find(variables or {}, self._loader))
         if broken:

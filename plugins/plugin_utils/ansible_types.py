@@ -7,9 +7,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Protocol, TypedDict
 
+from ansible.inventory.manager import InventoryManager
+
 
 class HostVars(Protocol):
     """Ansible's `hostvars`."""
+
+    _inventory: InventoryManager  # private: callers must handle AttributeError
 
     def raw_get(self, host: str) -> Mapping[str, Any]:
         """All variables of a host, including registered results. Templates are not rendered."""

@@ -1,62 +1,63 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds files of variables that Ansible cannot read. It ends there, and its error names neither file nor line."""
+"""Finds files in group_vars and host_vars that Ansible cannot parse. Its own error names neither file nor line."""
 
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 import yaml
 from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
 
 from ..module_utils.inventory.model import UNLESS_CLUSTER_EXISTS, Unread
-from . import inventory_encoding, inventory_yaml
+from . import inventory_parser
+from .ansible_types import TaskVars
+
+_SPACE = r"[\s\u200b-\u200d\u2060\ufeff]"
+_INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
 
 
-def find(variables: Mapping[str, Any], loader: Any) -> Iterator[Unread]:
-    """What Ansible cannot read in the files of variables."""
-    for path, shown in files(variables, loader):
-        yield from (one._replace(file=shown) for one in _mistakes(path, loader))
+def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
+    """The variable files at which Ansible would abort."""
+    for path, name in _files(task_vars, loader):
+        try:
+            content = loader.load_from_file(path, cache="none")
+        except AnsibleError as error:
+            if isinstance(error.__cause__, (yaml.YAMLError, UnicodeError)):
+                yield inventory_parser.describe(name, error)
+            else:
+                yield Unread(name, 0, "cannot be opened", "make it readable, or provide the vault password")
+        else:
+            if content and not isinstance(content, Mapping):
+                yield Unread(name, 0, "is not a dictionary of variables", "write each as NAME: VALUE, without a dash")
 
 
-def misread_names(variables: Mapping[str, Any], loader: Any) -> Iterator[Unread]:
-    """Lines that Ansible reads without an error, but with an invisible character as a part of a variable's name."""
-    for path, shown in files(variables, loader):
+def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
+    """Lines on which a Unicode space, used in place of an ASCII one, has become part of a variable's name."""
+    for path, name in _files(task_vars, loader):
         try:
             content = loader.load_from_file(path, unsafe=True, trusted_as_template=True)  # from Ansible's cache
-        except AnsibleError:  # of a group without hosts, or else the run would have ended
+        except AnsibleError:  # the file of a group without hosts; otherwise Ansible would have aborted
             continue
-        if isinstance(content, Mapping) and not all(str(name).isprintable() for name in content):
-            found = inventory_yaml.false_syntax(loader.get_text_file_contents(path))
-            yield from (one._replace(blocks=UNLESS_CLUSTER_EXISTS).of(shown) for one in found)
+        if not isinstance(content, Mapping) or all(str(key).isprintable() for key in content):
+            continue
+        for number, line in enumerate(loader.get_text_file_contents(path).removeprefix("\ufeff").splitlines(), 1):
+            start = _INDENT_AND_KEY.match(line)
+            if unexpected := [char for char in (start[0] if start else "") if not (char.isascii() or char.isalnum())]:
+                wrong = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
+                yield Unread(name, number, wrong, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
 
 
-def files(variables: Mapping[str, Any], loader: Any) -> Iterator[tuple[str, str]]:
-    """Each file in group_vars and host_vars that a group or host would get, and its name for messages."""
-    sources = [str(source) for source in variables.get("ansible_inventory_sources") or () if os.path.exists(source)]
-    folders = [source if os.path.isdir(source) else os.path.dirname(source) for source in sources]
-    groups = variables.get("groups", {})
-    for folder in dict.fromkeys(map(os.path.realpath, [*folders, variables["playbook_dir"]])):
+def _files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:
+    """Each variable file that applies to a group or host: its path, and its name for messages."""
+    sources = [str(source) for source in task_vars.get("ansible_inventory_sources") or () if os.path.exists(source)]
+    directories = [source if os.path.isdir(source) else os.path.dirname(source) for source in sources]
+    groups = task_vars.get("groups", {})
+    for directory in dict.fromkeys(map(os.path.realpath, [*directories, task_vars["playbook_dir"]])):
         for kind, owners in (("group_vars", groups), ("host_vars", groups.get("all", ()))):
-            top = os.path.join(folder, kind)
+            top = os.path.join(directory, kind)
             for owner in owners if os.path.isdir(top) else ():
-                yield from ((path, os.path.relpath(path, folder)) for path in loader.find_vars_files(top, owner))
-
-
-def _mistakes(path: str, loader: Any) -> Iterator[Unread]:
-    try:
-        content = loader.load_from_file(path, cache="none")
-    except AnsibleError as error:
-        if encoding := inventory_encoding.mistake(path):
-            yield encoding
-        elif isinstance(error.__cause__, yaml.YAMLError):
-            yield inventory_yaml.broken(loader.get_text_file_contents(path), error.__cause__).of(path)
-        else:
-            yield Unread(path, 0, "cannot be opened", "let your user read it, or give the vault's password")
-        return
-    if content and not isinstance(content, Mapping):
-        what = "a list" if isinstance(content, list) else "text"
-        other = Unread(path, 0, f"has {what} instead of variables", "write each one as NAME: VALUE, without a dash")
-        yield next((one.of(path) for one in inventory_yaml.false_syntax(loader.get_text_file_contents(path))), other)
+                yield from ((path, os.path.relpath(path, directory)) for path in loader.find_vars_files(top, owner))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds misspelt variables that were to tell Ansible how to connect, such as ansible_hosts for ansible_host."""
+"""Finds misspelt connection variables, such as ansible_hosts for ansible_host."""
 
 from __future__ import annotations
 
@@ -12,31 +12,31 @@ from ansible.plugins.loader import become_loader, connection_loader, shell_loade
 
 from ..module_utils.inventory.spelling import closest
 
-_LIKENESS = 0.85
-_OFTEN_MEANT = (
+_MIN_SIMILARITY = 0.85
+_COMMON = (
     *("ansible_host", "ansible_port", "ansible_user", "ansible_password", "ansible_connection"),
     *("ansible_become", "ansible_become_user", "ansible_become_password", "ansible_become_method"),
     *("ansible_ssh_private_key_file", "ansible_ssh_common_args", "ansible_python_interpreter"),
 )
-_FACTS = "ansible_user_"  # facts about the user who connects, which no other prefix has
+_FACT_PREFIX = "ansible_user_"  # facts such as ansible_user_id, which resemble ansible_user
 
 
 def misspelt(names: Iterable[str]) -> dict[str, str]:
-    """Each name that Ansible does not read -> the one that was probably meant."""
-    odd = [name for name in names if name[:1] in ("a", "A") and name not in _OFTEN_MEANT]
-    found = {name: closest(name, _OFTEN_MEANT, _LIKENESS) for name in odd if not name.startswith(_FACTS)}
+    """Map each name that Ansible does not read to the connection variable that was probably meant."""
+    suspects = [name for name in names if name[:1] in ("a", "A") and name not in _COMMON]
+    found = {name: closest(name, _COMMON, _MIN_SIMILARITY) for name in suspects if not name.startswith(_FACT_PREFIX)}
     try:
-        # Names are case-sensitive, and any variable that a plugin reads may be written with capitals.
-        capitals = [name for name in odd if name != name.lower() and name.lower().startswith("ansible_")]
+        # Names are case-sensitive, so any plugin's variable can be misspelt with capital letters.
+        capitals = [name for name in suspects if name != name.lower() and name.lower().startswith("ansible_")]
         found.update((name, name.lower()) for name in capitals if name.lower() in _known())
         return {name: right for name, right in found.items() if right and name not in _known()}
-    except AttributeError:  # a private part of Ansible has changed, so valid names cannot be told from slips
+    except AttributeError:  # without Ansible's private attributes, valid names cannot be told from typos
         return {}
 
 
 @cache
 def _known() -> frozenset[str]:
-    """What the installed plugins read."""
+    """The variables that Ansible and the installed connection, become and shell plugins read."""
     known = {name for names in constants.MAGIC_VARIABLE_MAPPING.values() for name in names}
     for kind, loader in (("connection", connection_loader), ("become", become_loader), ("shell", shell_loader)):
         for plugin in loader.all(class_only=True):

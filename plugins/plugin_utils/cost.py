@@ -7,28 +7,27 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from .timeline_text import columns, natural
 
 
 @dataclass
 class Cost:
-    """Counts of one run. A round trip is a module that ran on a host over a connection, for each item of a loop."""
+    """Counts of one run. A round trip is one execution of a module on a host over a connection."""
 
     round_trips: Counter[str] = field(default_factory=Counter)
     results: Counter[str] = field(default_factory=Counter)
     changed: Counter[str] = field(default_factory=Counter)
 
-    def add(self, host: str, result: Mapping[str, Any], connected: bool) -> None:
+    def add(self, host: str, result: Mapping[str, object], connected: bool) -> None:
         """Count one result of a task; `connected` says whether it used a connection to the host."""
         self.results[host] += 1
         self.changed[host] += bool(result.get("changed"))
         if connected:
             self.round_trips[host] += executions(result)
 
-    def as_dict(self, elapsed: float, cpu: float) -> dict[str, Any]:
-        """Return the counts with the elapsed and the controller's CPU seconds, for a file."""
+    def as_dict(self, elapsed: float, cpu: float) -> dict[str, object]:
+        """Return the counts, the elapsed time and the controller's CPU time, for the JSON file."""
         hosts = len(self.results)
         return {
             "elapsed_seconds": round(elapsed, 2),
@@ -40,17 +39,17 @@ class Cost:
         }
 
     def lines(self, elapsed: float, cpu: float) -> list[str]:
-        """Return the counts as a table for a person."""
+        """Return the counts as a table."""
         rows = [("host", "round trips", "results", "changed")]
         for host in sorted(self.results, key=natural):
             rows.append((host, str(self.round_trips[host]), str(self.results[host]), str(self.changed[host])))
         hosts = max(len(self.results), 1)
-        totals = f"{elapsed:.1f} s, {cpu:.1f} CPU-seconds of the controller, {cpu / hosts:.2f} a host"
+        totals = f"{elapsed:.1f} s, {cpu:.1f} s of controller CPU time, {cpu / hosts:.2f} s per host"
         return [f"Cost: {totals}", *columns(rows)]
 
 
-def executions(result: Mapping[str, Any]) -> int:
-    """Return how often a module ran for a result: once, or once an item that was not skipped; never if skipped."""
+def executions(result: Mapping[str, object]) -> int:
+    """Return how often a module ran for a result: once per loop item, not counting skipped ones."""
     if result.get("skipped"):
         return 0
     items = result.get("results")

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Everything that the hosts of an inventory download: a table for people, and lists for programs.
+"""Formats everything that the hosts download, as a table and as files for mirroring tools.
 
-Neither has the passwords that an address may have.
+Credentials in URLs are removed from both.
 """
 
 from __future__ import annotations
@@ -18,50 +18,50 @@ from ..module_utils.plan.downloads import File
 from .packages import Packages
 
 UNKNOWN = "unknown"
-_PASSWORD = re.compile(r"(?<=://)[^/@\s]+@")
+_CREDENTIALS = re.compile(r"(?<=://)[^/@\s]+@")
 
 
 class Downloads(NamedTuple):
-    """What was found. `images` have their digest, or ""."""
+    """Everything that the hosts download. `images` maps each image to its digest, or to "" if that is unknown."""
 
     packages: Packages
     images: Mapping[Image, str]
     files: Sequence[File]
     elsewhere: Sequence[str]
-    """Where images stand that the collection does not know."""
+    """Where to look up further images that the collection cannot list."""
 
 
-def table(found: Downloads) -> list[str]:
-    """The lines for a person."""
-    parts = {
-        "Packages, with what they depend on": found.packages.versions,
-        "Repositories beside those of the distribution, and their keys": found.packages.repositories,
-        "Images": [(str(image), digest or UNKNOWN) for image, digest in found.images.items()],
-        "More images, which this collection does not know": [(where, "") for where in found.elsewhere],
-        "Files": [(file.url, f"sha256:{file.sha256}" if file.sha256 else UNKNOWN) for file in found.files],
+def table(downloads: Downloads) -> list[str]:
+    """The lines of the table."""
+    sections = {
+        "Packages (their dependencies are needed too)": downloads.packages.versions,
+        "Additional package repositories and their signing keys": downloads.packages.repositories,
+        "Images": [(str(image), digest or UNKNOWN) for image, digest in downloads.images.items()],
+        "Further images, which this collection cannot list": [(where, "") for where in downloads.elsewhere],
+        "Files": [(file.url, f"sha256:{file.sha256}" if file.sha256 else UNKNOWN) for file in downloads.files],
     }
     lines = []
-    for title, given in parts.items():
-        rows = [(_PASSWORD.sub("", first), _PASSWORD.sub("", second)) for first, second in given]
+    for title, entries in sections.items():
+        rows = [(_CREDENTIALS.sub("", first), _CREDENTIALS.sub("", second)) for first, second in entries]
         width = max((len(first) for first, _second in rows), default=0)
         lines += [title, *(f"  {first:{width}}  {second}".rstrip() for first, second in rows), ""] if rows else []
     return lines
 
 
-def texts(found: Downloads) -> dict[str, str]:
-    """The text of each file: for `skopeo sync --src yaml`, and with a line for each thing."""
+def texts(downloads: Downloads) -> dict[str, str]:
+    """The content of each file: images.yml is for `skopeo sync --src yaml`, the others have one item per line."""
     registries: dict[str, dict[str, dict[str, list[str]]]] = {}
-    for image in found.images:
+    for image in downloads.images:
         paths = registries.setdefault(image.registry, {"images": {}})["images"]
         paths.setdefault(image.path, []).append(image.tag)
-    keys = dict.fromkeys(File(key, "") for _repository, key in found.packages.repositories)
+    keys = dict.fromkeys(File(key, "") for _repository, key in downloads.packages.repositories)
     return {
         "images.yml": yaml.safe_dump(registries),
-        "images.txt": _lines(map(str, found.images)),
-        "files.txt": _lines(f"{file.sha256 or UNKNOWN}  {file.url}" for file in (*keys, *found.files)),
-        "packages.txt": _lines("=".join(filter(None, package)) for package in found.packages.versions),
+        "images.txt": _lines(map(str, downloads.images)),
+        "files.txt": _lines(f"{file.sha256 or UNKNOWN}  {file.url}" for file in (*keys, *downloads.files)),
+        "packages.txt": _lines("=".join(filter(None, package)) for package in downloads.packages.versions),
     }
 
 
 def _lines(items: Iterable[str]) -> str:
-    return _PASSWORD.sub("", "".join(f"{item}\n" for item in items))
+    return _CREDENTIALS.sub("", "".join(f"{item}\n" for item in items))

@@ -1,23 +1,19 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Expressions in variables: which other variables they use, and their values, worked out once for hosts alike."""
+"""Jinja expressions in variables: which variables they use, and a cache of their results across hosts."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Hashable, Mapping
-from typing import Any
 
 _WORD = re.compile(r"\w+")
-_SAME_FOR_ALL = frozenset(("groups", "hostvars"))
-"""Variables that every host sees alike."""
-
-_ANY_VARIABLE = frozenset(("vars", "lookup", "query", "q"))
-"""With these an expression can use variables that it does not name."""
+_SAME_FOR_ALL_HOSTS = frozenset(("groups", "hostvars"))
+_INDIRECT_ACCESS = frozenset(("vars", "lookup", "query", "q"))  # these can read variables without naming them
 
 
-def has_template(value: Any) -> bool:
-    """Whether there is an expression in the value. The engine takes most of the time, so other values skip it."""
+def has_template(value: object) -> bool:
+    """Whether the value contains a Jinja expression. Templating is slow, so other values skip it."""
     if isinstance(value, str):
         return "{{" in value or "{%" in value or "{#" in value
     if isinstance(value, Mapping):
@@ -26,49 +22,49 @@ def has_template(value: Any) -> bool:
 
 
 class Expressions:
-    """The expressions of an inventory. It compares values by identity, so they must outlive it."""
+    """Evaluates an expression once for all hosts with equal inputs. Values are cached by id and must outlive it."""
 
     def __init__(self) -> None:
         self._words: dict[int, frozenset[str]] = {}
-        self._known: dict[Hashable, tuple[object, Exception | None]] = {}
+        self._results: dict[Hashable, tuple[object, Exception | None]] = {}
 
-    def words(self, value: Any) -> frozenset[str]:
-        """All words of an expression, variables among them. A value without an expression has none."""
+    def words(self, value: object) -> frozenset[str]:
+        """The words in an expression, which include its variable names. Empty for a value without an expression."""
         if id(value) not in self._words:
             self._words[id(value)] = frozenset(_WORD.findall(str(value)) if has_template(value) else ())
         return self._words[id(value)]
 
-    def words_in_all(self, value: Any, variables: Mapping[str, Any]) -> set[str]:
-        """The words of an expression and of the variables that it uses."""
+    def all_words(self, value: object, variables: Mapping[str, object]) -> set[str]:
+        """The words in an expression and, recursively, in the variables that it uses."""
         found: set[str] = set()
-        left = set(self.words(value))
-        while left:
-            word = left.pop()
+        pending = set(self.words(value))
+        while pending:
+            word = pending.pop()
             found.add(word)
-            if word in variables and word not in _SAME_FOR_ALL:
-                left |= self.words(variables[word]) - found
+            if word in variables and word not in _SAME_FOR_ALL_HOSTS:
+                pending |= self.words(variables[word]) - found
         return found
 
     def evaluate(
-        self, value: Any, variables: Mapping[str, Any], work_out: Callable[[], object], name: str = ""
+        self, value: object, variables: Mapping[str, object], render: Callable[[], object], name: str = ""
     ) -> object:
-        """What the expression gives for a host with these variables. Raises what `work_out` raises."""
-        words = self.words_in_all(value, variables)
-        if words & _ANY_VARIABLE:
-            return work_out()
-        used = [(word, _identity(variables[word])) for word in sorted(words & variables.keys() - _SAME_FOR_ALL)]
+        """The result of `render` for a host with these variables. Exceptions are cached too."""
+        words = self.all_words(value, variables)
+        if words & _INDIRECT_ACCESS:
+            return render()
+        used = [(word, _identity(variables[word])) for word in sorted(words & variables.keys() - _SAME_FOR_ALL_HOSTS)]
         key = (name, id(value), *used)
-        if key not in self._known:
+        if key not in self._results:
             try:
-                self._known[key] = work_out(), None
+                self._results[key] = render(), None
             except Exception as error:  # templates and vaults may raise anything
-                self._known[key] = None, error
-        result, raised = self._known[key]
+                self._results[key] = None, error
+        result, raised = self._results[key]
         if raised is not None:
             raise raised
         return result
 
 
-def _identity(value: Any) -> Hashable:
-    """Plain text is the same wherever it stands. Numbers are not: 010 and 8 are equal, and were written otherwise."""
+def _identity(value: object) -> Hashable:
+    """Plain strings compare by value. Numbers compare by id, because 010 and 8 are equal but spelt differently."""
     return value if isinstance(value, str) and not has_template(value) else id(value)

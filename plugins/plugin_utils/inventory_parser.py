@@ -1,54 +1,66 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Asks Ansible's own parsers where they stop in a file, and why."""
+"""Reports why Ansible cannot parse a file, in Ansible's own words. Values are removed because they may be secrets."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from typing import Any
 
+import yaml
 from ansible.inventory.data import InventoryData
+from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import inventory_loader
 
+from ..module_utils.inventory.model import Unread
 
-def complaint(parser: str, path: str, loader: Any, groups: Iterable[str]) -> tuple[int, str]:
-    """The line, 0 if it is not known, and the reason, "" if the file is right.
-
-    The file may refer to `groups` of other files. If only that makes it right, those files were read too late for it.
-    """
-    return _ask(parser, path, loader, groups) or _ask(parser, path, loader, ()) or (0, "")
+_QUOTED_INPUT = re.compile(r",? (and )?got:.*|(?<=host definition) '.*'")
 
 
-def _ask(parser: str, path: str, loader: Any, groups: Iterable[str]) -> tuple[int, str] | None:
-    inventory = InventoryData()
-    for group in groups:
-        inventory.add_group(group)
-    plugin = inventory_loader.get(parser)
-    lines: list[int] = []
-    _note_line(plugin, lines)
-    try:
-        plugin.parse(inventory, loader, path)
-    except Exception as error:  # parsers raise anything
-        reason: BaseException = error
-        while reason.__cause__:
-            reason = reason.__cause__
-        told = re.search(r"\bline (\d+)", str(reason))
-        return (lines or [int(told[1]) if told else 0])[0], " ".join(str(reason).split())
+def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str]) -> Unread | None:
+    """Run an inventory plugin on a file that Ansible rejected. None if the plugin accepts it."""
+    # The file may refer to groups of other files. If it only fails without them, those files were read too late.
+    for known_groups in (groups, ()):
+        inventory = InventoryData()
+        for group in known_groups:
+            inventory.add_group(group)
+        plugin = inventory_loader.get(parser)
+        lines = _record_failing_line(plugin)
+        try:
+            plugin.parse(inventory, loader, path)
+        except Exception as error:  # inventory plugins may raise anything
+            return describe(path, error, *lines)
     return None
 
 
-def _note_line(plugin: Any, lines: list[int]) -> None:
-    """Note the line where the parser of ini files stops: it forgets the line before it raises its error."""
-    parse = getattr(plugin, "_parse", None)
-    if parse is None:
-        return
+def describe(path: str, error: Exception, line: int = 0) -> Unread:
+    """The root cause of a parser's exception, with its line if that is known."""
+    cause: BaseException = error
+    while cause.__cause__:
+        cause = cause.__cause__
+    if isinstance(cause, UnicodeError):
+        return Unread(path, 0, "is not encoded in UTF-8", "save it as UTF-8")
+    if isinstance(cause, yaml.MarkedYAMLError) and cause.problem_mark:
+        reason = str(cause.problem if cause is error else error).partition(" '")[0].rstrip(".")
+        fix = "check this line and the one above for wrong indentation, missing quotes and invisible characters"
+        return Unread(path, cause.problem_mark.line + 1, f"cannot be parsed: {reason}", fix)
+    reason = _QUOTED_INPUT.sub("", " ".join(str(cause).split())).rstrip(".")
+    return Unread(path, line, f"cannot be parsed: {reason}", f"correct {'this line' if line else 'the file'}")
 
-    def watched(text: list[str]) -> None:
+
+def _record_failing_line(plugin: object) -> list[int]:
+    """A list that receives the line at which the INI plugin fails. The plugin drops it before raising its error."""
+    lines: list[int] = []
+    parse = getattr(plugin, "_parse", None)
+    if parse is None:  # a private method: without it the message has no line number
+        return lines
+
+    def parse_and_record(*arguments: object) -> None:
         try:
-            parse(text)
+            parse(*arguments)
         except Exception:
             lines.append(getattr(getattr(plugin, "_origin", None), "line_num", None) or 0)
             raise
 
-    plugin._parse = watched
+    vars(plugin)["_parse"] = parse_and_record
+    return lines

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reads the whole inventory from Ansible's variables on the controller. No host is asked."""
+"""Reads the whole inventory from Ansible's variables, without connecting to any host."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ import os
 from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import partial
-from typing import Any
 
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString
+from ansible.template import Templar
 from ansible.utils.vars import load_extra_vars
 
 from ..module_utils.inventory import credentials, other_tools, own_variables, reading, role_variables
@@ -20,14 +20,15 @@ from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.values import Misread, as_numbers, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
 from . import addons, connection_variables
+from .ansible_types import TaskVars
 from .expressions import Expressions, has_template
 from .origins import Origins
 
-CHECKED = "__preflight_inventory"
-"""The register with the result of `validate_inventory`."""
+_VALIDATION_RESULT = "__preflight_inventory"
+"""The registered result of `validate_inventory`."""
 
 PLAIN_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
-"""Ansible's own variables that the rules look at."""
+"""The Ansible variables that the checks read."""
 
 _ALIASES = ("ansible_ssh_host", "ansible_ssh_port")
 _DEFAULTS = {name: variable.default for name, variable in VARIABLES.items() if not has_template(variable.default)}
@@ -42,41 +43,48 @@ SECRET_VARIABLES = (
 """Variables that hold secrets, Ansible's own and the collection's."""
 
 
-def read(
-    task_vars: Mapping[str, Any], templar: Any, loader: DataLoader, confirmations: Iterable[str] = ()
-) -> RawInventory:
-    """The whole inventory, also with `--limit`. `confirmations` are variables that must come from the option -e."""
+def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmations: Iterable[str] = ()) -> RawInventory:
+    """The whole inventory, regardless of `--limit`. `confirmations` are variables that must be passed with -e."""
     hostvars = task_vars["hostvars"]
     raw = RawInventory(
         groups={str(name): [str(host) for host in members] for name, members in task_vars["groups"].items()}
     )
     origins = Origins(str(task_vars.get("inventory_dir") or ""), loader)
-    typed = load_extra_vars(loader)  # AWX also passes typed values in this way
-    not_typed = [name for name in confirmations if name not in typed]
-    given = {host: hostvars.raw_get(host) for host in raw.groups.get("all", [])}
+    extra_vars = load_extra_vars(loader)  # includes the answers to AWX surveys
+    not_passed = [name for name in confirmations if name not in extra_vars]
+    by_host = {host: hostvars.raw_get(host) for host in raw.groups.get("all", [])}
     # Hosts share the values of their groups.
-    unique = {(str(key), id(value)): (key, value) for own in given.values() for key, value in own.items()}
+    unique = {(str(key), id(value)): (key, value) for variables in by_host.values() for key, value in variables.items()}
     secrets = {name for (name, _id), (key, value) in unique.items() if origins.is_encrypted(value, key)}
     ours = {name: pair for (name, _id), pair in unique.items() if name in VARIABLES}
     raw.repeated = {name: origins.file_of(*pair) for name, pair in ours.items() if origins.is_repeated(*pair)}
-    slips = connection_variables.misspelt({str(name) for name, _id in unique})
+    typos = connection_variables.misspelt({str(name) for name, _id in unique})
     expressions = Expressions()
-    for host, variables in given.items():
+    for host, variables in by_host.items():
         _read_host(raw, host, {**variables, "hostvars": hostvars}, templar, expressions, origins)
         raw.hidden.update(
             name
             for name in (raw.origins[host] if secrets else ())
-            if name in secrets or expressions.words_in_all(variables.get(name), variables) & secrets
+            if name in secrets or expressions.all_words(variables.get(name), variables) & secrets
         )
-        meant = {name: right for name, right in slips.items() if name in variables and right not in variables}
-        raw.misspelt[host] = {name: right for name, right in meant.items() if _could_connect(variables[name], host)}
+        meant = {name: right for name, right in typos.items() if name in variables and right not in variables}
+        raw.misspelt[host] = {
+            name: right for name, right in meant.items() if _affects_connection(variables[name], host)
+        }
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
-        raw.stored_confirmations[host] = _files_of(not_typed, variables, origins)
+        raw.stored_confirmations[host] = _files_of(not_passed, variables, origins)
     role_variables.apply(raw)
     own_variables.leave_out(raw)
-    # Variables of a play belong to no host. A playbook that imports one of ours may set some.
-    raw.stored_confirmations[""] = _files_of(not_typed, task_vars, origins)
-    raw.deferred = next((own[CHECKED]["deferred"] for own in given.values() if "deferred" in own.get(CHECKED, ())), {})
+    # Play variables belong to no host. A playbook that imports one of ours may set them.
+    raw.stored_confirmations[""] = _files_of(not_passed, task_vars, origins)
+    raw.deferred = next(
+        (
+            own[_VALIDATION_RESULT]["deferred"]
+            for own in by_host.values()
+            if "deferred" in own.get(_VALIDATION_RESULT, ())
+        ),
+        {},
+    )
     raw.missing_files = _missing_files(raw)
     raw.occupied = _occupied(raw)
     if any(values.get("kube_addons") for values in raw.values.values()):
@@ -84,17 +92,17 @@ def read(
     return raw
 
 
-def _could_connect(value: Any, host: str) -> bool:
-    """Whether a value would change the connection under the right name. No connection variable is a list or a dict."""
+def _affects_connection(value: object, host: str) -> bool:
+    """Whether the value would affect the connection if its name were spelt correctly."""
     return not isinstance(value, (list, Mapping)) and value != host
 
 
-def _files_of(names: Iterable[str], variables: Mapping[str, Any], origins: Origins) -> dict[str, str]:
+def _files_of(names: Iterable[str], variables: Mapping[str, object], origins: Origins) -> dict[str, str]:
     """The file of each of these variables that is set."""
     return {name: origins.file_of(name, variables[name]) for name in names if variables.get(name)}
 
 
-def _reason(error: Exception, value: Any) -> str:
+def _reason(error: Exception, value: object) -> str:
     """Ansible's reason on one line, with the expression if there is one."""
     reason = " ".join(str(error).split()).rstrip(".")
     return f"{reason} in {show(value)}" if has_template(value) else reason
@@ -107,7 +115,7 @@ def _missing_files(raw: RawInventory) -> frozenset[str]:
 
 
 def _occupied(raw: RawInventory) -> dict[str, str]:
-    """What is at the path for the administrator's kubeconfig, unless it is a kubeconfig of this cluster."""
+    """For each kube_kubeconfig_path, why it must not be overwritten; "" if it is free or belongs to this cluster."""
     found: dict[str, str] = {}
     for values in raw.values.values():
         path = values.get("kube_kubeconfig_path")
@@ -119,7 +127,7 @@ def _occupied(raw: RawInventory) -> dict[str, str]:
 
 def _why_not_kubeconfig(path: str, cluster: str) -> str:
     if path.endswith("/") or os.path.isdir(path):
-        return "is a folder"
+        return "is a directory"
     try:
         with open(path, encoding="utf-8") as stream:
             content = yaml.safe_load(stream)
@@ -130,18 +138,18 @@ def _why_not_kubeconfig(path: str, cluster: str) -> str:
         return ""
     except (ValueError, TypeError, KeyError, yaml.YAMLError):
         return "is a file that is not a kubeconfig"
-    return f"has other clusters too: {', '.join(others)}" if others else ""
+    return f"also contains other clusters: {', '.join(others)}" if others else ""
 
 
 def _read_host(
     raw: RawInventory,
     host: str,
-    variables: Mapping[str, Any],
-    templar: Any,
+    variables: Mapping[str, object],
+    templar: Templar,
     expressions: Expressions,
     origins: Origins,
 ) -> None:
-    def work_out(name: str, value: Any) -> object:
+    def render(name: str, value: object) -> object:
         if has_template(value):
             # In a role, the defaults of the kube_* variables are defined.
             known = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
@@ -152,7 +160,7 @@ def _read_host(
     values: dict[str, object] = {}
     plain: dict[str, object] = {}
     broken: dict[str, str] = {}
-    where: dict[str, str] = {}
+    files: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
         is_other = name in _ALIASES or (not name.startswith("kube_") and other_tools.matters(name))
@@ -160,44 +168,44 @@ def _read_host(
         target = values if name.startswith("kube_") else plain if is_plain else None
         if target is None:
             continue
-        where[name] = origins.file_of(key, value)
+        files[name] = origins.file_of(key, value)
         try:
-            target[name] = expressions.evaluate(value, variables, partial(work_out, name, value), name)
+            target[name] = expressions.evaluate(value, variables, partial(render, name, value), name)
         except Exception as error:  # templates and vaults may raise anything
-            if is_other and name not in role_variables.NAMES:  # another playbook may know what it uses
+            if is_other and name not in role_variables.NAMES:  # it may use variables of another playbook
                 continue
             broken[name] = _reason(error, value)
-    raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, plain, broken, where
-    raw.exposed[host] = _exposed(variables, origins, where)
+    raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, plain, broken, files
+    raw.exposed[host] = _exposed(variables, origins, files)
 
 
-def _exposed(variables: Mapping[str, Any], origins: Origins, where: dict[str, str]) -> dict[str, str]:
-    """Secrets in files that everybody may read: variable -> mode. Their files are added to `where`."""
+def _exposed(variables: Mapping[str, object], origins: Origins, files: dict[str, str]) -> dict[str, str]:
+    """Secrets in world-readable files: variable -> mode. Their files are added to `files`."""
     found: dict[str, str] = {}
-    inside = [(name, one) for name in ("kube_containerd_config",) for one in credentials.find(variables.get(name))]
-    for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *inside]:
-        mode = "" if has_template(value) else origins.open_mode(value)
+    embedded = [("kube_containerd_config", one) for one in credentials.find(variables.get("kube_containerd_config"))]
+    for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *embedded]:
+        mode = "" if has_template(value) else origins.exposed_mode(value)
         if mode:
             found[name] = mode
-            where[name] = origins.file_of(name, value)
+            files[name] = origins.file_of(name, value)
     return found
 
 
-def _plain(value: Any, name: str, origins: Origins) -> object:
-    """The value in Python's own types, without Ansible's tags and lazy templates. Encrypted text is opened."""
+def _plain(value: object, name: str, origins: Origins) -> object:
+    """The value in built-in types, without Ansible's tags and lazy templates. Vault strings are decrypted."""
     if isinstance(value, Mapping):
         return {str(key): _plain(item, "", origins) for key, item in value.items()}
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, (int, float, date)):
-        return _as_written(value, origins.written(value, name))
+        return _as_written(value, origins.spelling(value, name))
     if isinstance(value, Iterable) and not isinstance(value, (str, EncryptedString)):
         return [_plain(item, "", origins) for item in value]
     return "".join(str(value))
 
 
 def _as_written(value: int | float | date, text: str) -> object:
-    """The number, or what stands in the file if that is not how the number is written. Nobody wants dates."""
+    """The number, or a Misread if the file spells it differently. No variable takes a date."""
     if isinstance(value, date):
         return Misread(text or str(value))
     number = float(value) if isinstance(value, float) else int(value)

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Where the values of an inventory come from: the file, what stands there, and whether it is encrypted."""
+"""Where an inventory value comes from: its file, its spelling there, and whether it is encrypted."""
 
 from __future__ import annotations
 
 import os
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import NamedTuple
 
 import yaml
 from ansible import context
@@ -15,67 +15,70 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString, is_encrypted
 
-_TAG_FIELDS = ("path", "line_num", "col_num")
+try:
+    from ansible._internal._datatag._tags import Origin
+except ImportError:
+    Origin = None
+
 _NUMBER = r"([-+.]?[0-9][\w.:+-]*)"
-_IN_YAML = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # behind an anchor or a tag
+_IN_YAML = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # after an optional anchor or tag
+
+
+class _Origin(NamedTuple):
+    path: str | None
+    line_num: int
+    col_num: int | None
+
+
+def _origin(value: object) -> _Origin | None:
+    """Origin is private to Ansible. If it has moved or changed, messages name no file."""
+    try:
+        tag = Origin.get_tag(value)
+        return None if tag is None else _Origin(tag.path, tag.line_num or 0, tag.col_num)
+    except AttributeError:
+        return None
 
 
 class Origins:
-    """The files that values come from, "" if Ansible does not know them."""
+    """Reads the origin tags that Ansible attaches to values. A file is "" if it is unknown."""
 
     def __init__(self, inventory_dir: str, loader: DataLoader) -> None:
         self._roots = [root for root in (inventory_dir, os.getcwd()) if root]
         self._loader = loader
-        self._modes: dict[str, int] = {}
-        self._shown: dict[str, str] = {}
+        self._relative: dict[str, str] = {}
         self._encrypted: dict[str, bool] = {}
         self._lines: dict[str, list[str]] = {}
-        try:
-            from ansible._internal._datatag._tags import Origin
-        except ImportError:  # a private part of Ansible, which may move; then messages have no file
-            self._origin: Any = None
-        else:
-            is_known = hasattr(Origin, "get_tag") and all(hasattr(Origin, name) for name in _TAG_FIELDS)
-            self._origin = Origin if is_known else None
 
-    def _tag(self, value: Any) -> Any:
-        return self._origin.get_tag(value) if self._origin else None
-
-    def _path(self, *candidates: Any) -> str:
+    def _path(self, *candidates: object) -> str:
         """The file of the first candidate with a known origin. Values from the command line have no file."""
         for candidate in candidates:
-            if (tag := self._tag(candidate)) is not None:
+            if (tag := _origin(candidate)) is not None:
                 return str(tag.path or "")
         return ""
 
-    def file_of(self, key: Any, value: Any) -> str:
+    def file_of(self, key: object, value: object) -> str:
         """The file of a variable, relative to the inventory if it is below it."""
         path = self._path(value, key)
-        if path and path not in self._shown:
+        if path and path not in self._relative:
             inside = [root for root in self._roots if path.startswith(root.rstrip("/") + "/")]
-            self._shown[path] = os.path.relpath(path, inside[0]) if inside else path
-        return self._shown.get(path, "")
+            self._relative[path] = os.path.relpath(path, inside[0]) if inside else path
+        return self._relative.get(path, "")
 
-    def is_repeated(self, key: Any, value: Any) -> bool:
-        """Whether a variable stands twice in its YAML file, where the last one counts."""
+    def is_repeated(self, key: object, value: object) -> bool:
+        """Whether a variable is defined twice in its YAML file. Ansible uses the last definition."""
         path = self._path(value, key)
         return sum(line.startswith(f"{key}:") for line in (self._text(path) if path else ())) > 1
 
-    def open_mode(self, value: Any) -> str:
-        """The mode of the file if everybody may read the text of this value there, else ""."""
+    def exposed_mode(self, value: object) -> str:
+        """The file's mode if the value is stored in plain text in a world-readable file, else ""."""
         path = self._path(value) if isinstance(value, str) and value else ""
-        mode = self._mode(path) if path and not self._is_encrypted(path) else 0
+        try:
+            mode = os.stat(path).st_mode & 0o7777 if path and not self._is_encrypted(path) else 0
+        except OSError:
+            return ""
         return f"{mode:04o}" if mode & 0o004 else ""
 
-    def _mode(self, path: str) -> int:
-        if path not in self._modes:
-            try:
-                self._modes[path] = os.stat(path).st_mode & 0o7777
-            except OSError:
-                self._modes[path] = 0
-        return self._modes[path]
-
-    def is_encrypted(self, value: Any, key: Any = "") -> bool:
+    def is_encrypted(self, value: object, key: object = "") -> bool:
         """Whether the value or a part of it is encrypted, alone or with its whole file."""
         if isinstance(value, EncryptedString) or self._is_encrypted(self._path(value, key)):
             return True
@@ -91,12 +94,12 @@ class Origins:
                 self._encrypted[path] = False
         return self._encrypted[path]
 
-    def written(self, value: Any, name: str) -> str:
-        """The text of a number or date as it stands in its file or behind -e, "" if that cannot be told.
+    def spelling(self, value: object, name: str) -> str:
+        """A number or date as it is spelt in its file or in -e; "" if that is unknown.
 
-        Of INI files Ansible knows the line alone, where the value stands behind the variable's name.
+        For INI files Ansible records no column, so the value is found by the variable's name.
         """
-        tag = self._tag(value)
+        tag = _origin(value)
         if tag is None or not tag.line_num:
             return ""
         if tag.path:
@@ -114,7 +117,7 @@ class Origins:
         return self._lines[path]
 
 
-def _number_at(lines: list[str], tag: Any, name: str) -> str:
+def _number_at(lines: list[str], tag: _Origin, name: str) -> str:
     line = lines[tag.line_num - 1] if tag.line_num <= len(lines) else ""
     if tag.col_num:
         found = _IN_YAML.match(line, tag.col_num - 1)

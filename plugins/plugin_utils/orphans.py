@@ -1,55 +1,56 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds variables of groups and hosts that this inventory does not have, so that Ansible reads them for nobody."""
+"""Finds orphans: entries of group_vars and host_vars that match no group or host of the inventory."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
 
 import yaml
 
 from ..module_utils.inventory import other_tools
 from ..module_utils.inventory.model import Orphan
 from ..module_utils.inventory.variables import VARIABLES
+from .ansible_types import TaskVars
 
-_VARIABLES = ("", ".yml", ".yaml", ".json")
-_INVENTORIES = (*_VARIABLES, ".ini", ".toml")
-_LARGEST = 1 << 20
-"""No inventory that somebody writes has so many bytes."""
+_VARS_SUFFIXES = ("", ".yml", ".yaml", ".json")
+_INVENTORY_SUFFIXES = (*_VARS_SUFFIXES, ".ini", ".toml")
+_MAX_INVENTORY_BYTES = 1 << 20
 
 
-def find(task_vars: Mapping[str, Any], groups: Collection[str], hosts: Collection[str]) -> tuple[Orphan, ...]:
-    """What lies in group_vars and host_vars without an owner, if it sets what this collection or Ansible reads.
+def find(task_vars: TaskVars, groups: Collection[str], hosts: Collection[str]) -> tuple[Orphan, ...]:
+    """The orphans that set a variable of this collection or of Ansible.
 
-    Several clusters may share them. So nothing is said about a name that another inventory has.
+    Several clusters may share these directories, so a name that another inventory uses is not reported.
     """
-    given = [Path(source) for source in task_vars.get("ansible_inventory_sources") or () if "," not in source]
-    sources = [source.absolute() for source in given if source.exists()]
-    beside = [source if source.is_dir() else source.parent for source in sources]
+    paths = [Path(source) for source in task_vars.get("ansible_inventory_sources") or () if "," not in source]
+    sources = [source.absolute() for source in paths if source.exists()]
+    source_directories = [source if source.is_dir() else source.parent for source in sources]
     found = []
-    for folder in dict.fromkeys([*beside, Path(task_vars["playbook_dir"])]):
+    for directory in dict.fromkeys([*source_directories, Path(task_vars["playbook_dir"])]):
         for kind, known in (("group_vars", groups), ("host_vars", hosts)):
-            for path in sorted(folder.joinpath(kind).glob("[!.]*")):
-                owner = path.stem if path.suffix in _VARIABLES and not path.is_dir() else path.name
-                variables = () if owner in known else tuple(sorted(_settings(path)))
-                is_shared = folder not in beside or path.resolve() != folder.resolve() / kind / path.name
-                if variables and not _is_named(owner, sources, is_shared):
+            for path in sorted(directory.joinpath(kind).glob("[!.]*")):
+                owner = path.stem if path.suffix in _VARS_SUFFIXES and not path.is_dir() else path.name
+                variables = () if owner in known else tuple(sorted(_relevant_variables(path)))
+                is_shared = (
+                    directory not in source_directories or path.resolve() != directory.resolve() / kind / path.name
+                )
+                if variables and not _is_used_elsewhere(owner, sources, is_shared):
                     found.append(Orphan(f"{kind}/{path.name}", owner, variables, is_shared))
     return tuple(found)
 
 
-def _settings(path: Path) -> set[str]:
-    files = [file for file in (path.rglob("[!.]*") if path.is_dir() else [path]) if file.suffix in _VARIABLES]
+def _relevant_variables(path: Path) -> set[str]:
+    files = [file for file in (path.rglob("[!.]*") if path.is_dir() else [path]) if file.suffix in _VARS_SUFFIXES]
     names = {name for file in files if file.is_file() for name in _names(file)}
     return {name for name in names if name in VARIABLES or other_tools.matters(name) or name.startswith("ansible_")}
 
 
 def _names(path: Path) -> Iterator[str]:
-    """The variables of a file. Nothing is made of their values, which may be encrypted."""
+    """The variable names in a file. The values are not loaded, because they may be encrypted."""
     try:
         document = yaml.compose(path.read_text(encoding="utf-8"))
     except (OSError, ValueError, yaml.YAMLError):
@@ -58,16 +59,16 @@ def _names(path: Path) -> Iterator[str]:
         yield from (str(key.value) for key, _value in document.value)
 
 
-def _is_named(owner: str, sources: Collection[Path], is_shared: bool) -> bool:
-    """Whether another inventory has the name: one beside those of this run, or also one in a folder beside theirs."""
-    near = {path for source in sources for path in source.parent.glob("[!.]*")}
+def _is_used_elsewhere(owner: str, sources: Collection[Path], is_shared: bool) -> bool:
+    """Whether an inventory in the same directory uses the name; for shared variables, also in a sibling directory."""
+    candidates = {path for source in sources for path in source.parent.glob("[!.]*")}
     if is_shared:
-        near |= {path for source in sources for path in source.parent.parent.glob(f"*/{source.name}")}
+        candidates |= {path for source in sources for path in source.parent.parent.glob(f"*/{source.name}")}
     word = re.compile(rf"(?<![\w.-]){re.escape(owner)}(?![\w-])")
     return any(
         word.search(_text(path))
-        for path in sorted(near.difference(sources))
-        if path.suffix in _INVENTORIES and path.is_file() and path.stat().st_size < _LARGEST
+        for path in sorted(candidates.difference(sources))
+        if path.suffix in _INVENTORY_SUFFIXES and path.is_file() and path.stat().st_size < _MAX_INVENTORY_BYTES
     )
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Identifies a run by its process on the controller, so that a later run can see whether it has ended."""
+"""Identifies a run by its process on the controller, so that a later run can detect a stale cluster lock."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ SEPARATOR = ":"
 
 
 def started(pid: int) -> str:
-    """The start of a process in clock ticks since boot (proc(5), field 22 of stat); "" if it is unknown."""
+    """The start time of a process in clock ticks since boot (proc(5), field 22 of stat); "" if it is unknown."""
     try:
         with open(f"/proc/{pid}/stat") as stream:
-            # The name in parentheses may hold blanks; what follows it does not.
+            # The name in parentheses may contain spaces; the fields after it do not.
             return stream.read().rpartition(")")[2].split()[19]
     except (OSError, IndexError):
         return ""
@@ -40,7 +40,7 @@ def namespace() -> str:
 
 
 def run_id(pid: int) -> str:
-    """The id of the run with this controlling process: host, boot, PID namespace, process number and start."""
+    """The id of the run with this main process: host name, boot id, PID namespace, PID and start time."""
     return SEPARATOR.join([socket.gethostname(), boot(), namespace(), str(pid), started(pid)])
 
 
@@ -54,15 +54,14 @@ def who() -> str:
 
 
 def is_gone(run: str) -> bool:
-    """Whether a run of this controller has ended. False for runs of other controllers, which cannot be seen here.
+    """Whether a run on this controller has exited. False for runs on other controllers, which cannot be inspected.
 
-    Containers can share host name and boot, but they do not see each other's processes. So the PID namespace counts
-    too.
+    Containers can share host name and boot id without seeing each other's processes, so the PID namespace must match.
     """
     parts = run.split(SEPARATOR)
     if len(parts) != 5:
         return False
-    host, its_boot, its_namespace, pid, its_start = parts
-    if host != socket.gethostname() or its_namespace != namespace() or not its_start or not pid.isdigit():
+    host, run_boot, run_namespace, pid, run_start = parts
+    if host != socket.gethostname() or run_namespace != namespace() or not run_start or not pid.isdigit():
         return False
-    return its_boot != boot() or started(int(pid)) != its_start
+    return run_boot != boot() or started(int(pid)) != run_start

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Prints the findings of a check and makes the result of the action. Writes reports."""
+"""Output of the action plugins: prints findings, builds the task result, and writes report files."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ _display = Display()
 def outcome(report: Report, subject: str, *, warnings: bool = True) -> Result:
     """Print a report, with or without its warnings, and return the result of the action.
 
-    Ansible would print the message of a failed task twice, once as escaped JSON, and would wrap warnings. So the lines
-    are printed here, and the message of the task only has their number.
+    Ansible would print a failed task's message twice, once as escaped JSON, and would wrap warnings. So the findings
+    are printed here, and the task's message only counts them.
     """
     for finding in report.findings if warnings else (*report.errors, *report.unrelated):
         colour = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
@@ -35,14 +35,11 @@ def outcome(report: Report, subject: str, *, warnings: bool = True) -> Result:
         errors = "1 error" if count == 1 else f"{count} errors"
         state = "nothing was changed"
         if report.operation == AFTER_RESTORE:
-            state = "etcd's data is restored, but the cluster is not complete. Fix them and run restore.yml again"
+            state = "etcd is restored, but the cluster is incomplete. Fix the errors and run restore.yml again"
         return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {state}."}
-    result: Result = {"failed": False, "changed": False}
-    result.update(findings=report.lines, allowed=report.allowed_lines)
+    result: Result = {"failed": False, "changed": False, "findings": report.lines, "allowed": report.allowed_lines}
     if report.restore_only:
-        line = (
-            "The cluster is restored. The inventory's settings are not applied: fix the errors, then run cluster.yml."
-        )
+        line = "The cluster is restored, but the inventory was not applied. Fix the errors, then run cluster.yml."
         _display.display(line, color=constants.COLOR_WARN, stderr=True)
     if report.allowed:
         data = {ALLOWED_STATISTIC: report.allowed_lines}
@@ -51,11 +48,11 @@ def outcome(report: Report, subject: str, *, warnings: bool = True) -> Result:
 
 
 def write(path: str, text: str) -> None:
-    """Write the report for others."""
+    """Write a report file."""
     try:
         with open(path, "w", encoding="utf-8") as stream:
             stream.write(text)
     except OSError as error:
         raise QuorumError(
-            "E2701", f"the report cannot be written to {path}: {error.strerror}", "name another file"
+            "E2701", f"the report cannot be written to {path}: {error.strerror}", "choose a writable path"
         ) from error

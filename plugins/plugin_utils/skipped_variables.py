@@ -1,70 +1,66 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds variables that Ansible passes over without a word, because of the name or the place of their file."""
+"""Finds variable files that Ansible silently ignores because of their name or location."""
 
 from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
-from typing import Any
+
+from ansible.parsing.dataloader import DataLoader
 
 from ..module_utils.inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Unread
+from .ansible_types import TaskVars
 
-_COPY = re.compile(r"~$|\.(bak|old|orig|save|swp|example|sample|dist|j2)$")
-_VARIANT = re.compile(r"\.(ya?ml|json)[._-](?!txt$)")  # editors on Windows append .txt
-_FOLDER = re.compile(r"(group|host)s?[-_]?vars?(\.ya?ml)?")  # and what it is taken for
-_OURS = re.compile(r"^(kube_\w+)\s*[:=]", re.MULTILINE)
+_BACKUP_COPY = re.compile(r"~$|\.(bak|old|orig|save|swp|example|sample|dist|j2)$")
+_VARIANT = re.compile(r"\.(ya?ml|json)[._-](?!txt$)")  # all.yml.prod, but not the .txt that Windows editors append
+_VARS_DIRECTORY = re.compile(r"(group|host)s?[-_]?vars?(\.ya?ml)?")  # including misspellings
+_KUBE_VARIABLE = re.compile(r"^(kube_\w+)\s*[:=]", re.MULTILINE)
 
 
-def find(task_vars: Mapping[str, Any], loader: Any, sources: Sequence[str]) -> Iterator[Unread]:
-    """Files with settings of this collection that a group or host was to get, and gets from nowhere else."""
-    hostvars = task_vars["hostvars"]
-    beside = {path if os.path.isdir(path) else os.path.dirname(path) for path in sources if os.path.exists(path)}
-    # Of a folder with many inventories, Ansible reads all of these, but only the variables at its top.
-    read = {os.path.dirname(path) for path in hostvars._inventory._inventory.processed_sources if path}
-    deeper = read - {*beside, ""}  # a list of hosts has no folder
-    # Beside ansible.cfg or a folder above the inventory, they may be for others, unless this one has no version.
-    above = {folder for path in beside for folder in (os.getcwd(), os.path.dirname(path))} - beside - deeper
+def find(
+    task_vars: TaskVars, loader: DataLoader, sources: Collection[str], parsed: Collection[str]
+) -> Iterator[Unread]:
+    """Ignored files with kube_* variables that their group or host gets from nowhere else."""
+    searched = {path if os.path.isdir(path) else os.path.dirname(path) for path in sources if os.path.exists(path)}
+    # In an inventory directory Ansible parses subdirectories too, but only reads the variables at the top.
+    nested = {os.path.dirname(path) for path in parsed} - {*searched, ""}
+    # Variables in the working or parent directory may be for other inventories, so only kube_version counts there.
+    outer = {parent for path in searched for parent in (os.getcwd(), os.path.dirname(path))} - searched - nested
     owners = {"group_vars": task_vars["groups"], "host_vars": {host: [host] for host in task_vars["groups"]["all"]}}
-    for top in sorted(path for folder in beside | deeper | above for path in Path(folder).glob("[gh]*")):
-        folder, name = os.path.split(top)
-        alike = _FOLDER.fullmatch(name)
-        kind = f"{alike[1]}_vars" if alike else ""
+    for top in sorted(path for directory in searched | nested | outer for path in Path(directory).glob("[gh]*")):
+        directory, name = os.path.split(top)
+        match = _VARS_DIRECTORY.fullmatch(name)
+        kind = f"{match[1]}_vars" if match else ""
         for file, owner in _files(top, owners[kind]) if kind else ():
-            if folder in beside and name == kind and str(file) in loader.find_vars_files(str(top), owner):
+            if directory in searched and name == kind and str(file) in loader.find_vars_files(str(top), owner):
                 continue
-            lost = set(_OURS.findall(file.read_text(encoding="utf-8", errors="replace")))
+            missing = set(_KUBE_VARIABLE.findall(file.read_text(encoding="utf-8", errors="replace")))
             for host in owners[kind][owner][:1]:
-                lost.difference_update(hostvars.raw_get(host))
-            if lost and (folder not in above or "kube_version" in lost):
-                why, fix = "its place", f"name {folder} with -i"
-                if folder in above:
-                    fix = f"move {kind} into {min(beside)}"
-                if folder in beside:
-                    # A folder of the owner's name hides the file OWNER.yml beside it.
-                    inside = f"/{file.name.partition('.')[0]}" if os.path.isdir(os.path.join(top, owner)) else ""
-                    why, fix = "its name", f"write that into {kind}/{owner}{inside}.yml"
-                if name != kind and top.is_dir():
-                    why, fix = "its folder's name", f"rename {name} to {kind}"
-                wrong = f"is not read by Ansible because of {why}, and sets {', '.join(sorted(lost))}"
-                yield Unread(str(file), 0, wrong, fix, code="0916", blocks=_blocks(file, lost))
-
-
-def _blocks(file: Path, lost: set[str]) -> str:
-    """No cluster was built without a version. A name such as all.yml.prod is often a variant that is off on purpose."""
-    if "kube_version" in lost:
-        return ALWAYS
-    return IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
+                missing.difference_update(task_vars["hostvars"].raw_get(host))
+            if not missing or (directory in outer and "kube_version" not in missing):
+                continue
+            if name != kind and top.is_dir():
+                fix = f"rename {name} to {kind}"
+            elif directory in searched:  # a directory OWNER hides the file OWNER.yml next to it
+                inner = f"/{file.name.partition('.')[0]}" if (top / owner).is_dir() else ""
+                fix = f"move its content to {kind}/{owner}{inner}.yml"
+            else:
+                fix = f"move {kind} into {min(searched)}" if directory in outer else f"pass {directory} with -i"
+            wrong = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
+            # A variant is often disabled on purpose, but no cluster was ever built without kube_version.
+            blocks = IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
+            yield Unread(str(file), 0, wrong, fix, code="0916", blocks=ALWAYS if "kube_version" in missing else blocks)
 
 
 def _files(top: Path, owners: Mapping[str, list[str]]) -> Iterator[tuple[Path, str]]:
-    """The files, each with the group or host it is named after. Copies that people and editors keep do not count."""
+    """Each file with the group or host that it is named after. Backup copies are skipped."""
     if top.is_file():
         yield from ((top, name) for name in owners if name == "all")
     for entry in sorted(top.iterdir()) if top.is_dir() else ():
         owner = next((name for name in (entry.name, entry.stem, Path(entry.stem).stem) if owners.get(name)), "")
         for file in sorted(entry.rglob("*")) if entry.is_dir() else [entry]:
-            if owner and file.is_file() and not file.name.startswith(".") and not _COPY.search(file.name):
+            if owner and file.is_file() and not file.name.startswith(".") and not _BACKUP_COPY.search(file.name):
                 yield file, owner

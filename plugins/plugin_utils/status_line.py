@@ -15,13 +15,10 @@ CLEAR = "\r\x1b[K"
 
 
 class Terminal(Protocol):
-    """The part of a stream that is used here."""
+    """The part of a text stream that StatusLine uses."""
 
-    def isatty(self) -> bool:
-        """Return whether it is a terminal."""
-
-    def fileno(self) -> int:
-        """Return its file descriptor."""
+    def isatty(self) -> bool: ...
+    def fileno(self) -> int: ...
 
 
 class StatusLine:
@@ -42,19 +39,19 @@ class StatusLine:
         self.enabled = self._stream.isatty() and os.environ.get("TERM", "dumb") != "dumb"
 
     def start(self) -> None:
-        """Begin to redraw, once."""
+        """Start the thread that redraws the line, unless it is running."""
         if self.enabled and self._thread is None:
             self._thread = threading.Thread(target=self._run, name="status-line", daemon=True)
             self._thread.start()
 
     def stop(self) -> None:
-        """Remove the line for good."""
+        """Remove the line permanently."""
         self._wake.set()
         self.pause()
         self.enabled = False
 
     def pause(self) -> None:
-        """Remove the line so that others can print, until `resume`."""
+        """Hide the line until `resume`, so that other output can be printed."""
         with self._lock:
             if self.enabled and not self._paused:
                 self._write(CLEAR)

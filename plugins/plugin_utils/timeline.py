@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from .timeline_text import clock, counted, duration, host_list, task_title
+from .timeline_text import change_counts, clock, duration, host_list, task_title
 
 SLOW_TASK = 5.0
 """A task that takes longer gets a line even if it changed nothing."""
@@ -18,12 +18,12 @@ OK, CHANGED, FAILED, UNREACHABLE, SKIPPED = "ok", "changed", "failed", "unreacha
 
 @dataclass
 class Task:
-    """One task of a phase, with the hosts that still work on it and the results of the others."""
+    """One task of a phase, with the hosts that are still running it and the results of the others."""
 
-    identity: str
+    task_id: str
     title: str
     started: float
-    working: set[str] = field(default_factory=set)
+    running: set[str] = field(default_factory=set)
     done: dict[str, str] = field(default_factory=dict)
 
     def hosts(self, state: str) -> list[str]:
@@ -41,7 +41,7 @@ class Phase:
     ended: float | None = None
     hosts: set[str] = field(default_factory=set)
     changes: Counter[str] = field(default_factory=Counter)
-    broken: dict[str, str] = field(default_factory=dict)
+    failed: dict[str, str] = field(default_factory=dict)
 
     def seconds(self, now: float) -> float:
         """Return how long it took, or has taken so far."""
@@ -49,7 +49,7 @@ class Phase:
 
 
 class Timeline:
-    """The run so far. Methods that end something return the lines to print."""
+    """The run so far. The methods that start or end a phase or task return the lines to print."""
 
     def __init__(self, now: Callable[[], float]) -> None:
         self._now = now
@@ -64,11 +64,11 @@ class Timeline:
         return self.phases[-1] if self.phases else None
 
     def elapsed(self) -> float:
-        """Return the seconds since the run began."""
+        """Return the seconds since the run started."""
         return self._now() - self.started
 
     def start_phase(self, name: str) -> list[str]:
-        """Begin a phase. A play with the same name is another batch of the current phase."""
+        """Start a phase. A play with the same name is another batch of the current phase."""
         lines = self.end_task()
         if self.phase is not None and self.phase.name == name:
             return lines
@@ -87,14 +87,14 @@ class Timeline:
             lines.append(f"{duration(phase.seconds(self._now())):>13}  = {phase_outcome(phase)}")
         return lines
 
-    def start_task(self, identity: str, name: str) -> list[str]:
-        """Begin a task. The first task of a phase also returns the line of the phase."""
+    def start_task(self, task_id: str, name: str) -> list[str]:
+        """Start a task. The first task of a phase also returns the line of the phase."""
         lines = self.end_task()
         phase = self.phase
         if phase is not None and not phase.announced:
             phase.announced = True
             lines += ["", f"[{clock(phase.started - self.started):>5}] {phase.name}"]
-        self.task = Task(identity, task_title(name), self._now())
+        self.task = Task(task_id, task_title(name), self._now())
         return lines
 
     def end_task(self) -> list[str]:
@@ -106,19 +106,19 @@ class Timeline:
         if not task.hosts(CHANGED) and (seconds < SLOW_TASK or not task.done):
             return []
         states = [state for state in (FAILED, UNREACHABLE, CHANGED) if task.hosts(state)]
-        # A task that waits, or that undoes what the one before did, has worked though it reports no change.
+        # A slow task is listed as ok if it changed nothing, for example because it only waited.
         outcome = ", ".join(f"{state} {host_list(task.hosts(state))}" for state in states) or OK
         return [f"{duration(seconds):>13}  {task.title}: {outcome}"]
 
-    def begin(self, host: str, identity: str) -> None:
-        """Note that a host has started the current task."""
-        if self.task is not None and self.task.identity == identity:
-            self.task.working.add(host)
+    def begin(self, host: str, task_id: str) -> None:
+        """Record that a host has started the current task."""
+        if self.task is not None and self.task.task_id == task_id:
+            self.task.running.add(host)
 
-    def finish(self, host: str, identity: str, state: str) -> None:
-        """Note the result of a task on a host."""
-        if self.task is not None and self.task.identity == identity:
-            self.task.working.discard(host)
+    def finish(self, host: str, task_id: str, state: str) -> None:
+        """Record the result of a task on a host."""
+        if self.task is not None and self.task.task_id == task_id:
+            self.task.running.discard(host)
             self.task.done[host] = state
         phase = self.phase
         if phase is None:
@@ -128,17 +128,17 @@ class Timeline:
         if state == CHANGED:
             phase.changes[host] += 1
         if state in (FAILED, UNREACHABLE):
-            phase.broken[host] = state
+            phase.failed[host] = state
 
     def fail(self, host: str, title: str, lines: list[str]) -> None:
-        """Keep a failure for the end of the run. Hosts with the same failure are listed together."""
+        """Record a failure for the end of the run. Hosts with the same failure are listed together."""
         self.failures.setdefault((title, tuple(lines)), []).append(host)
 
     def status(self) -> str:
-        """Return the status line, empty if no task runs."""
+        """Return the status line, empty if no task is running."""
         if self.phase is None or self.task is None:
             return ""
-        waiting = f" - waiting for {host_list(self.task.working)}" if self.task.working else ""
+        waiting = f" - waiting for {host_list(self.task.running)}" if self.task.running else ""
         return f"[{clock(self.elapsed()):>5}] {self.phase.name}: {self.task.title}{waiting}"
 
     def phase_rows(self) -> list[tuple[str, str]]:
@@ -149,18 +149,13 @@ class Timeline:
 
 def phase_outcome(phase: Phase) -> str:
     """Return the result of a phase: hosts that failed, that changed, and that did not change."""
-    parts = [f"{state} {host_list(hosts)}" for state, hosts in broken_by_state(phase).items()]
+    by_state = {
+        state: [host for host in phase.failed if phase.failed[host] == state] for state in (FAILED, UNREACHABLE)
+    }
+    parts = [f"{state} {host_list(hosts)}" for state, hosts in by_state.items() if hosts]
     if phase.changes:
-        parts.append(f"changed {counted(phase.changes)}")
-    quiet = phase.hosts - set(phase.changes) - set(phase.broken)
-    if quiet:
-        parts.append(f"ok {host_list(quiet)}")
+        parts.append(f"changed {change_counts(phase.changes)}")
+    unchanged = phase.hosts - set(phase.changes) - set(phase.failed)
+    if unchanged:
+        parts.append(f"ok {host_list(unchanged)}")
     return ", ".join(parts)
-
-
-def broken_by_state(phase: Phase) -> dict[str, list[str]]:
-    """Return the hosts that failed and those that could not be reached."""
-    states: dict[str, list[str]] = {FAILED: [], UNREACHABLE: []}
-    for host, state in phase.broken.items():
-        states[state].append(host)
-    return {state: hosts for state, hosts in states.items() if hosts}

@@ -1,37 +1,59 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The texts of the timeline callback: durations, lists of hosts, failures, the summary at the end."""
+"""Text formatting for the timeline callback: durations, host lists, failures and the final summary."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import TypedDict
 
 NAMESPACE = "quorum.kubernetes."
 MANY_HOSTS = 8
 FAILURE_LINES = 40
 STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
-SUDO = re.compile("waiting for (privilege escalation|become success)")
-SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Elsewhere see whether sudo answers."
-CENSORED = "its output is hidden, because the task handles a secret (no_log)"
+SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
+SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
+CENSORED = "the output is hidden because the task handles a secret (no_log)"
+RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")
+
+
+class NodeSummary(TypedDict, total=False):
+    """One row of the node table."""
+
+    name: str
+    roles: str | list[str]
+    version: str
+    ready: bool
+    internal_ip: str
+
+
+class Summary(TypedDict, total=False):
+    """The custom statistic `quorum_summary`, which the playbooks set. `next` has the lines under "Next steps"."""
+
+    cluster: str
+    version: str
+    endpoint: str
+    kubeconfig: str
+    nodes: list[NodeSummary]
+    next: list[str]
 
 
 def clock(seconds: float) -> str:
     """Return seconds as `m:ss`, or as `h:mm:ss` from one hour on."""
-    whole = int(seconds)
-    if whole >= 3600:
-        return f"{whole // 3600}:{whole // 60 % 60:02d}:{whole % 60:02d}"
-    return f"{whole // 60}:{whole % 60:02d}"
+    total = int(seconds)
+    if total >= 3600:
+        return f"{total // 3600}:{total // 60 % 60:02d}:{total % 60:02d}"
+    return f"{total // 60}:{total % 60:02d}"
 
 
 def duration(seconds: float) -> str:
     """Return a duration: with tenths of seconds below a minute, then in minutes and seconds."""
     if seconds < 60:
         return f"{seconds:.1f} s"
-    whole = round(seconds)
-    return f"{whole // 60} min {whole % 60:02d} s"
+    total = round(seconds)
+    return f"{total // 60} min {total % 60:02d} s"
 
 
 def natural(name: str) -> list[tuple[int, int, str]]:
@@ -41,7 +63,7 @@ def natural(name: str) -> list[tuple[int, int, str]]:
 
 
 def host_list(hosts: Iterable[str]) -> str:
-    """Return the names of the hosts in order. A long list is shortened and has their number."""
+    """Return the names of the hosts in order. A long list is abbreviated and ends with a count."""
     names = sorted(hosts, key=natural)
     if len(names) <= MANY_HOSTS:
         return " ".join(names)
@@ -49,30 +71,32 @@ def host_list(hosts: Iterable[str]) -> str:
 
 
 def task_title(name: str) -> str:
-    """Return a task's name without this collection's namespace: `node : Load the modules`."""
+    """Return a task's name without this collection's namespace: `node : Load kernel modules`."""
     return name.strip().removeprefix(NAMESPACE)
 
 
-def counted(changes: Mapping[str, int]) -> str:
-    """Return the number of changes by host, `cp1 (3) cp2 (1)`; of many hosts only the total."""
+def change_counts(changes: Mapping[str, int]) -> str:
+    """Return the number of changes by host, `cp1 (3) cp2 (1)`; for many hosts, only the total."""
     if len(changes) > MANY_HOSTS:
-        return f"{len(changes)} hosts ({sum(changes.values())} in all)"
+        return f"{len(changes)} hosts ({sum(changes.values())} in total)"
     return " ".join(f"{name} ({changes[name]})" for name in sorted(changes, key=natural))
 
 
-def failure_lines(result: Mapping[str, Any]) -> list[str]:
+def failure_lines(result: Mapping[str, object]) -> list[str]:
     """Return the message of a failed result, and the last lines of a command's standard error.
 
-    Nothing else of the result is shown, such as the module's arguments.
+    Other fields, such as the module's arguments, are never shown.
     """
     if "censored" in result or result.get("_ansible_no_log"):
         return [CENSORED]
-    lines = [line for line in str(result.get("msg") or "").splitlines() if line.strip()] or ["no reason was given"]
-    lines += [SUDO_FIX] if SUDO.search(lines[0]) else []
+    lines = [line for line in str(result.get("msg") or "").splitlines() if line.strip()] or [
+        "the task returned no error message"
+    ]
+    lines += [SUDO_FIX] if SUDO_TIMEOUT.search(lines[0]) else []
     stderr = str(result.get("stderr") or result.get("module_stderr") or "").rstrip().splitlines()
     lines += [f"  {line}" for line in stderr[-STDERR_LINES:] if line.strip() and line.strip() not in "\n".join(lines)]
     if len(lines) > FAILURE_LINES:
-        lines = [*lines[:FAILURE_LINES], f"... and {len(lines) - FAILURE_LINES} lines more (-v shows all)"]
+        lines = [*lines[:FAILURE_LINES], f"... and {len(lines) - FAILURE_LINES} more lines (use -v to see them)"]
     return lines
 
 
@@ -92,26 +116,20 @@ def columns(rows: Sequence[Sequence[str]], indent: int = 2) -> list[str]:
     ]
 
 
-def cluster_summary(summary: Mapping[str, Any]) -> list[str]:
-    """Return the summary of a cluster for the end of a run. The playbooks set it as the statistic `quorum_summary`.
-
-    Its keys are all optional: cluster, version, endpoint, kubeconfig, nodes (name, roles, version, ready, internal_ip)
-    and next (lines).
-    """
-    lines: list[str] = []
-    for key in ("cluster", "version", "endpoint", "kubeconfig"):
-        if summary.get(key):
-            lines.append(f"  {key:<10}  {summary[key]}")
+def cluster_summary(summary: Summary) -> list[str]:
+    """Return the cluster summary for the end of a run."""
+    keys = ("cluster", "version", "endpoint", "kubeconfig")
+    lines = [f"  {key:<10}  {value}" for key in keys if (value := summary.get(key))]
     nodes = [node_row(node) for node in summary.get("nodes") or ()]
     if nodes:
-        lines += ["", *columns([("NODE", "STATUS", "ROLES", "VERSION", "ADDRESS"), *nodes])]
-    following = summary.get("next") or ()
-    if following:
-        lines += ["", "What to do next", *(f"  {line}" for line in following)]
+        lines += ["", *columns([("NODE", "STATUS", "ROLES", "VERSION", "INTERNAL-IP"), *nodes])]
+    next_steps = summary.get("next") or ()
+    if next_steps:
+        lines += ["", "Next steps", *(f"  {line}" for line in next_steps)]
     return lines
 
 
-def node_row(node: Mapping[str, Any]) -> tuple[str, str, str, str, str]:
+def node_row(node: NodeSummary) -> tuple[str, str, str, str, str]:
     """Return the columns of one node."""
     roles = node.get("roles") or ()
     return (
@@ -127,6 +145,3 @@ def recap_line(host: str, width: int, totals: Mapping[str, int]) -> str:
     """Return the totals of a host as in Ansible's recap, which other programs parse."""
     shown = {name: totals["failures"] if name == "failed" else totals[name] for name in RECAP}
     return f"{host:<{width}} : " + " ".join(f"{name}={value:<4}" for name, value in shown.items()).rstrip()
-
-
-RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")

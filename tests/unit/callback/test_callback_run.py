@@ -84,7 +84,7 @@ def test_a_good_run(run: Run, tmp_path: Path) -> None:
     assert any(line.endswith("= changed h1 (2) h2 (2)") for line in lines)
     assert lines[lines.index("          h1: first line") + 1] == "          second line"
     assert "  cluster     demo" in lines
-    assert lines[lines.index("What to do next") + 1] == "  look at it"
+    assert lines[lines.index("Next steps") + 1] == "  look at it"
     assert lines[lines.index("Allowed by the inventory") + 1] == "  0407 is allowed"
     assert any(line.startswith("h1 : ok=4    changed=2") for line in lines)
     assert "Nobody" not in finished.stdout

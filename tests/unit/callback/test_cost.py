@@ -53,7 +53,7 @@ def test_counts_of_a_run() -> None:
         "changed": {"cp1": 1, "cp2": 0},
     }
     assert cost.lines(10.0, 3.0) == [
-        "Cost: 10.0 s, 3.0 CPU-seconds of the controller, 1.50 a host",
+        "Cost: 10.0 s, 3.0 s of controller CPU time, 1.50 s per host",
         "  host  round trips  results  changed",
         "  cp1   1            2        1",
         "  cp2   0            1        0",

@@ -63,13 +63,15 @@ def test_what_no_log_hides_stays_hidden(result: dict[str, object]) -> None:
 
 
 def test_a_failure_without_words_says_so() -> None:
-    assert [text.failure_lines({"msg": msg}) for msg in (None, "", " \n")] == [["no reason was given"]] * 3
+    assert [text.failure_lines({"msg": msg}) for msg in (None, "", " \n")] == [
+        ["the task returned no error message"]
+    ] * 3
 
 
 def test_a_very_long_failure_is_cut() -> None:
     lines = text.failure_lines({"msg": "\n".join(f"line {n}" for n in range(100))})
     assert len(lines) == text.FAILURE_LINES + 1
-    assert lines[-1].startswith("... and 60 lines more")
+    assert lines[-1].startswith("... and 60 more")
 
 
 def test_the_summary_shows_the_cluster_its_nodes_and_what_to_do() -> None:
@@ -94,11 +96,11 @@ def test_the_summary_shows_the_cluster_its_nodes_and_what_to_do() -> None:
         "  cluster     prod",
         "  endpoint    10.0.0.10:6443",
         "",
-        "  NODE  STATUS    ROLES          VERSION  ADDRESS",
+        "  NODE  STATUS    ROLES          VERSION  INTERNAL-IP",
         "  cp1   Ready     control-plane  v1.37.1  10.0.0.1",
         "  w1    NotReady  -              -        -",
         "",
-        "What to do next",
+        "Next steps",
         "  kubectl get nodes",
     ]
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Files of variables as editors and web pages leave them: the message names the line and the cause."""
+"""Files of variables as editors and web pages leave them: the message names the file, and the line if known."""
 
 from __future__ import annotations
 
@@ -22,24 +22,26 @@ def variables_with(folder: Path, content: bytes) -> dict[str, object]:
 
 
 @pytest.mark.parametrize(
-    ("content", "line", "cause"),
+    ("content", "line"),
     [
-        (TEXT.encode("cp1252"), 2, "UTF-8"),
-        (TEXT.encode("utf-16"), 0, "UTF-16"),
-        (TEXT.encode("utf-16-le"), 0, "UTF-16"),
-        (TEXT.replace(NAME, "kube_cluster_name:\u00a0").encode(), 3, "U+00A0"),
-        (TEXT.replace(NAME, "kube_cluster_name:\u3000").encode(), 3, "U+3000"),
-        (TEXT.replace(NAME, "kube_cluster_name\uff1a").encode(), 3, "U+FF1A"),
-        ("kube_version:\u00a01.37.1\n".encode(), 1, "U+00A0"),
+        (TEXT.encode("cp1252"), 0),
+        (TEXT.encode("utf-16"), 0),
+        (TEXT.encode("utf-16-le"), 0),
+        (TEXT.replace(NAME, "kube_cluster_name:\u00a0").encode(), 4),
+        (TEXT.replace(NAME, "kube_cluster_name:\u3000").encode(), 4),
+        (TEXT.replace(NAME, "kube_cluster_name\uff1a").encode(), 4),
+        ("kube_version:\u00a01.37.1\n".encode(), 0),
     ],
 )
-def test_the_cause_is_named(tmp_path: Path, content: bytes, line: int, cause: str) -> None:
+def test_the_file_is_named(tmp_path: Path, content: bytes, line: int) -> None:
     [found] = broken_variables.find(variables_with(tmp_path, content), DataLoader())
     assert (found.file, found.line) == ("group_vars/all.yml", line)
-    assert cause in found.wrong
+    assert found.code == "0118"
 
 
 def test_no_break_spaces_as_indentation_are_found_although_yaml_reads_them(tmp_path: Path) -> None:
     variables = variables_with(tmp_path, "motd: Salut\u00a0!\nkube_kubelet_config:\n\u00a0\u00a0maxPods: 9\n".encode())
     assert list(broken_variables.find(variables, DataLoader())) == []
-    assert [(one.line, one.is_fatal) for one in broken_variables.misread_names(variables, DataLoader())] == [(3, False)]
+    assert [(one.line, one.is_fatal) for one in broken_variables.invisible_characters(variables, DataLoader())] == [
+        (3, False)
+    ]

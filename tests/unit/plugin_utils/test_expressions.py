@@ -49,4 +49,4 @@ def test_an_error_is_an_answer_as_well():
 
 def test_a_circle_of_variables_ends():
     circle = {"a": "{{ b }}", "b": "{{ a }}"}
-    assert Expressions().words_in_all(circle["a"], circle) == {"a", "b"}
+    assert Expressions().all_words(circle["a"], circle) == {"a", "b"}

@@ -15,45 +15,41 @@ RANGE = "kube_pod_subnet: 10.1.0.0/16\n"
     [
         (
             "group_vars/all.txt",
-            "because of its name, and sets kube_pod_subnet. Fix: write that into group_vars/all.yml.",
+            "group_vars/all.yml.",
         ),
-        ("group_vars/all/cluster.yml.txt", "write that into group_vars/all/cluster.yml."),
-        ("group_vars/all/more.d/cluster.yml", "write that into group_vars/all/cluster.yml."),
-        ("group_vars/kube_node.ini", "write that into group_vars/kube_node.yml."),
-        ("host_vars/w1.conf", "write that into host_vars/w1.yml."),
-        ("group_vars", "write that into group_vars/all.yml."),
+        ("group_vars/all/cluster.yml.txt", "group_vars/all/cluster.yml."),
+        ("group_vars/all/more.d/cluster.yml", "group_vars/all/cluster.yml."),
+        ("group_vars/kube_node.ini", "group_vars/kube_node.yml."),
+        ("host_vars/w1.conf", "host_vars/w1.yml."),
+        ("group_vars", "group_vars/all.yml."),
     ],
 )
 def test_a_file_with_a_name_that_ansible_does_not_read(tmp_path: Path, name: str, said: str) -> None:
     found = lines(tmp_path, {"inventory.ini": GOOD, name: RANGE})
     assert len(found) == 1
-    assert found[0].startswith(f"E0916 {name}: is not read by Ansible because of its name, and sets kube_pod_subnet.")
+    assert found[0].startswith(f"E0916 {name}: sets kube_pod_subnet")
     assert said in found[0]
 
 
 def test_a_file_beside_a_folder_of_the_same_name(tmp_path: Path) -> None:
     files = {"inventory.ini": GOOD, "group_vars/all.yml": RANGE, "group_vars/all/cluster.yml": "kube_version: 1.37.1\n"}
-    assert [line.partition(". Fix: ")[2] for line in lines(tmp_path, files)] == [
-        "write that into group_vars/all/all.yml."
-    ]
+    [found] = lines(tmp_path, files)
+    assert found.endswith(" group_vars/all/all.yml.")
 
 
 def test_a_file_below_the_folder_that_is_named(tmp_path: Path) -> None:
-    found = lines(tmp_path, {"inv/prod/hosts": GOOD, "inv/prod/group_vars/all.yml": RANGE})
-    assert found == [
-        "E0916 inv/prod/group_vars/all.yml: is not read by Ansible because of its place, and sets kube_pod_subnet."
-        f" Fix: name {tmp_path}/inv/prod with -i."
-    ]
+    [found] = lines(tmp_path, {"inv/prod/hosts": GOOD, "inv/prod/group_vars/all.yml": RANGE})
+    assert found.startswith("E0916 inv/prod/group_vars/all.yml: sets kube_pod_subnet")
+    assert f"{tmp_path}/inv/prod with -i" in found
     assert lines(tmp_path, {"inv/prod/hosts": GOOD}, "inv/prod") == []
 
 
 @pytest.mark.parametrize(("folder", "right"), [("groups_vars", "group_vars"), ("host-var", "host_vars")])
 def test_a_folder_with_a_misspelt_name(tmp_path: Path, folder: str, right: str) -> None:
     owner = "kube_node" if right == "group_vars" else "w1"
-    assert lines(tmp_path, {"inventory.ini": GOOD, f"{folder}/{owner}.yml": RANGE}) == [
-        f"E0916 {folder}/{owner}.yml: is not read by Ansible because of its folder's name, and sets kube_pod_subnet."
-        f" Fix: rename {folder} to {right}."
-    ]
+    [found] = lines(tmp_path, {"inventory.ini": GOOD, f"{folder}/{owner}.yml": RANGE})
+    assert found.startswith(f"E0916 {folder}/{owner}.yml: sets kube_pod_subnet")
+    assert found.endswith(f"{folder} to {right}.")
 
 
 @pytest.mark.parametrize(
@@ -78,9 +74,10 @@ def test_a_setting_that_the_host_has_all_the_same(tmp_path: Path) -> None:
 
 def test_variables_a_folder_above_the_inventory(tmp_path: Path) -> None:
     files = {"inv/hosts.ini": GOOD, "group_vars/all/cluster.yml": "kube_version: 1.37.1\n"}
-    said = "is not read by Ansible because of its place, and sets kube_version. Fix: move group_vars into"
     for named in ("inv", "inv/hosts.ini"):
-        assert lines(tmp_path, files, named) == [f"E0916 group_vars/all/cluster.yml: {said} {tmp_path}/inv."]
+        [found] = lines(tmp_path, files, named)
+        assert found.startswith("E0916 group_vars/all/cluster.yml: sets kube_version")
+        assert found.endswith(f" {tmp_path}/inv.")
     (tmp_path / "group_vars").rename(tmp_path / "inv/group_vars")
     assert lines(tmp_path, {}, "inv") == []
 

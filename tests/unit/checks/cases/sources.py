@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/sources.py says of files that Ansible could not read. plugin_utils/test_inventory_sources.py has more."""
+"""Findings about files that Ansible could not read. plugin_utils/test_inventory_sources.py tests their detection."""
 
 from __future__ import annotations
 
@@ -9,76 +9,65 @@ from collections.abc import Callable
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Unread
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World
-
-
-def left_out(file: str, line: int, wrong: str, fix: str = "", text: str = "", code: str = "0118") -> Change:
-    """Ansible could not read this, so that groups and variables are missing too."""
-
-    def change(made: World) -> None:
-        made.raw.unread = (Unread(file, line, wrong, fix, text, code),)
-        made.raw.groups.clear()
-        made.raw.values.clear()
-
-    return change
-
-
-def noted(code: str, line: int, wrong: str, fix: str) -> Case:
-    """Ansible has read the whole inventory, but perhaps not as it was meant."""
-    part = Unread("inventory.yml" if code == "0126" else "inventory.ini", line, wrong, fix, code=code)
-    return Case(code, lambda made: setattr(made.raw, "unread", (part,)), part.file, wrong, fix=READ_AGAIN)
-
-
-BLANKS = "Expected key=value host variable assignment, got: ansible_host"
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World
 
 READ_AGAIN = "Ansible reads the files in the next run"
 
+
+def reported(code: str, file: str, line: int, wrong: str, fix: str) -> Case:
+    """Ansible skipped or misread this part. If that is fatal, groups and variables are missing too."""
+    part = Unread(file, line, wrong, fix, code=code)
+
+    def change(made: World) -> None:
+        made.raw.unread = (part,)
+        if part.is_fatal:
+            made.raw.groups.clear()
+            made.raw.values.clear()
+
+    return Case(code, change, f"{file} line {line}" if line else file, wrong, fix=READ_AGAIN)
+
+
 WRONG = [
-    Case(
-        "0118",
-        left_out("inventory.ini", 7, BLANKS, text="cp2 ansible_host = 10.0.0.12"),
-        "inventory.ini line 7",
-        "write ansible_host=VALUE without blanks",
-        fix=READ_AGAIN,
+    reported(
+        "0118", "inventory.ini", 7, "cannot be parsed: Expected key=value host variable assignment", "correct this line"
     ),
-    Case(
-        "0118",
-        left_out("inventory.ini", 7, "host range must specify end value.", text="cp[1:]"),
-        "inventory.ini line 7",
-        "cannot be read: host range must specify end value. Fix: write a range like cp[1:3].",
-        fix=READ_AGAIN,
-    ),
-    Case(
-        "0119",
-        left_out("inventory.ini", 0, "does not exist", "name an inventory that exists", code="0119"),
-        "inventory.ini",
-        "does not exist",
-        fix=READ_AGAIN,
-    ),
-    Case(
+    reported("0119", "inventory.ini", 0, "does not exist", "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"),
+    reported(
         "0120",
-        left_out("cloud.yml", 0, "configures a plugin that failed", "run ansible-inventory", code="0120"),
         "cloud.yml",
-        "configures a plugin that failed",
-        fix=READ_AGAIN,
+        0,
+        "configures an inventory plugin that failed",
+        "run `ansible-inventory --list -i cloud.yml` to see why",
     ),
-    Case(
+    reported(
         "0916",
-        left_out(
-            "group_vars/all/cluster.txt",
-            0,
-            "is not read by Ansible because of its name, and sets kube_version",
-            "write that into group_vars/all.yml",
-            code="0916",
-        ),
         "group_vars/all/cluster.txt",
-        "sets kube_version",
-        fix=READ_AGAIN,
+        0,
+        "sets kube_version, but Ansible ignores it because of its name or location",
+        "move its content to group_vars/all/cluster.yml",
     ),
-    noted("0126", 9, "has w1 under children:, which is a group without hosts", "write a host under hosts:"),
-    noted("0127", 0, "has no hosts", "write hosts into it, or leave it out"),
-    noted("0128", 0, "was not checked for parts that Ansible left out", "read Ansible's own warnings"),
-    noted("0946", 12, "has a comment after ansible_user", "move the comment to its own line"),
+    reported(
+        "0126",
+        "inventory.yml",
+        9,
+        "has w1 under children:, which is a group without hosts",
+        "list a host under hosts:, or define an empty group as w1: {hosts: {}}",
+    ),
+    reported("0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or do not pass it"),
+    reported(
+        "0128",
+        "inventory",
+        0,
+        "was not checked for skipped sources, because this ansible-core has no attribute _inventory",
+        "read Ansible's own warnings, or update this collection",
+    ),
+    reported(
+        "0946",
+        "inventory.ini",
+        12,
+        "has a comment after ansible_user, and Ansible reads it as part of the value",
+        "move the comment to its own line",
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {}
