@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the rules share: findings about variables, duplicates, and the form of names and URLs."""
+"""Helpers shared by the rules: findings about variables, duplicate detection, and the syntax of names and URLs."""
 
 from __future__ import annotations
 
@@ -18,12 +18,11 @@ Value = TypeVar("Value", bound=Hashable)
 
 _LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 _URL = re.compile(r"(https?)://([^/\s@]+@)?(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(:[0-9]+)?(/(\S*[^\s,;'\"])?)?")
-_UNIX = "unix://"
 
 
 @dataclass(frozen=True)
 class Rule(Generic[Subject]):
-    """A check, and the code that names it if the check itself fails."""
+    """A check, and the code that identifies it if it raises an exception."""
 
     code: str
     check: Callable[[Subject], Iterable[Finding]]
@@ -42,7 +41,7 @@ def about(
 
 
 def duplicates(values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, Value]]:
-    """Each host with a value that an earlier host has too: host, earlier host, value. Empty values do not count."""
+    """Yield (host, earlier host, value) for each value that an earlier host also has. Empty values are ignored."""
     first: dict[Value, str] = {}
     for host, value in values:
         if value and first.setdefault(value, host) != host:
@@ -50,12 +49,12 @@ def duplicates(values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, 
 
 
 def is_dns_name(text: str) -> bool:
-    """Whether the text is a DNS name (RFC 1123) in lower case, without a dot at the end."""
+    """Whether the text is a lowercase DNS name (RFC 1123) without a trailing dot."""
     return 0 < len(text) <= 253 and all(_LABEL.fullmatch(label) for label in text.split("."))
 
 
 def is_host(text: str) -> bool:
-    """Whether the text is an address, or a DNS name in lower case that is none that was misspelt."""
+    """Whether the text is an IP address, or a lowercase DNS name that does not look like a mistyped IP address."""
     return parse_address(text) is not None or (is_dns_name(text) and not re.fullmatch(r"[0-9.]+", text))
 
 
@@ -65,7 +64,7 @@ def is_url(text: str) -> bool:
 
 
 def has_password(text: str) -> bool:
-    """Whether a URL carries user information with a password."""
+    """Whether a URL contains a password."""
     match = _URL.fullmatch(text)
     return bool(match and match[2] and ":" in match[2])
 
@@ -86,6 +85,6 @@ def flags(value: object) -> Iterator[tuple[str, str]]:
 
 
 def socket_path(url: str) -> str:
-    """The path in a socket's URL. /var/run, which kubeadm's default has, becomes /run."""
-    path = url[len(_UNIX) :] if url.startswith(_UNIX) else url
-    return path[len("/var") :] if path.startswith("/var/run/") else path
+    """The path in a socket URL, with /var/run (used by kubeadm's default) normalised to /run."""
+    path = url.removeprefix("unix://")
+    return path.removeprefix("/var") if path.startswith("/var/run/") else path

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Pod network, container runtime, images, and the configuration of components."""
+"""Checks the settings for the pod network, kube-proxy, the kubelet, images, repositories and HTTP proxies."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
 _REPOSITORY = re.compile(_REGISTRY + r"(/[a-z0-9]+([._-]+[a-z0-9]+)*)*")
 _IMAGE = re.compile(_REPOSITORY.pattern + r"(:[A-Za-z0-9_{][A-Za-z0-9_.{}-]{0,127})?(@sha256:[0-9a-f]{64})?")
 _IMAGES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
-_AROUND = " ,.'\""
-_MTU_LARGEST = 65535
-_MTU_SMALLEST = {4: 576, 6: 1280}  # RFC 791, RFC 8200
+_STRAY_CHARACTERS = " ,.'\""
+_MAX_MTU = 65535
+_MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
 
-# The defaults in seconds, and the largest jitter of a retry. A component does not start if its three times contradict
+# The defaults in seconds, and the largest jitter of a retry. A component does not start if these durations contradict
 # each other (client-go, tools/leaderelection/leaderelection.go).
 _LEADER_ELECTION_DEFAULTS = {"leaseDuration": 15.0, "renewDeadline": 10.0, "retryPeriod": 2.0}
 _RETRY_JITTER = 1.2
 
-_WITHOUT_PROXY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # all, or a name
+_NO_PROXY_ENTRY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # everything, or a domain
 
 _URLS = (
     "kube_package_repository",
@@ -49,32 +49,34 @@ def pod_network(inventory: Inventory) -> Iterator[Finding]:
     plugin = inventory.text("kube_network_plugin")
     manifests = inventory.strings("kube_network_manifests")
     if plugin == "manifests" and not manifests:
-        fix = "name your manifest files, or use another kube_network_plugin"
+        fix = "list your manifest files, or choose another kube_network_plugin"
         wrong = "is empty, but kube_network_plugin is manifests"
         yield about(inventory, "0801", "kube_network_manifests", wrong, fix, seen="")
     if manifests and plugin != "manifests":
         fix = "set kube_network_plugin to manifests, or remove them"
-        yield about(inventory, "0802", "kube_network_manifests", f"is not used by kube_network_plugin {plugin}", fix)
+        yield about(
+            inventory, "0802", "kube_network_manifests", f"is ignored because kube_network_plugin is {plugin}", fix
+        )
     if nested(inventory.mapping(_CONFIGURATION), "proxy", "disabled") is True and plugin in ("flannel", "calico"):
-        wrong = f"needs a pod network that replaces kube-proxy, and {plugin} cannot"
-        fix = "leave kube-proxy on, or set kube_network_plugin to cilium"
+        wrong = f"requires a CNI plugin that replaces kube-proxy, which {plugin} does not"
+        fix = "keep kube-proxy enabled, or set kube_network_plugin to cilium"
         yield about(inventory, "0803", _CONFIGURATION, wrong, fix, seen="proxy disabled")
 
 
 def mtu(inventory: Inventory) -> Iterator[Finding]:
-    """The MTU is 0, or possible for the address families of the pods."""
+    """The MTU is 0, or within the limits for the IP families of the pod CIDRs."""
     size = inventory.number("kube_network_mtu")
-    smallest = max((_MTU_SMALLEST[network.version] for network in inventory.pod_networks()), default=_MTU_SMALLEST[4])
-    if size and not smallest <= size <= _MTU_LARGEST:
-        wrong = f"must be 0 or {smallest}-{_MTU_LARGEST}"
-        yield about(inventory, "0804", "kube_network_mtu", wrong, "write 0 to let the network plugin find it")
+    smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
+    if size and not smallest <= size <= _MAX_MTU:
+        wrong = f"must be 0 or {smallest}-{_MAX_MTU}"
+        yield about(inventory, "0804", "kube_network_mtu", wrong, "write 0 to let the CNI plugin detect the MTU")
 
 
-def proxy(inventory: Inventory) -> Iterator[Finding]:
+def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
     """kube-proxy's mode is set once, and is not deprecated (ipvs: KEP-5495)."""
     mode = inventory.text("kube_proxy_mode")
     if mode == "ipvs":
-        wrong = "is deprecated since Kubernetes 1.35 and off by default from 1.40"
+        wrong = "is deprecated since Kubernetes 1.35 and disabled by default from 1.40"
         yield about(inventory, "0807", "kube_proxy_mode", wrong, "use nftables or iptables")
     configured = inventory.mapping("kube_proxy_config")
     for key, variable in (("mode", "kube_proxy_mode"), ("clusterCIDR", "kube_pod_subnet")):
@@ -90,8 +92,8 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
     configured = inventory.mapping("kube_kubelet_config")
     driver = configured.get("cgroupDriver", "systemd")
     if driver != "systemd":
-        wrong = "differs from containerd's systemd"
-        fix = "leave cgroupDriver out: both use systemd"
+        wrong = "differs from containerd's cgroup driver, systemd"
+        fix = "leave cgroupDriver out, so that both use systemd"
         yield about(inventory, "0808", "kube_kubelet_config", wrong, fix, seen=f"cgroupDriver {show(driver)}")
     domain = configured.get("clusterDomain")
     if domain is not None and domain != inventory.text("kube_dns_domain"):
@@ -100,24 +102,24 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "0827", "kube_kubelet_config", wrong, fix, seen=f"clusterDomain {show(domain)}")
     socket = configured.get("containerRuntimeEndpoint")
     if socket and socket_path(str(socket)) != socket_path(CRI_SOCKET):
-        wrong = f"is not containerd's, {CRI_SOCKET}, which this collection sets up"
+        wrong = f"differs from the containerd socket that this collection configures, {CRI_SOCKET}"
         fix = "leave containerRuntimeEndpoint out"
         seen = f"containerRuntimeEndpoint {show(socket)}"
         yield about(inventory, "0827", "kube_kubelet_config", wrong, fix, seen=seen)
 
 
 def images(inventory: Inventory) -> Iterator[Finding]:
-    """Image references are valid: no scheme, lower case, no slash at the end."""
+    """Image references are valid."""
     for name in ("kube_image_repository", *_IMAGES):
         text = inventory.text(name)
         form = _REPOSITORY if name == "kube_image_repository" else _IMAGE
         if (text or name == "kube_image_repository") and not form.fullmatch(text):
-            wrong = "is not an image reference: no scheme, lower case, no slash at the end"
-            yield about(inventory, "0811", name, wrong, f"write it like {show(_like(text))}")
+            wrong = "is not a valid image reference: it must be lowercase, without a scheme or trailing slash"
+            yield about(inventory, "0811", name, wrong, f"use a value such as {show(_suggested_image(text))}")
 
 
-def _like(text: str) -> str:
-    plain = re.sub(r"^[a-z]+://", "", text.lower().strip(_AROUND)).rstrip("/")
+def _suggested_image(text: str) -> str:
+    plain = re.sub(r"^[a-z]+://", "", text.lower().strip(_STRAY_CHARACTERS)).rstrip("/")
     return plain if _IMAGE.fullmatch(plain) else "registry.example.com/kubernetes"
 
 
@@ -127,15 +129,15 @@ def mirrors(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.holders(name):
         for registry, urls in inventory.mapping(name, host).items():
             for wrong, seen in _mirror_problems(registry, urls):
-                example = _mirrors_meant(registry, urls) or "{registry.k8s.io: [https://mirror.example.com]}"
-                fix = f"write it like {example}"
+                example = _suggested_mirrors(registry, urls) or "{registry.k8s.io: [https://mirror.example.com]}"
+                fix = f"use a value such as {example}"
                 yield about(inventory, "0825", name, wrong, fix, host=host, seen=show(seen))
 
 
-def _mirrors_meant(registry: str, urls: object) -> str:
+def _suggested_mirrors(registry: str, urls: object) -> str:
     key = meant(registry, _is_registry)
     listed = urls if isinstance(urls, list) else [urls]
-    found = [_url_meant(url, "https") if isinstance(url, str) else "" for url in listed]
+    found = [_suggested_url(url, "https") if isinstance(url, str) else "" for url in listed]
     return f"{{{key}: [{', '.join(found)}]}}" if key and found and all(found) else ""
 
 
@@ -150,35 +152,39 @@ def _mirror_problems(registry: str, urls: object) -> Iterator[tuple[str, object]
         yield "has no list of mirror URLs", registry
         return
     for url in urls:
-        if not isinstance(url, str):  # not shown: a dict may have credentials
-            yield f"has a {type_name(url)} in place of a URL", registry
+        if not isinstance(url, str):  # not shown: a dict may contain credentials
+            yield f"has a {type_name(url)} instead of a URL", registry
         elif not is_url(url):
             yield "is not an http or https URL", url
 
 
 def repositories(inventory: Inventory) -> Iterator[Finding]:
-    """Packages, keys and archives have http or https URLs. That of a file rarely ends with a slash."""
+    """Packages, keys and archives have http or https URLs. A file URL with a trailing slash is suspicious."""
     for name in _URLS:
-        is_folder = name.endswith("_repository")
+        is_directory = name.endswith("_repository")
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
             url = str(value.get("url", "") if isinstance(value, dict) else value)
-            if not is_url(url) or (url.endswith("/") and not is_folder):
+            if not is_url(url) or (url.endswith("/") and not is_directory):
                 default = default_of(name)
-                usual = str(default.get("url") if isinstance(default, dict) else default)
-                fix = f"write {_url_meant(url if is_folder else url.rstrip('/'), 'https') or usual}"
+                default_url = str(default.get("url") if isinstance(default, dict) else default)
+                fix = f"write {_suggested_url(url if is_directory else url.rstrip('/'), 'https') or default_url}"
                 code, wrong = "0826", "is not an http or https URL"
                 if is_url(url):
-                    code, wrong, fix = "0859", "ends with a slash", f"{fix} unless the server sends the file there"
+                    code, wrong, fix = (
+                        "0859",
+                        "ends with a slash",
+                        f"{fix} unless the file really is served at that URL",
+                    )
                 yield about(inventory, code, name, wrong, fix, host=host, seen=f"url {show(url)}")
 
 
-def _url_meant(text: str, scheme: str) -> str:
-    """The URL that a text without a scheme, or with something around it, was meant to be.
+def _suggested_url(text: str, scheme: str) -> str:
+    """The URL that was probably meant by a text without a scheme, or with stray characters around it.
 
-    It is "" if that is not clear, and if it could have a password.
+    Returns "" if that is unclear, or if the text could contain a password.
     """
-    found = re.search(r"(?:(https?)://)?([^\s/:]+\.[^\s/:]+(?:[:/]\S*)?)$", text.strip(_AROUND))
+    found = re.search(r"(?:(https?)://)?([^\s/:]+\.[^\s/:]+(?:[:/]\S*)?)$", text.strip(_STRAY_CHARACTERS))
     plain = f"{found[1] or scheme}://{found[2]}" if found and "@" not in text else ""
     return plain if is_url(plain) else ""
 
@@ -188,19 +194,21 @@ def proxies(inventory: Inventory) -> Iterator[Finding]:
     for name in ("kube_http_proxy", "kube_https_proxy"):
         for host in inventory.holders(name):
             if inventory.text(name, host) and not is_url(inventory.text(name, host)):
-                found = _url_meant(inventory.text(name, host), "http")
+                found = _suggested_url(inventory.text(name, host), "http")
                 fix = f"write {found or 'a URL such as http://proxy.example.com:3128'}"
                 yield about(inventory, "0849", name, "is not an http or https URL", fix, host=host)
 
 
-def without_proxy(inventory: Inventory) -> Iterator[Finding]:
-    """What is reached without the proxy is written as programs read it: there is no 10.0.* for them."""
+def no_proxy(inventory: Inventory) -> Iterator[Finding]:
+    """kube_no_proxy only has entries that NO_PROXY supports. Wildcards such as 10.0.* are not supported."""
     name = "kube_no_proxy"
     for host in inventory.holders(name):
         for part in split_list(inventory.text(name, host)):
-            if not (_WITHOUT_PROXY.fullmatch(part) or parse_networks(part) or is_host(part)):
-                fix = "write a name such as .example.com, an address, or a range such as 10.0.0.0/16"
-                yield about(inventory, "0944", name, "is no name, address or range", fix, host=host, seen=show(part))
+            if not (_NO_PROXY_ENTRY.fullmatch(part) or parse_networks(part) or is_host(part)):
+                fix = "write a domain such as .example.com, an IP address, or a CIDR such as 10.0.0.0/16"
+                yield about(
+                    inventory, "0944", name, "is not a domain, IP address or CIDR", fix, host=host, seen=show(part)
+                )
 
 
 def leader_election(inventory: Inventory) -> Iterator[Finding]:
@@ -210,11 +218,11 @@ def leader_election(inventory: Inventory) -> Iterator[Finding]:
     for key, value in inventory.mapping(name).items():
         duration = seconds(value)
         if key not in times:
-            wrong = "is not a time of the leader election" + did_you_mean(closest(key, times))
+            wrong = "is not a leader election setting" + did_you_mean(closest(key, times))
             yield about(inventory, "0833", name, wrong, f"use one of {', '.join(times)}", seen=show(key))
         elif not duration:
             wrong = "is not a duration"
-            yield about(inventory, "0833", name, wrong, "write seconds, such as 60s", seen=f"{key} {show(value)}")
+            yield about(inventory, "0833", name, wrong, "use a duration such as 60s", seen=f"{key} {show(value)}")
         else:
             times[key] = duration
     for longer, shorter, factor in (
@@ -222,8 +230,8 @@ def leader_election(inventory: Inventory) -> Iterator[Finding]:
         ("renewDeadline", "retryPeriod", _RETRY_JITTER),
     ):
         if times[longer] <= times[shorter] * factor:
-            wrong = f"is not longer than {shorter}{' and a fifth' if factor > 1 else ''} ({times[shorter]:g} s)"
-            fix = "the defaults 15s, 10s and 2s are in proportion: multiply all three"
+            wrong = f"is not longer than {f'{factor} times ' if factor > 1 else ''}{shorter} ({times[shorter]:g} s)"
+            fix = "scale all three defaults (15s, 10s and 2s) by the same factor"
             yield about(inventory, "0833", name, wrong, fix, seen=f"{longer} ({times[longer]:g} s)")
 
 
@@ -232,20 +240,20 @@ def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_ignore_preflight_errors"
     for host in inventory.nodes:
         if any(check.lower() == "all" for check in inventory.strings(name, host)):
-            wrong = "switches all of kubeadm's own checks off"
-            yield about(inventory, "0829", name, wrong, "name the checks that do not apply, such as Mem", host=host)
+            wrong = "disables all of kubeadm's preflight checks"
+            yield about(inventory, "0829", name, wrong, "list only the checks to skip, such as Mem", host=host)
 
 
 RULES = (
     Rule("0801", pod_network),
     Rule("0804", mtu),
-    Rule("0807", proxy),
+    Rule("0807", kube_proxy),
     Rule("0808", kubelet),
     Rule("0811", images),
     Rule("0825", mirrors),
     Rule("0826", repositories),
     Rule("0849", proxies),
-    Rule("0944", without_proxy),
+    Rule("0944", no_proxy),
     Rule("0833", leader_election),
     Rule("0829", ignored_checks),
 )

@@ -4,7 +4,7 @@
 
 The tables follow the components' own validation: pkg/kubelet/apis/config/validation, pkg/kubelet/eviction,
 pkg/proxy/apis/config/validation, pkg/kubeapiserver/options, k8s.io/apiserver/pkg/server/options and etcd's embed.
-A name with dashes is a flag, one in camel case a field. Rules that depend on a feature gate are left out.
+A name with dashes is a flag, one in camel case a field. Rules that depend on a feature gate are omitted.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
 _INVALID, _CONFLICT, _INCOMPLETE = "0853", "0854", "0855"
 
 # Lowest and highest value, in seconds for a duration.
-_RANGES = {
+_LIMITS = {
     name: limits
     for names, limits in (
         ("audit-log-maxage audit-log-maxbackup audit-log-maxsize min-request-timeout", (0, inf)),
@@ -54,11 +54,11 @@ _RANGES = {
 
 
 class _Form(NamedTuple):
-    """What a value, each item of a list or each key of a map looks like."""
+    """The format of a value, of each item of a list, or of each key of a map."""
 
     pattern: str
     description: str
-    advice: str = "correct it"
+    advice: str = "correct the value"
 
 
 def _one_of(choices: str) -> _Form:
@@ -85,7 +85,7 @@ _FORMS = {
         ("tls-min-version tlsMinVersion", _one_of("VersionTLS10 VersionTLS11 VersionTLS12 VersionTLS13")),
         (
             "tls-cipher-suites tlsCipherSuites cipher-suites",
-            _Form(r"TLS_[A-Z0-9_]+", "an IANA name, beginning with TLS_"),
+            _Form(r"TLS_[A-Z0-9_]+", "an IANA cipher suite name (TLS_...)"),
         ),
         ("audit-log-format", _one_of("json legacy")),
         ("audit-log-mode audit-webhook-mode", _one_of("batch blocking blocking-strict")),
@@ -97,7 +97,7 @@ _FORMS = {
         ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _SIGNALS),
         ("kubeReserved systemReserved", _one_of("cpu memory ephemeral-storage pid")),
         ("reservedSystemCPUs", _Form(r"\d+(-\d+)?", "a CPU number or a range of them")),
-        ("podLogsDir", _Form(r"[^/].*|(/[^/]+)*|/", "a path without a slash at the end")),
+        ("podLogsDir", _Form(r"[^/].*|(/[^/]+)*|/", "a path without a trailing slash")),
         ("nodePortAddresses", _Form(r"primary|localhost|all|.+/\d+", "a CIDR or primary")),
         ("node-labels", _Form(_KUBELET_LABEL, "a label that a kubelet may set", "move it to kube_node_labels")),
     )
@@ -110,10 +110,10 @@ _ETCD_FORMS = {
     "cipher-suites": _FORMS["cipher-suites"],
 }
 
-# The flags of an audit backend are validated only if the backend is on.
+# The flags of an audit backend are validated only if the backend is enabled.
 _BACKENDS = {"audit-log-": "audit-log-path", "audit-webhook-": "audit-webhook-config-file"}
 
-# A setting is a name, which may have a *, or NAME=ITEM for an item in its list.
+# Each entry is a setting's name, optionally with a wildcard, or NAME=ITEM for an item of a list value.
 _REQUIRES = (
     ("oidc-*", "oidc-issuer-url"),
     ("oidc-*", "oidc-client-id"),
@@ -153,11 +153,11 @@ _ORDERS = (
     *(_Order(f"{mode}.minSyncPeriod", 0, f"{mode}.syncPeriod", 30, True) for mode in ("iptables", "ipvs", "nftables")),
 )
 
-_LISTENING = ("bind-address", "address", "listen-*-urls")
+_LISTEN_SETTINGS = ("bind-address", "address", "listen-*-urls")
 
 
 class _Problem(NamedTuple):
-    """Why a component would not start. With `_INCOMPLETE`, a setting that is not there would repair it."""
+    """Why a component would not start. With `_INCOMPLETE`, adding another setting would fix it."""
 
     code: str
     setting: Setting
@@ -173,47 +173,46 @@ def _number(setting: Setting | None) -> float | None:
     return float(setting.text) if re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", setting.text) else seconds(setting.value)
 
 
-def _invalid(given: Settings) -> Iterator[_Problem]:
-    for name, one in given.items():
-        if any(name.startswith(prefix) and not _find(given, switch) for prefix, switch in _BACKENDS.items()):
+def _invalid(configured: Settings) -> Iterator[_Problem]:
+    for name, one in configured.items():
+        if any(name.startswith(prefix) and not _find(configured, switch) for prefix, switch in _BACKENDS.items()):
             continue
-        number, (lowest, highest) = _number(one), _RANGES.get(name, (-inf, inf))
+        number, (lowest, highest) = _number(one), _LIMITS.get(name, (-inf, inf))
         if number is not None and not lowest <= number <= highest:
             limits = f"at least {lowest}" if highest == inf else f"from {lowest} to {highest}"
-            yield _Problem(_INVALID, one, f"must be {limits}{' seconds' * one.text[-1].isalpha()}", "correct it")
+            yield _Problem(_INVALID, one, f"must be {limits}{' seconds' * one.text[-1].isalpha()}", "correct the value")
         form = (_ETCD_FORMS if one.component == ETCD else _FORMS).get(name)
         for item in one.items if form else ():
             if form and not re.fullmatch(form.pattern, item):
                 yield _Problem(_INVALID, one, f"is not {form.description}", form.advice, f"{one.name} {show(item)}")
 
 
-def _find(given: Settings, wanted: str) -> Setting | None:
-    """The first setting that matches an entry of the tables and is not off."""
+def _find(configured: Settings, wanted: str) -> Setting | None:
+    """The first setting that matches an entry of the tables and is not disabled."""
     pattern, _equals, item = wanted.partition("=")
-    found = (one for name, one in given.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
+    found = (one for name, one in configured.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
     return next((one for one in found if one.value and one.text.lower() not in ("false", "0s")), None)
 
 
-def _combinations(given: Settings) -> Iterator[_Problem]:
+def _combinations(configured: Settings) -> Iterator[_Problem]:
     excluded = set()
     for first, second in _EXCLUDES:
-        one, other = _find(given, first), _find(given, second)
+        one, other = _find(configured, first), _find(configured, second)
         if one and other:
             excluded.add(one.name)
             yield _Problem(_CONFLICT, one, f"cannot be combined with {other.name}", "keep only one of them", one.name)
     for first, second in _REQUIRES:
-        one = _find(given, first)
-        if one and one.name not in excluded and not _find(given, second):
-            yield _Problem(
-                _INCOMPLETE, one, f"requires {second}", f"set {second} too", first if "=" in first else one.name
-            )
+        one = _find(configured, first)
+        if one and one.name not in excluded and not _find(configured, second):
+            seen = first if "=" in first else one.name
+            yield _Problem(_INCOMPLETE, one, f"requires {second}", f"set {second} too", seen)
 
 
-def _orders(given: Settings) -> Iterator[_Problem]:
+def _orders(configured: Settings) -> Iterator[_Problem]:
     for order in _ORDERS:
         # Go replaces a duration of zero by the default.
         low, high = (
-            one if one and seconds(one.value) != 0 else None for one in map(given.get, (order.low, order.high))
+            one if one and seconds(one.value) != 0 else None for one in map(configured.get, (order.low, order.high))
         )
         smaller = _number(low) if low else order.low_default
         larger = _number(high) if high else order.high_default
@@ -221,43 +220,38 @@ def _orders(given: Settings) -> Iterator[_Problem]:
         if not one or smaller is None or larger is None or smaller < larger or (order.may_equal and smaller == larger):
             continue
         other, limit = (order.low, smaller) if high else (order.high, larger)
-        relation = (
-            ("at least" if order.may_equal else "greater than")
-            if high
-            else "at most"
-            if order.may_equal
-            else "less than"
-        )
+        above, below = ("at least", "at most") if order.may_equal else ("greater than", "less than")
+        relation = above if high else below
         wrong = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
         yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, wrong, f"change it, or set {other} to match")
 
 
-def _admission(given: Settings) -> Iterator[_Problem]:
-    enabled, disabled = given.get("enable-admission-plugins"), given.get("disable-admission-plugins")
+def _admission(configured: Settings) -> Iterator[_Problem]:
+    enabled, disabled = configured.get("enable-admission-plugins"), configured.get("disable-admission-plugins")
     for plugin in disabled.items if disabled else ():
         if disabled and plugin in (enabled.items if enabled else ["NodeRestriction"]):
             wrong = f"is also in {'' if enabled else 'the default of '}enable-admission-plugins"
-            fix = "set enable-admission-plugins without it, if need be to an empty value"
+            fix = "set enable-admission-plugins without it, to an empty value if necessary"
             yield _Problem(_CONFLICT, disabled, wrong, fix, f"{disabled.name} {show(plugin)}")
-    if "admission-control" in given:
+    if "admission-control" in configured:
         wrong = "cannot be combined with enable-admission-plugins, which kubeadm sets"
-        yield _Problem(_CONFLICT, given["admission-control"], wrong, "use enable-admission-plugins instead")
+        yield _Problem(_CONFLICT, configured["admission-control"], wrong, "use enable-admission-plugins instead")
 
 
-def _kubelet(given: Settings) -> Iterator[_Problem]:
-    soft, grace = given.get("evictionSoft"), given.get("evictionSoftGracePeriod")
+def _kubelet(configured: Settings) -> Iterator[_Problem]:
+    soft, grace = configured.get("evictionSoft"), configured.get("evictionSoftGracePeriod")
     for signal, limit in soft.value.items() if soft and isinstance(soft.value, dict) else ():
         if soft and limit not in ("0%", "100%") and signal not in (grace.items if grace else ()):
             fix = "add the signal to evictionSoftGracePeriod"
             yield _Problem(_INCOMPLETE, soft, "has no grace period", fix, f"{soft.name} {show(signal)}")
-    parallel = given.get("maxParallelImagePulls")
-    if parallel and (_number(parallel) or 0) > 1 and _find(given, "serializeImagePulls"):
+    parallel = configured.get("maxParallelImagePulls")
+    if parallel and (_number(parallel) or 0) > 1 and _find(configured, "serializeImagePulls"):
         yield _Problem(_CONFLICT, parallel, "cannot be combined with serializeImagePulls", "keep only one of them")
 
 
-def _problems(given: Settings) -> list[_Problem]:
-    checks = (_invalid, _combinations, _orders, _admission, _kubelet) if given else ()
-    return [problem for check in checks for problem in check(given)]
+def _problems(configured: Settings) -> list[_Problem]:
+    checks = (_invalid, _combinations, _orders, _admission, _kubelet) if configured else ()
+    return [problem for check in checks for problem in check(configured)]
 
 
 def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str = "") -> Finding:
@@ -266,8 +260,8 @@ def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str =
     return problem.setting.finding(inventory, code, wrong, fix or problem.fix, problem.seen)
 
 
-def _shared(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
-    """The settings of each component but the kubelet, with the hosts that it runs on."""
+def _cluster_wide(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
+    """The settings of each component except the kubelet, with the hosts that it runs on."""
     for component in (API_SERVER, settings.CONTROLLER_MANAGER, settings.SCHEDULER):
         yield settings.of_control_plane(inventory, component), inventory.control_planes
     yield settings.of_etcd(inventory), inventory.etcd_hosts or inventory.control_planes
@@ -277,16 +271,15 @@ def _shared(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
 def startup(inventory: Inventory) -> Iterator[Finding]:
     """Every component accepts its settings.
 
-    What a kubelet lacks may be on its host, so that is a warning here, and `on_hosts` decides.
+    A missing kubelet setting may be defined on the host, so it is a warning here, and `on_hosts` decides.
     """
-    for given, _hosts in _shared(inventory):
-        yield from (_finding(inventory, problem) for problem in _problems(given))
+    for configured, _hosts in _cluster_wide(inventory):
+        yield from (_finding(inventory, problem) for problem in _problems(configured))
     for host in inventory.nodes:
         for problem in _problems(settings.of_kubelet(inventory, host)):
             if problem.code == _INCOMPLETE:
-                yield _finding(
-                    inventory, problem, _INCOMPLETE, f"{problem.fix}, unless {kubelet_environment.PATH} does"
-                )
+                fix = f"{problem.fix}, unless it is set in {kubelet_environment.PATH}"
+                yield _finding(inventory, problem, _INCOMPLETE, fix)
             else:
                 yield _finding(inventory, problem)
 
@@ -294,32 +287,34 @@ def startup(inventory: Inventory) -> Iterator[Finding]:
 def on_hosts(context: Context) -> Iterator[Finding]:
     """A kubelet that is about to be installed or upgraded accepts its settings together with /etc/default/kubelet."""
     inventory = context.inventory
-    for host, own in context.found(inventory.nodes):
-        if context.purpose != (UPGRADE if own.state == COMPLETE else BUILD):
+    for host, facts in context.found(inventory.nodes):
+        if context.purpose != (UPGRADE if facts.state == COMPLETE else BUILD):
             continue
-        found = kubelet_environment.flags(own.kubelet_extra_args)
-        more = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
-        for flag in more:
+        found = kubelet_environment.flags(facts.kubelet_extra_args)
+        host_flags = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
+        for flag in host_flags:
             yield from flags.accepted(inventory, flag)
-        given = settings.of_kubelet(inventory, host, more)
+        configured = settings.of_kubelet(inventory, host, host_flags)
         # Drop-ins are not read, and an existing node's own unit may pass further flags.
-        is_known = "config-dir" not in given and own.state != COMPLETE
-        for problem in _problems(given):
+        is_known = "config-dir" not in configured and facts.state != COMPLETE
+        for problem in _problems(configured):
             if is_known or problem.code != _INCOMPLETE:
                 yield _finding(inventory, problem)
 
 
 def listeners(inventory: Inventory) -> Iterator[Finding]:
-    """A setting that several hosts share does not make them listen on the address of one of them."""
+    """A listen address that applies to several hosts is not the IP address of one of them."""
     owners = {parse_address(text): host for host in inventory.hosts for text in inventory.declared_addresses(host)}
     kubelets = ((settings.of_kubelet(inventory, host), [host]) for host in inventory.nodes)
-    for given, hosts in (*_shared(inventory), *kubelets):
-        for one in (one for name, one in given.items() if any(fnmatchcase(name, pattern) for pattern in _LISTENING)):
+    for configured, hosts in (*_cluster_wide(inventory), *kubelets):
+        for one in (
+            one for name, one in configured.items() if any(fnmatchcase(name, pattern) for pattern in _LISTEN_SETTINGS)
+        ):
             for item in one.items:
                 address = parse_address(item) or parse_address(re.sub(r"^\w+://\[?|\]?:\d+/?$", "", item))
                 if address and address in owners and set(hosts) - {owners[address]}:
                     wrong = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
-                    fix = "listen on 0.0.0.0 instead, or leave the default"
+                    fix = "listen on 0.0.0.0 instead, or keep the default"
                     yield one.finding(inventory, "0856", wrong, fix, f"{one.name} {show(item)}")
 
 

@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One problem in the inventory or on the hosts, as a line of text."""
+"""A finding is one problem in the inventory or on a host. It is printed as one line."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from ..inventory.codes import CATALOGUE, ERROR, WARNING
+from ..inventory.codes import CATALOGUE, ERROR, OVERWRITE, WARNING
 from ..inventory.model import ALWAYS
 
-_HOSTS_NAMED = 3
+_MAX_HOSTS_LISTED = 3
 
 
 @dataclass(frozen=True)
 class Finding:
     """One problem.
 
-    `code` is a key of the catalogue. `subject` is a variable, a group or something else, `seen` its value (never a
-    secret). `wrong` says what is wrong with it, `fix` what to do. `host` is set if only one host has the problem,
-    `file` if Ansible knows the file of the value. `blocks` says whether an error also stops a run on an existing
-    cluster. `waived` is the reason why an error is only a warning in this run.
+    `subject` is usually a variable or a group, and `seen` its value (never a secret). `wrong` describes the problem,
+    and `fix` the remedy. `host` is set if the problem is specific to a host, and `file` if Ansible knows where the
+    value is defined. `blocks` says whether an error also stops a run on an existing cluster. `waived` is the reason
+    why an error is downgraded to a warning in this run.
     """
 
     code: str
@@ -35,49 +35,49 @@ class Finding:
 
     @property
     def severity(self) -> str:
-        """E stops the run, W warns."""
+        """E (error) stops the run; W (warning) does not."""
         return WARNING if self.waived else CATALOGUE[self.code].severity
 
     @property
     def override(self) -> str:
-        """The variable that allows this, "" if there is none."""
+        """The variable that allows this finding, "" if there is none."""
         return CATALOGUE[self.code].override
 
     @property
     def place(self) -> str:
-        """Host, subject and file, if they are known."""
+        """The host, subject and file, as far as they are known."""
         place = " ".join(part for part in (self.host, self.subject) if part)
         return f"{place} ({self.file})" if self.file else place
 
     def __str__(self) -> str:
-        what = " ".join(part for part in (self.seen, self.wrong) if part)
-        way_out = f", or set {self.override}: true" if self.override else ""
-        if self.override == "kube_overwrite_manual_changes":  # E0915 refuses it in a file
-            way_out = f", or run with -e {self.override}=true"
-        line = f"{self.severity}{self.code} {self.place}: {what}. Fix: {self.fix}{way_out}. {self.waived}"
+        problem = " ".join(part for part in (self.seen, self.wrong) if part)
+        alternative = f", or set {self.override}: true" if self.override else ""
+        if self.override == OVERWRITE:  # E0915 rejects it in a file
+            alternative = f", or run with -e {self.override}=true"
+        line = f"{self.severity}{self.code} {self.place}: {problem}. Fix: {self.fix}{alternative}. {self.waived}"
         return " ".join(line.split())
 
 
 def in_order(findings: Iterable[Finding]) -> list[Finding]:
-    """Errors first, then by place and code. The same finding on several hosts becomes one line."""
+    """Sort by severity, place and code. Identical findings on several hosts are merged."""
     merged = _merge(findings)
     return sorted(merged, key=lambda finding: (finding.severity != ERROR, finding.place, finding.code, finding.seen))
 
 
 def _merge(findings: Iterable[Finding]) -> list[Finding]:
-    """Join equal findings of several hosts. A value from one file is reported without hosts."""
+    """Merge findings that differ only by host. If the value comes from one file, no hosts are listed."""
     hosts: dict[Finding, dict[str, None]] = {}
     for finding in findings:
         hosts.setdefault(replace(finding, host=""), {})[finding.host] = None
     return [
         replace(
-            finding, host=_together(list(names)) if len(names) == 1 or not (finding.subject and finding.file) else ""
+            finding, host=_host_list(list(names)) if len(names) == 1 or not (finding.subject and finding.file) else ""
         )
         for finding, names in hosts.items()
     ]
 
 
-def _together(names: list[str]) -> str:
-    if len(names) <= _HOSTS_NAMED:
+def _host_list(names: list[str]) -> str:
+    if len(names) <= _MAX_HOSTS_LISTED:
         return ", ".join(name for name in names if name)
-    return f"{', '.join(names[:_HOSTS_NAMED])} and {len(names) - _HOSTS_NAMED} more"
+    return f"{', '.join(names[:_MAX_HOSTS_LISTED])} and {len(names) - _MAX_HOSTS_LISTED} more"

@@ -17,45 +17,45 @@ from .settings import API_SERVER, CONTROLLER_MANAGER, KUBELET_ARGS, KUBELET_CONF
 
 _FOR_JOINS = ("bootstrapsigner", "csrapproving", "csrsigning")
 _OPT_OUT = {
-    "enable-admission-plugins": ", or to disable-admission-plugins to turn it off",
-    "controllers": "; a minus in front turns a controller off",
+    "enable-admission-plugins": ", or to disable-admission-plugins to disable it",
+    "controllers": "; prefix a controller with - to disable it",
 }
 
 
 def flag_lists(inventory: Inventory) -> Iterator[Finding]:
-    """List flags name kubeadm's defaults, and the controllers that joins need are on."""
+    """List flags include kubeadm's defaults, and the controllers needed to join nodes are enabled."""
     for component in (API_SERVER, CONTROLLER_MANAGER):
-        given = settings.of_control_plane(inventory, component)
-        args = [{"name": name, "value": one.value} for name, one in given.items()]
+        configured = settings.of_control_plane(inventory, component)
+        args = [{"name": name, "value": one.value} for name, one in configured.items()]
         for name in defaults.LIST_FLAGS:
             if omitted := ",".join(defaults.omitted_items(args, name)):
-                fix = f"add {omitted} to the list to silence this{_OPT_OUT.get(name, '')}"
-                yield given[name].finding(inventory, "0851", f"omits kubeadm's default {omitted}, which is kept", fix)
+                fix = f"add {omitted} to the list to silence this warning{_OPT_OUT.get(name, '')}"
+                yield configured[name].finding(
+                    inventory, "0851", f"omits kubeadm's default {omitted}, which is kept", fix
+                )
         for name in _FOR_JOINS:
             if f"-{name}" in defaults.list_items(args, "controllers"):
-                wrong = f"turns off {name}, without which no node can join"
-                yield given["controllers"].finding(inventory, "0852", wrong, "turn it on before you add nodes")
+                wrong = f"disables {name}, so no node can join"
+                yield configured["controllers"].finding(inventory, "0852", wrong, "enable it before you add nodes")
 
 
 def eviction(inventory: Inventory) -> Iterator[Finding]:
-    """Hard eviction thresholds name all signals that have a default."""
+    """Hard eviction thresholds cover all signals that have a default."""
     if omitted := defaults.omitted_thresholds(inventory.mapping(KUBELET_CONFIG)):
         wrong = f"omits the kubelet's defaults {_thresholds(omitted)}, which are kept"
-        fix = f"set {defaults.MERGE_EVICTION}: true to silence this, or false to drop them"
+        fix = f"set {defaults.MERGE_EVICTION}: true to silence this warning, or false to drop them"
         yield about(inventory, "0851", KUBELET_CONFIG, wrong, fix, seen="evictionHard")
     for host in inventory.nodes:
         flag = settings.of_kubelet(inventory, host).get("evictionHard")
-        if (
-            flag
-            and flag.variable == KUBELET_ARGS
-            and (omitted := defaults.omitted_thresholds({"evictionHard": flag.value}))
-        ):
+        if not flag or flag.variable != KUBELET_ARGS:
+            continue
+        if omitted := defaults.omitted_thresholds({"evictionHard": flag.value}):
             wrong = f"replaces all thresholds, so nothing is evicted for {', '.join(omitted)}"
             yield flag.finding(inventory, "0852", wrong, f"add {_thresholds(omitted)} to it", flag.name)
 
 
-def evicting(context: Context) -> Iterator[Finding]:
-    """A default threshold that a running kubelet does not have yet would not make it evict pods at once."""
+def immediate_eviction(context: Context) -> Iterator[Finding]:
+    """Adding a default threshold to a running kubelet does not make it evict pods immediately."""
     omitted = defaults.omitted_thresholds(context.inventory.mapping(KUBELET_CONFIG))
     for host, own in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
         running = mapping(own.configuration, "kubelet")
@@ -70,7 +70,7 @@ def evicting(context: Context) -> Iterator[Finding]:
                 wrong = (
                     f"has {available} of {total} MiB available: the default {signal}<{added[signal]} would evict pods"
                 )
-                fix = f"free some space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
+                fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
                 yield Finding("0821", path, "", wrong, fix, host)
 
 
@@ -79,4 +79,4 @@ def _thresholds(limits: dict[str, str]) -> str:
 
 
 RULES = (Rule("0851", flag_lists), Rule("0852", eviction))
-HOST_RULES = (Rule("0821", evicting),)
+HOST_RULES = (Rule("0821", immediate_eviction),)

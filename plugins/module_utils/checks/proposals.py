@@ -1,31 +1,31 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a message proposes instead of a wrong value: what was meant, or an example that this inventory accepts."""
+"""Suggests a correction for an invalid address or host name."""
 
 from __future__ import annotations
 
 import re
 from typing import Callable
 
-# What people write around an address or a name: blanks, quotes and commas, a scheme, a user, a path or mask, a dot at
-# the end, a port, the brackets of an IPv6 address, and zeros in front of numbers.
-_AROUND = (
+# Common extras around an address or name: whitespace, quotes and commas, a scheme, a user, a path or prefix length,
+# a trailing dot, a port, IPv6 brackets, and leading zeros.
+_EXTRAS = (
     *(r"^[\s'\",;]+|[\s'\",;]+$", r"^[A-Za-z]+://", r"^[^/@]+@", r"(?<=.)/.*$"),
     *(r"\.$", r":[0-9]*$", r"^\[|\]$", r"\b0+(?=[0-9])"),
 )
 
 
-def meant(text: str, is_right: Callable[[str], bool]) -> str:
-    """The text without what does not belong to it; "" if it is wrong all the same."""
-    for around in _AROUND:
-        text = re.sub(around, "", text)
+def meant(text: str, is_valid: Callable[[str], bool]) -> str:
+    """Strip extra parts from the text until it is valid; "" if it stays invalid."""
+    for pattern in _EXTRAS:
+        text = re.sub(pattern, "", text)
         for plain in (text, text.lower()):
-            if is_right(plain):
+            if is_valid(plain):
                 return plain
     return ""
 
 
-def write(text: str, is_right: Callable[[str], bool], otherwise: str) -> str:
-    """The advice to write what was meant, or else another one."""
-    plain = meant(text, is_right)
+def write(text: str, is_valid: Callable[[str], bool], otherwise: str) -> str:
+    """The advice to write the corrected value, or `otherwise` if there is none."""
+    plain = meant(text, is_valid)
     return f"write '{plain}'" if plain else otherwise

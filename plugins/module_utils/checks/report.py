@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Runs all checks and sorts their findings. A check that fails becomes a finding and does not stop the others."""
+"""Runs all checks and sorts their findings. A check that crashes becomes a finding and does not stop the others."""
 
 from __future__ import annotations
 
@@ -106,10 +106,10 @@ _MISREAD = "0919"
 
 @dataclass(frozen=True)
 class Report:
-    """The findings in order, and those that a variable allows.
+    """The sorted findings, and those that a kube_allow_* variable allows.
 
     `waived` are the errors that do not stop `operation`, each with its host. `restore_only` says that restore.yml must
-    end without applying the settings, because one of them is wrong.
+    finish without applying the settings, because one of them is invalid.
     """
 
     findings: tuple[Finding, ...]
@@ -120,13 +120,13 @@ class Report:
 
     @property
     def deferred(self) -> dict[str, Any]:
-        """What later tasks of the run need. They judge the waived errors again when the state of the hosts is known."""
+        """Data for later tasks, which re-evaluate the waived errors once the state of the hosts is known."""
         findings = [asdict(finding) for finding in self.waived]
         return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.waived)}
 
     @property
     def unrelated(self) -> tuple[Finding, ...]:
-        """Errors that would stop cluster.yml, and are warnings here."""
+        """Errors that would stop cluster.yml, but are only warnings for this operation."""
         return tuple(finding for finding in self.findings if finding.waived and finding.blocks == ALWAYS)
 
     @property
@@ -146,40 +146,40 @@ class Report:
 
 
 def ask(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
-    """All findings of the rules."""
+    """Run the rules and return their findings."""
     found: list[Finding] = []
     for rule in rules:
         try:
             found.extend(rule.check(subject))
         except Exception as error:  # one broken check must not hide what the others find
-            found.append(_broken_off(rule.code, error))
+            found.append(_crashed(rule.code, error))
     return found
 
 
-def _broken_off(code: str, error: Exception) -> Finding:
-    wrong = f"failed with {type(error).__name__}, a defect of this collection; the other checks continued"
-    return Finding("0999", f"check {code}", "", wrong, "report it with your inventory, without its secrets")
+def _crashed(code: str, error: Exception) -> Finding:
+    wrong = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
+    return Finding("0999", f"check {code}", "", wrong, "report the bug, with your inventory minus its secrets")
 
 
 def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scope, operation: str) -> Report:
-    """The report of these findings. Only errors within the scope stay errors."""
+    """Build the report. Errors outside the scope are downgraded to warnings."""
     hidden = secrecy.hide(findings, inventory)
     allowed = {finding for finding in hidden if finding.override and inventory.flag(finding.override)}
     judged = scope.judge((finding for finding in hidden if finding not in allowed), within, inventory)
     waived = tuple(finding for finding in judged if finding.waived)
-    told = in_order(finding for finding in hidden if finding in allowed)
-    return Report(tuple(in_order(judged)), tuple(told), operation, waived)
+    sorted_allowed = in_order(finding for finding in hidden if finding in allowed)
+    return Report(tuple(in_order(judged)), tuple(sorted_allowed), operation, waived)
 
 
 def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
-    """Check the inventory for an operation, by default the strictest. If a part is missing, only that is reported."""
+    """Check the inventory for an operation, by default the strictest. An unreadable source hides all other findings."""
     inventory = inventory_of(raw, today)
     found = ask(SOURCE_RULES, raw)
     if not any(part.is_fatal for part in raw.unread):
         found += ask(RAW_RULES, raw) + ask(RULES, inventory)
-    # What is wrong also in quotes has to be changed anyway.
-    wrong = {finding.subject for finding in found if finding.code != _MISREAD and finding.severity == ERROR}
-    found = [one for one in found if one.code != _MISREAD or one.subject not in wrong]
+    # Advice to quote a value is useless if the value is invalid even when quoted.
+    invalid = {finding.subject for finding in found if finding.code != _MISREAD and finding.severity == ERROR}
+    found = [one for one in found if one.code != _MISREAD or one.subject not in invalid]
     return report(inventory, found, scope.SCOPES[operation], operation)
 
 
@@ -191,9 +191,11 @@ def check_hosts(context: Context) -> Report:
     inventory = context.inventory
     operation = str(inventory.deferred.get("operation", ""))
     within = scope.on_hosts(operation, context)
-    earlier = scope.judge((Finding(**one) for one in inventory.deferred.get("findings", ())), within, inventory)
-    # An invalid variable reads as its default, which the user did not write.
+    deferred = scope.judge((Finding(**one) for one in inventory.deferred.get("findings", ())), within, inventory)
+    # An invalid variable falls back to its default, so findings about it would be misleading.
     found = [one for one in ask(HOST_RULES, context) if one.subject not in inventory.invalid]
-    made = report(inventory, [*(one for one in earlier if not one.waived), *found], within, operation)
-    is_end = operation == scope.AFTER_RESTORE and context.purpose == BUILD
-    return replace(made, restore_only=is_end and scope.prevents_changes([*earlier, *made.waived], inventory))
+    result = report(inventory, [*(one for one in deferred if not one.waived), *found], within, operation)
+    is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
+    return replace(
+        result, restore_only=is_after_restore and scope.prevents_changes([*deferred, *result.waived], inventory)
+    )

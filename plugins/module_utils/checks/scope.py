@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which errors stop which playbook. An error that does not concern a playbook is printed as a warning.
+"""Which errors stop which playbook. An error that does not affect a playbook is printed as a warning.
 
-Playbooks that apply no settings list what stops them, so a new check does not stop them until it is added here.
+Playbooks that apply no settings have an explicit list of errors, so a new check only stops them once it is added here.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from .findings import Finding
 
 INVENTORY = "inventory"
-"""The operation that checks the inventory alone."""
+"""The operation that only checks the inventory."""
 FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
@@ -34,11 +34,11 @@ _EXTERNAL_ETCD = frozenset(
 
 @dataclass(frozen=True)
 class Scope:
-    """What stops an operation, and the purpose of its host checks.
+    """The errors that stop an operation, and the purpose of its host checks.
 
-    `codes`: these errors, or all if it is None. `uses`: any error in one of these variables. `evaluates`: variables
-    that need some value, because Ansible evaluates them for a task. `never`: prefixes of variables that the operation
-    does not read. `only_servers`: it works on control planes and etcd hosts alone. `stops_at`: see `Finding.blocks`.
+    `codes`: the errors that stop it; None for all. `uses`: variables in which any error stops it. `evaluates`:
+    variables that must be defined, because a task templates them. `never`: prefixes of variables that it does not
+    read. `only_servers`: it only touches control plane and etcd hosts. `stops_at`: see `Finding.blocks`.
     """
 
     purpose: str = BUILD
@@ -68,11 +68,11 @@ def _variables(*groups: str) -> frozenset[str]:
     return frozenset(f"kube_{name}" for name in " ".join(groups).split())
 
 
-# The inventory is unreadable, it is not clear which host is in which group, or a confirmation is stored in a file.
+# The inventory is unreadable, group membership is ambiguous, or a confirmation is stored in a file.
 _GROUPS = "0101 0116 0118 0119 0120 0124 0916 0915"
-# A host is another machine than its name says, or has two roles that exclude each other.
+# A host name points to the wrong machine, or a host has two mutually exclusive roles.
 _MACHINES = "0113 0117 0603"
-# A host belongs to another cluster, or has another role or node name there.
+# A host belongs to another cluster, or has a different role or node name in the cluster.
 _MEMBERS = "0204 1007 1008 1024 1031"
 _ADDRESSES = "0207 0208 0209 0210 0211 0215"
 _FOR_FACTS = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
@@ -125,7 +125,7 @@ SCOPES: dict[str, Scope] = {
         _variables(_DRAIN, "remove_hosts cluster_name api_endpoint"),
         _variables(_FOR_FACTS),
     ),
-    # It ends as cluster.yml does: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
+    # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
     "renew_certs": Scope(
         MAINTAIN,
         _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES),
@@ -147,37 +147,37 @@ def on_hosts(operation: str, context: Context) -> Scope:
     if context.purpose == MAINTAIN:
         return SCOPES[operation] if operation in SCOPES and SCOPES[operation].purpose == MAINTAIN else Scope(MAINTAIN)
     if context.purpose == BUILD and operation == AFTER_RESTORE:
-        is_whole = all(own.state == COMPLETE for _host, own in context.found(inventory.nodes))
-        return SCOPES[AFTER_RESTORE] if is_whole else _REBUILD
-    is_new = all(own.state == NONE for _host, own in context.found(inventory.control_planes))
+        is_complete = all(facts.state == COMPLETE for _host, facts in context.found(inventory.nodes))
+        return SCOPES[AFTER_RESTORE] if is_complete else _REBUILD
+    is_new = all(facts.state == NONE for _host, facts in context.found(inventory.control_planes))
     return SCOPES[FIRST_BUILD if context.purpose == BUILD and is_new else context.purpose]
 
 
 def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> list[Finding]:
-    """The findings, with the errors waived that do not stop this operation."""
+    """The findings, with `waived` set on each error that does not stop this operation."""
     found = [replace(one, blocks=_blocks(one), waived="") for one in findings]
-    # The same value on many hosts is one line, and so gets one verdict.
-    concerning = {replace(one, host="") for one in found if scope.concerns(one, inventory)}
+    # Identical findings on several hosts are printed as one line, so they get one severity.
+    relevant = {replace(one, host="") for one in found if scope.concerns(one, inventory)}
 
     def reason(one: Finding) -> str:
         if one.severity != ERROR:
             return ""
         if one.blocks not in scope.stops_at:
             return "This is an error only before the first build."
-        return "" if replace(one, host="") in concerning else "This does not stop this playbook, but stops cluster.yml."
+        return "" if replace(one, host="") in relevant else "This does not stop this playbook, but stops cluster.yml."
 
     return [replace(one, waived=reason(one)) for one in found]
 
 
 def _blocks(finding: Finding) -> str:
-    """A variable with the name that another tool has for a setting may be the user's own, unless it is kube_*."""
+    """A variable named like another tool's setting may be the user's facts, unless it starts with kube_."""
     if finding.code != "0907" or finding.subject.startswith("kube_"):
         return finding.blocks
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
 
 
 def invalid_variables(waived: Iterable[Finding]) -> dict[str, list[str]]:
-    """The variables whose values no plan may use, each with its hosts. "" stands for all hosts."""
+    """The invalid variables, which the plan must not use, each with its hosts. "" stands for all hosts."""
     found: dict[str, list[str]] = {}
     for one in waived:
         if one.blocks == ALWAYS and one.subject in VARIABLES:
@@ -191,7 +191,7 @@ def prevents_changes(findings: Iterable[Finding], inventory: Inventory) -> bool:
 
 
 def plannable(context: Context) -> Inventory:
-    """The inventory for the plan. In place of an invalid kube_version it has the cluster's, which selects etcdutl."""
+    """The inventory to plan from. An invalid kube_version is replaced by the running one, which selects etcdutl."""
     if "kube_version" not in context.inventory.invalid:
         return context.inventory
     first = context.first_control_plane()

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Readable secrets, fingerprints, checksums, and kubeadm's settings for certificates. No secret is shown."""
+"""Checks plain-text secrets, key fingerprints, checksums and kubeadm's certificate settings. No secret is shown."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ _WITHOUT_ML_DSA = (("debian", "12"), ("ubuntu", "22.04"), ("ubuntu", "24.04"))
 
 
 def exposed(raw: RawInventory) -> Iterator[Finding]:
-    """No secret is in plain text in a file that others may read."""
+    """No secret is stored in plain text in a world-readable file."""
     for host, found in raw.exposed.items():
         for name, mode in found.items():
-            wrong = f"(value not shown) stands in plain text in a file that is readable by others ({mode})"
+            wrong = f"(value not shown) is stored in plain text in a world-readable file (mode {mode})"
             file = raw.origins.get(host, {}).get(name, "")
             yield Finding("0707", name, "", wrong, "use ansible-vault, or chmod 600 the file", host, file)
 
@@ -41,7 +41,7 @@ def fingerprints(inventory: Inventory) -> Iterator[Finding]:
             text = inventory.text(name, host)
             if not _FINGERPRINT.fullmatch(text):
                 plain = re.sub(r"^0x|[^0-9A-Za-z]", "", text)
-                fix = f"write '{plain}'" if _FINGERPRINT.fullmatch(plain) else "write the 40 digits without blanks"
+                fix = f"write '{plain}'" if _FINGERPRINT.fullmatch(plain) else "write the 40 digits without spaces"
                 yield about(inventory, "0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
 
 
@@ -51,12 +51,12 @@ def checksum(inventory: Inventory) -> Iterator[Finding]:
         text = inventory.text(name)
         if text and not _CHECKSUM.fullmatch(text):
             digits = re.search(r"(?<![0-9A-Fa-f])[0-9A-Fa-f]{64}(?![0-9A-Fa-f])", text)
-            fix = f"write sha256:{digits[0]}" if digits else "give it as sha256: and 64 hexadecimal digits"
-            yield about(inventory, "0712", name, "is not a checksum", fix)
+            fix = f"write sha256:{digits[0]}" if digits else "use sha256: followed by 64 hexadecimal digits"
+            yield about(inventory, "0712", name, "is not a SHA-256 checksum", fix)
 
 
 def lifetimes(inventory: Inventory) -> Iterator[Finding]:
-    """Lifetimes are longer than nothing, and no certificate is valid longer than its CA."""
+    """Validity periods are not zero, and no certificate outlives its CA."""
     configuration = inventory.mapping(_CONFIGURATION)
     hours: dict[str, float] = {
         "certificateValidityPeriod": _DEFAULT_LIFETIME_H,
@@ -65,53 +65,50 @@ def lifetimes(inventory: Inventory) -> Iterator[Finding]:
     for key in hours:
         lifetime = seconds(configuration.get(key))
         if lifetime == 0:
-            yield about(inventory, "0710", _CONFIGURATION, "must not be zero", "write hours, such as 8760h", seen=key)
+            yield about(inventory, "0710", _CONFIGURATION, "must not be zero", "use a value such as 8760h", seen=key)
         hours[key] = lifetime / 3600 if lifetime else hours[key]
     if hours["certificateValidityPeriod"] > hours["caCertificateValidityPeriod"]:
         wrong = f"is longer than caCertificateValidityPeriod, {hours['caCertificateValidityPeriod']:.0f}h"
         seen = f"certificateValidityPeriod {hours['certificateValidityPeriod']:.0f}h"
-        yield about(inventory, "0710", _CONFIGURATION, wrong, "shorten it, or lengthen the CA's", seen=seen)
+        yield about(inventory, "0710", _CONFIGURATION, wrong, "shorten it, or extend the CA's validity", seen=seen)
 
 
 def passphrase(inventory: Inventory) -> Iterator[Finding]:
-    """A backup passphrase, if there is one, is one that backup.yml takes."""
+    """The backup passphrase, if set, is one that backup.yml accepts."""
     name = "kube_backup_passphrase"
     text = inventory.text(name)
     if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
         wrong = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
-        yield about(inventory, "0713", name, wrong, "choose a longer one, on one line", seen="")
+        yield about(inventory, "0713", name, wrong, "choose a longer passphrase without line breaks", seen="")
 
 
 def key_algorithm(context: Context) -> Iterator[Finding]:
-    """The hosts' OpenSSL, with which health checks and backups use the cluster's keys, supports their algorithm."""
+    """The hosts' OpenSSL supports the key algorithm. Health checks and backups need it to use the cluster's keys."""
     algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
-    for host, own in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
-        if (own.os_id, own.os_version) in _WITHOUT_ML_DSA:
-            wrong = f"needs OpenSSL 3.5, which {own.os_id} {own.os_version} does not have"
+    for host, facts in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
+        if (facts.os_id, facts.os_version) in _WITHOUT_ML_DSA:
+            wrong = f"needs OpenSSL 3.5, which {facts.os_id} {facts.os_version} does not have"
             fix = "leave encryptionAlgorithm out, or use Debian 13 or Ubuntu 26.04"
             yield about(context.inventory, "0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}")
 
 
 def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
     """No URL has a password, because URLs appear in files, logs and error messages."""
-    wrong = "(value not shown) has a URL with a password in it"
-    fix = "let the server know your hosts without one, or give hosts their credentials in a file"
+    wrong = "(value not shown) contains a URL with a password"
+    fix = "allow your hosts on the server without a password, or store the credentials in a file on the hosts"
     for name in VARIABLES:
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
-            if any(has_password(text) for text in _texts(value)):
+            if any(has_password(text) for text in _strings(value)):
                 yield about(inventory, "0711", name, wrong, fix, host=host, seen="")
 
 
-def _texts(value: object) -> Iterator[str]:
+def _strings(value: object) -> Iterator[str]:
     if isinstance(value, str):
         yield value
-    elif isinstance(value, Mapping):
-        for item in value.values():
-            yield from _texts(item)
-    elif isinstance(value, list):
-        for item in value:
-            yield from _texts(item)
+    elif isinstance(value, (Mapping, list)):
+        for item in value.values() if isinstance(value, Mapping) else value:
+            yield from _strings(item)
 
 
 RAW_RULES = (Rule("0707", exposed),)

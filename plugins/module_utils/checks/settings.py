@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The settings that each component gets from the inventory, whichever variable they are written in.
 
-The kubelet takes most settings both as a field and as a flag. Such flags are converted to their field here, so that one
+The kubelet accepts most settings both as a field and as a flag. Such flags are converted to their field here, so that one
 rule covers both.
 """
 
@@ -55,7 +55,7 @@ _PROXY_MODES = ("iptables", "ipvs", "nftables")
 
 
 class Setting(NamedTuple):
-    """A flag without dashes or a field, under the name that the user wrote, with its variable and host."""
+    """A flag (without leading dashes) or a field, as the user named it, with its variable and host."""
 
     component: str
     name: str
@@ -65,7 +65,7 @@ class Setting(NamedTuple):
 
     @property
     def text(self) -> str:
-        """The value as a flag has it."""
+        """The value as a string."""
         return str(self.value)
 
     @property
@@ -101,7 +101,7 @@ def all_flags(inventory: Inventory) -> Iterator[Setting]:
 
 def _of_configuration(inventory: Inventory, component: str, *path: str) -> Iterator[Setting]:
     for name, value in flags(nested(inventory.mapping(CONFIGURATION), *path, "extraArgs")):
-        yield Setting(component, name.replace("_", "-"), value, CONFIGURATION)  # Kubernetes takes both
+        yield Setting(component, name.replace("_", "-"), value, CONFIGURATION)  # Kubernetes accepts both spellings
 
 
 def flag_list(inventory: Inventory, component: str) -> list[Setting]:
@@ -112,13 +112,13 @@ def flag_list(inventory: Inventory, component: str) -> list[Setting]:
 
 
 def of_control_plane(inventory: Inventory, component: str) -> Settings:
-    """The same by name."""
+    """The flags of a control plane component, by name."""
     return _by_name(flag_list(inventory, component))
 
 
-def _by_name(given: Iterable[Setting]) -> dict[str, Setting]:
+def _by_name(entries: Iterable[Setting]) -> dict[str, Setting]:
     found: dict[str, Setting] = {}
-    for one in given:
+    for one in entries:
         is_added = one.name in found and one.name in _ACCUMULATING
         found[one.name] = one._replace(value=f"{found[one.name].value},{one.value}") if is_added else one
     return found
@@ -129,12 +129,12 @@ def of_etcd(inventory: Inventory) -> Settings:
     if not inventory.etcd_hosts:
         return _by_name(_of_configuration(inventory, ETCD, "etcd", "local"))
     variable = "kube_etcd_config"
-    given = inventory.mapping(variable).items()
-    return _by_name(Setting(ETCD, key.replace("_", "-").lower(), str(value), variable) for key, value in given)
+    entries = inventory.mapping(variable).items()
+    return _by_name(Setting(ETCD, key.replace("_", "-").lower(), str(value), variable) for key, value in entries)
 
 
 def of_proxy(inventory: Inventory) -> Settings:
-    """kube-proxy's fields by path, without the sections of the modes that it is not in."""
+    """kube-proxy's fields by path, without the sections of unused proxy modes."""
     unused = set(_PROXY_MODES) - {inventory.text("kube_proxy_mode")}
     fields = _fields(inventory, PROXY, "kube_proxy_config")
     return {path: one for path, one in fields.items() if path.partition(".")[0] not in unused}
@@ -151,11 +151,13 @@ def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Se
 
 
 def of_kubelet(inventory: Inventory, host: str, more: Iterable[Setting] = ()) -> Settings:
-    """The kubelet's settings on a host, by field where there is one. Flags override fields, and `more` flags both."""
+    """The kubelet's settings on a host, by field where there is one. Precedence: `more`, then flags, then fields."""
     found = _fields(inventory, KUBELET, KUBELET_CONFIG)
-    own = (Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host)))
+    inventory_flags = (
+        Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host))
+    )
     table = accepted_by(inventory)
-    for flag in _by_name([*own, *more]).values():
+    for flag in _by_name([*inventory_flags, *more]).values():
         field, value = as_field(table, flag)
         found[field] = flag._replace(value=value)
     return found

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The cluster's address space: its ranges, the addresses that must be outside, and what is free for a proposal.
+"""The cluster's address space: the pod and service CIDRs, addresses that must stay outside them, and free CIDRs.
 
-The limits are kubeadm's: a service range has 10 addresses to 20 bits, and the prefix of a node's range is at most 16
-bits longer than that of the pod range.
+The limits are kubeadm's: a service CIDR has at least 10 addresses and at most 20 host bits, and the node CIDR mask is
+at most 16 bits longer than the pod CIDR's prefix.
 """
 
 from __future__ import annotations
@@ -29,14 +29,14 @@ SET_ASIDE = tuple(
     for text in ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4", "::/127", "fe80::/10", "ff00::/8")
 )
 
-# Private ranges, the usual ones first, and the lengths that are looked for in them.
+# Private CIDRs to suggest from, the usual ones first, and the prefix lengths to try.
 _PRIVATE = {
     (POD, 4): (("10.244.0.0/16", "10.128.0.0/9", "100.64.0.0/10", "172.16.0.0/12", "10.0.0.0/9"), (16, 14, 12)),
     (POD, 6): (("fd00:10:244::/56", "fd00:10::/32"), (56, 52, 48)),
     (SERVICE, 4): (("10.96.0.0/12", "10.112.0.0/12", "10.128.0.0/9", "100.64.0.0/10", "10.0.0.0/9"), (12, 16, 20)),
     (SERVICE, 6): (("fd00:10:96::/112", "fd00:10:97::/104"), (112,)),
 }
-# Variables with addresses of machines that nodes need before the cluster has a network.
+# Variables that point to servers which nodes must reach before the pod network is up.
 _SOURCES = (
     *("kube_image_repository", "kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image"),
     *("kube_registry_mirrors", "kube_package_repository", "kube_package_key_url", "kube_containerd_repository"),
@@ -46,14 +46,14 @@ _IN_TEXT = re.compile(r"(?:^|(?<=[/@' ]))(?:\[([0-9a-fA-F:.]+)\]|([0-9]+(?:\.[0-
 
 
 def overlap(first: IPNetwork, second: IPNetwork) -> bool:
-    """Whether two ranges overlap. They may have different families."""
+    """Whether two CIDRs overlap. They may be of different IP families."""
     if isinstance(first, ipaddress.IPv4Network):
         return isinstance(second, ipaddress.IPv4Network) and first.overlaps(second)
     return isinstance(second, ipaddress.IPv6Network) and first.overlaps(second)
 
 
 def networks(inventory: Inventory, name: str) -> tuple[IPNetwork, ...]:
-    """The ranges of one of the two variables."""
+    """The CIDRs of kube_pod_subnet or kube_service_subnet."""
     return inventory.pod_networks() if name == POD else inventory.service_networks()
 
 
@@ -65,7 +65,7 @@ def _addresses_in(text: str) -> tuple[IPAddress, ...]:
 
 
 def outside(inventory: Inventory) -> Iterator[tuple[str, IPAddress]]:
-    """The addresses of hosts and of the endpoint, each with its owner. None may be in a range."""
+    """The addresses of the hosts and the API endpoint, each with its owner. They must be outside both CIDRs."""
     for host in inventory.hosts:
         addresses = map(parse_address, inventory.declared_addresses(host))
         yield from ((host, address) for address in addresses if address is not None)
@@ -82,18 +82,18 @@ def sources(inventory: Inventory) -> Iterator[tuple[str, str, IPAddress]]:
 
 
 def node_mask(inventory: Inventory, network: IPNetwork) -> int:
-    """A size for the nodes' parts of a pod range with room for all nodes and their pods; 0 if there is none."""
-    asked = nested(inventory.mapping("kube_kubelet_config"), "maxPods")
-    pods = asked if isinstance(asked, int) and 0 < asked < 1 << 16 else DEFAULT_PODS
+    """A node CIDR mask size with which a pod CIDR fits all nodes and their pods; 0 if there is none."""
+    max_pods = nested(inventory.mapping("kube_kubelet_config"), "maxPods")
+    pods = max_pods if isinstance(max_pods, int) and 0 < max_pods < 1 << 16 else DEFAULT_PODS
     shortest = network.prefixlen + max(1, (len(inventory.nodes) - 1).bit_length())
     longest = min(network.max_prefixlen - (pods + 1).bit_length(), network.prefixlen + LARGEST_DIFFERENCE)
     usual = int(str(default_of(NODE_MASKS[network.version])))
-    # The mask can never change, so any but the usual one leaves room for as many nodes as possible.
+    # The mask can never change, so if the default does not fit, allow for as many nodes as possible.
     return (usual if shortest <= usual <= longest else longest) if shortest <= longest else 0
 
 
 def _fitting(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:
-    """What tells whether the variable could have a range, beside the other variable and the hosts as they are."""
+    """A predicate: whether a CIDR is valid for the variable, given the other CIDR and the hosts' addresses."""
     taken = (*SET_ASIDE, *networks(inventory, SERVICE if name == POD else POD))
     addresses = {address for _owner, address in outside(inventory)}
 
@@ -118,9 +118,9 @@ def _private(name: str, family: int) -> Iterator[IPNetwork]:
 
 
 def instead(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
-    """The variable's value with another range for this part: the one that was meant if it fits, else a free one.
+    """The variable's value with `part` replaced: by `meant` if that fits, otherwise by a free CIDR.
 
-    It is "" if there is none.
+    Returns "" if no CIDR fits.
     """
     try:
         network: IPNetwork | None = ipaddress.ip_network(meant or part, strict=False)

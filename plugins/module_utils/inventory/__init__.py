@@ -1,4 +1,4 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What the administrator wrote: the public variables, their types and values, and the codes of wrong ones."""
+"""The inventory model: the public variables, their types and values, and the error codes of the checks."""

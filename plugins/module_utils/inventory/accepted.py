@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What each release of Kubernetes takes: fields of documents, flags, feature gates and admission plugins."""
+"""What each Kubernetes release accepts: configuration fields, flags, feature gates and admission plugins."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _QUANTITY = r"[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?"
 
 
 class Kind(NamedTuple):
-    """A kind of plain values: what it is called, an example, the form of its text, and its types in YAML."""
+    """A scalar type: its name in messages, an example, a regular expression, and the YAML types that it accepts."""
 
     name: str
     example: str
@@ -37,11 +37,11 @@ KINDS = {
     "size": Kind("a quantity", "500Mi or 2Gi", _QUANTITY, (str,)),
     "threshold": Kind("a quantity or a percentage", "500Mi or 10%", rf"{_QUANTITY}%?", (str,)),
 }
-"""Kinds of plain values in documents and flags, in Go's spelling."""
+"""The scalar types of configuration fields and flags, in Go's syntax."""
 
 
 def is_kind(kind: str, value: object) -> bool:
-    """Whether a value from YAML is of this kind, or of one of these|kinds."""
+    """Whether a YAML value is of this kind. Alternatives are separated by `|`."""
     return any(_is_one(KINDS[name], value) for name in kind.split("|"))
 
 
@@ -52,14 +52,14 @@ def _is_one(kind: Kind, value: object) -> bool:
 
 @cache
 def accepted(line: str) -> Table:
-    """What a release line such as ``1.37`` takes; nothing at all if the data does not have it."""
-    from .kubernetes import CHANGES  # here, because most inventories do not need it
+    """What a minor release such as ``1.37`` accepts; empty for an unknown release."""
+    from .kubernetes import CHANGES  # imported lazily: most inventories do not need this large table
 
     return replay(CHANGES, line)
 
 
 def replay(changes: Mapping[str, Mapping[str, str]], line: str) -> dict[str, dict[str, str]]:
-    """The oldest release with the changes of each later one, up to this line."""
+    """Apply each release's changes in order, up to and including `line`."""
     found: dict[str, dict[str, str]] = {}
     for release, sections in changes.items() if line in changes else ():
         for section, words in sections.items():
@@ -76,7 +76,7 @@ def replay(changes: Mapping[str, Mapping[str, str]], line: str) -> dict[str, dic
 
 
 def gone_since(section: str, name: str) -> str:
-    """The release line that removed a name, "" if none did."""
+    """The minor release that removed a name, "" if none did."""
     from .kubernetes import CHANGES  # as above
 
     return next((line for line, sections in CHANGES.items() if f"-{name}" in sections.get(section, "").split()), "")

@@ -11,14 +11,14 @@ HIDDEN = "(hidden)"
 
 _NAME = r"(?:[\w.-]*(?:password|passwd|passphrase|secret|token|authorization|api.?key|access.?key)|auth)"
 _KEY = re.compile(_NAME, re.IGNORECASE)
-# In text, such as TOML or JSON in place of a dict, everything behind the first key is hidden.
+# In a string, such as TOML or JSON given instead of a dict, everything after the first secret key is hidden.
 _IN_TEXT = re.compile(rf"""((?<![\w.-]){_NAME}["']?\s*(?:=|:(?=[\s"']))\s*).+""", re.IGNORECASE | re.DOTALL)
 
 
-def _is_secret(holder: Mapping[object, object], key: object) -> bool:
-    """Whether a key names a credential. In {name: NAME, value: VALUE} of flags and variables, NAME does."""
-    is_mode = key == "authorization" and holder[key] in ("Webhook", "AlwaysAllow")  # the kubelet's, not a header
-    return bool(_KEY.fullmatch(str(holder.get("name") if key == "value" else key))) and not is_mode
+def _is_secret(mapping: Mapping[object, object], key: object) -> bool:
+    """Whether a key names a credential. For {name: NAME, value: VALUE} entries, NAME is tested."""
+    is_mode = key == "authorization" and mapping[key] in ("Webhook", "AlwaysAllow")  # a kubelet mode, not a header
+    return bool(_KEY.fullmatch(str(mapping.get("name") if key == "value" else key))) and not is_mode
 
 
 def find(value: object, is_secret: bool = False) -> Iterator[object]:

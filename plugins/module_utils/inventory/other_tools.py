@@ -87,7 +87,7 @@ SETTINGS: dict[str, dict[str, str]] = {
         "kube_node_name": "k8s_nodename",
     },
 }
-"""Tool -> variable of this collection -> what the tool calls it: variables, flags, and fields of documents."""
+"""Tool -> variable of this collection -> what the tool calls it: variables, flags and configuration fields."""
 
 _API = "kube_apiserver_extra_args"
 _VOLUME = "with apiServer.extraVolumes in kube_cluster_configuration"
@@ -104,7 +104,7 @@ FEATURES: dict[str, str] = {
     "kube_apiserver_node_port_range": f"set service-node-port-range in {_API}",
     "authorization_modes": f"set authorization-mode in {_API}",
     "tls_min_version tls_cipher_suites": f"set the tls flags in {_API}, and the tls fields in kube_kubelet_config",
-    "kube_feature_gates": f"set feature-gates in {_API} and its siblings, and featureGates in kube_kubelet_config",
+    "kube_feature_gates": f"set feature-gates in each kube_*_extra_args, and featureGates in kube_kubelet_config",
     "apiserver_extra_volumes controller_manager_extra_volumes scheduler_extra_volumes": (
         "set the component's extraVolumes in kube_cluster_configuration"
     ),
@@ -146,14 +146,14 @@ FEATURES: dict[str, str] = {
         "set kube_api_vip with hosts in load_balancer, or kube_api_endpoint for a load balancer of your own"
     ),
 }
-"""Variables of kubespray and of tutorials that cannot just be renamed -> what to do here. The first match counts."""
+"""Variables of kubespray and of tutorials that cannot simply be renamed -> what to do instead. The first match counts."""
 
 GROUPS: dict[str, str] = {
     "kube_control_plane": "control_plane master server controller",
     "kube_node": "worker node agent minion",
     "load_balancer": "lb ex_lb",
 }
-"""Group of this collection -> common names of the same group. A tool's may stand before them, and nodes or s behind."""
+"""Group of this collection -> common synonyms. They may have a tool's name as prefix, and "nodes" or "s" as suffix."""
 
 CARRIERS = (
     "extra_server_args",
@@ -167,7 +167,7 @@ CARRIERS = (
     "networking",
     "proxy_env",
 )
-"""Variables of other tools that hold flags or documents with such settings."""
+"""Variables of other tools that hold such settings as flags or configuration fields."""
 
 DECISIVE = frozenset(
     (
@@ -180,12 +180,12 @@ DECISIVE = frozenset(
         "kube_node_cidr_mask_ipv6",
     )
 )
-"""What a living cluster cannot change, and what other tools have names for that hardly mean anything else."""
+"""Settings that are immutable in an existing cluster, and whose names in other tools are unambiguous."""
 
-_CARRIED = DECISIVE | {"kube_http_proxy", "kube_https_proxy", "kube_no_proxy"}
+_EMBEDDABLE = DECISIVE | {"kube_http_proxy", "kube_https_proxy", "kube_no_proxy"}
 
 LASTING = DECISIVE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
-"""All that a living cluster cannot change."""
+"""All settings that are immutable in an existing cluster."""
 
 DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")
 """With one of these, kubespray uses its variables that end in _ipv6."""
@@ -197,7 +197,7 @@ _HOST_PORT = re.compile(r"([\w-]+(?:\.[\w-]+)+|\[[0-9a-f:]+\])(?::(\d+))?", re.I
 
 
 class Setting(NamedTuple):
-    """What `name` says about our variable `ours`. `inside` is the flag or field, if the variable holds several."""
+    """Another tool's variable `name` and our equivalent, `ours`. `inside` is the flag or field if it holds several."""
 
     name: str
     ours: str
@@ -206,7 +206,7 @@ class Setting(NamedTuple):
 
 
 def plain(name: str) -> str:
-    """A name without what differs between spellings."""
+    """A name in lowercase and without separators."""
     return re.sub(r"[-_.]", "", name.lower())
 
 
@@ -229,25 +229,25 @@ for _name in VARIABLES:  # k8s_node_labels
     _MEANINGS.setdefault(_TOOL.sub("", plain(_name)), {_name: None})
 
 
-@lru_cache(maxsize=8192)  # the same names come with each host
+@lru_cache(maxsize=8192)  # every host has the same names
 def meanings(name: str) -> tuple[str, ...]:
-    """What a variable with this name can be called here.
+    """The variables of this collection that a name may correspond to.
 
-    `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. With a tool's name in front, flags, fields and names of
+    `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. With a tool's name as prefix, flags, fields and names of
     this collection count too.
     """
-    whole = plain(name)
-    short = _TOOL.sub("", whole)
+    normalised = plain(name)
+    short = _TOOL.sub("", normalised)
     if name in VARIABLES:
         return ()
-    if name.startswith("kube_") or short == whole:
-        return tuple(ours for one in dict.fromkeys((whole, short)) if one in _VARIABLES for ours in _MEANINGS[one])
-    return tuple(_MEANINGS.get(whole) or _MEANINGS.get(short, {}))
+    if name.startswith("kube_") or short == normalised:
+        return tuple(ours for one in dict.fromkeys((normalised, short)) if one in _VARIABLES for ours in _MEANINGS[one])
+    return tuple(_MEANINGS.get(normalised) or _MEANINGS.get(short, {}))
 
 
 @lru_cache(maxsize=8192)
 def replacement(name: str) -> str:
-    """What to do here in place of a variable in `FEATURES`, "" for other names."""
+    """What to do instead of setting a variable in `FEATURES`, "" for other names."""
     if name in VARIABLES or meanings(name):
         return ""
     return next((how for names, how in FEATURES.items() if any(fnmatchcase(name, one) for one in names.split())), "")
@@ -265,9 +265,9 @@ def chooses_runtime(name: str) -> bool:
 
 
 def settings(variables: Mapping[str, object]) -> list[Setting]:
-    """What a host's variables with names of other tools set, in words of this collection.
+    """Translate a host's variables of other tools into settings of this collection.
 
-    Values that make no sense here are left out. If several names mean the same, the first one of the tables counts.
+    Values that do not fit are skipped. If several names are equivalent, the first one in the tables is used.
     """
     has_ipv6 = any(variables.get(name) for name in DUAL_STACK)
     found: dict[str, Setting] = {}
@@ -275,9 +275,9 @@ def settings(variables: Mapping[str, object]) -> list[Setting]:
         value, is_ipv6 = variables[name], name.endswith("_ipv6")
         if not value or (is_ipv6 and not has_ipv6):
             continue
-        for setting in _carried(name, value) if name in CARRIERS else _setting(name, meanings(name), value):
+        for setting in _embedded_settings(name, value) if name in CARRIERS else _setting(name, meanings(name), value):
             first = found.setdefault(setting.ours, setting)
-            if is_ipv6 and first is not setting:  # one variable here, with a comma between
+            if is_ipv6 and first is not setting:  # dual-stack CIDRs are one comma-separated variable here
                 found[setting.ours] = first._replace(value=f"{first.value},{setting.value}")
     return list(found.values())
 
@@ -287,15 +287,15 @@ def _setting(name: str, found: Iterable[str], value: object, inside: str = "") -
     yield from [Setting(name, ours, one, inside) for ours, one in usable if one][:1]
 
 
-def _carried(name: str, value: object) -> Iterator[Setting]:
+def _embedded_settings(name: str, value: object) -> Iterator[Setting]:
     for path, inner in _leaves((name,), value):
         ends = (_TOOL.sub("", plain("".join(path[start:]))) for start in range(len(path)))
         found = next((_MEANINGS[end] for end in ends if end in _MEANINGS), ())
-        yield from _setting(name, _CARRIED & set(found), inner, path[-1])
+        yield from _setting(name, _EMBEDDABLE & set(found), inner, path[-1])
 
 
 def _leaves(path: tuple[str, ...], value: object) -> Iterator[tuple[tuple[str, ...], object]]:
-    """The values in a document, or behind the flags of a command line."""
+    """The scalar values of a nested dict, or the flag values of a command line."""
     if isinstance(value, Mapping):
         for key, item in value.items():
             yield from _leaves((*path, str(key)), item)
@@ -307,7 +307,7 @@ def _leaves(path: tuple[str, ...], value: object) -> Iterator[tuple[tuple[str, .
 
 
 def _usable(ours: str, value: object) -> object:
-    """The value as our variable takes it, None if the name means something else."""
+    """The value in the format of our variable; None if it does not fit, so the name means something else."""
     if ours == "kube_api_endpoint":
         return _endpoint(value)
     text = str(value)
@@ -319,12 +319,12 @@ def _usable(ours: str, value: object) -> object:
 
 
 def _endpoint(value: object) -> str | None:
-    """host:port, with kubeadm's port if there is none or an impossible one."""
+    """host:port, with kubeadm's default port if the port is missing or invalid."""
     host, port = (value.get("address"), value.get("port")) if isinstance(value, Mapping) else (value, None)
     if parse_address(str(host)) is None:
         match = _HOST_PORT.fullmatch(str(host))
         if match is None:
             return None
         host, port = match[1].strip("[]"), match[2] or port
-    is_possible = re.fullmatch("[1-9][0-9]{0,4}", str(port)) and int(str(port)) < 65536
-    return join_host_port(str(host), str(port) if is_possible else 6443)
+    is_valid = re.fullmatch("[1-9][0-9]{0,4}", str(port)) and int(str(port)) < 65536
+    return join_host_port(str(host), str(port) if is_valid else 6443)

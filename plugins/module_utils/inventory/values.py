@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Whether a value has the type its variable wants, and the value in that type."""
+"""Validates a value against its variable's type, and converts it to that type."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False,
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _LOGIN = re.compile(r"://[^\s/]+@")
-_WITH_COMMAS = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
-_WANTS_TEXT = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
+_COMMA_SEPARATED = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
+_STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Misread(str):
-    """What stands in a file for another number, `read`, or for a date: 06443 is read as 3363, and 1.30 as 1.3."""
+    """Source text that YAML parses as a date or as a different number, `read`: 06443 becomes 3363, and 1.30 1.3."""
 
     read: int | float | None
 
@@ -61,24 +61,24 @@ def type_name(value: object) -> str:
 def typed(variable: Variable, value: object) -> object:
     """The value in the variable's type. Raises WrongType.
 
-    INI files and `-e` give text, so `"6443"` is accepted as a number, `"false"` as a boolean and `"a,b"` as a list.
+    INI files and `-e` produce strings, so `"6443"` is accepted as a number, `"false"` as a boolean and `"a,b"` as a list.
     """
-    if variable.name in _WITH_COMMAS and isinstance(value, list) and value:
-        raise WrongType(f"wants a string, {_got(value)}", f"write '{','.join(map(str, value))}'")
-    read = _READERS[variable.kind](value)
+    if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
+        raise WrongType(f"expects a string, {_got(value)}", f"write '{','.join(map(str, value))}'")
+    read = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
         return re.sub(r"^v(?=[0-9])", "", str(read))
     return re.sub(r"\s*(^|,|$)\s*", r"\1", str(read)) if variable.name in RANGES else read
 
 
 def not_a_choice(variable: Variable, usable: object) -> object:
-    """The value, or the first item of a list, that is not among the choices; None if there is nothing to object."""
+    """The value, or the first item of a list, that is not among the choices; None if all are valid."""
     items = usable if isinstance(usable, list) else [usable]
     return next((item for item in items if variable.choices and item not in variable.choices), None)
 
 
 def misread(value: object, key: str = "") -> Iterator[tuple[str, Misread]]:
-    """Everything in the value that is read as something else than what stands in the file, each with its key."""
+    """Every Misread inside the value, each with its key."""
     if isinstance(value, Misread):
         yield key, value
     elif isinstance(value, dict):
@@ -90,15 +90,15 @@ def misread(value: object, key: str = "") -> Iterator[tuple[str, Misread]]:
 
 
 def as_numbers(variable: Variable, value: object) -> object:
-    """The value with numbers in place of those that are only spelt differently, such as 0.90, 1_200 or 0x1F.
+    """Convert each Misread that is merely an alternative spelling, such as 0.90, 1_200 or 0x1F, to its number.
 
-    What is read as another value stays `Misread`, and so does what is wanted as text, such as the version 1.30.
+    A Misread is kept if its value changed, or if a string is expected, as for the version 1.30.
     """
     return _as_numbers(value, variable.name) if variable.kind in ("int", "dict", "args") else value
 
 
 def _as_numbers(value: object, key: str) -> object:
-    if _WANTS_TEXT.search(key):
+    if _STRING_KEYS.search(key):
         return value
     if isinstance(value, dict):
         flag = str(value.get("name", ""))
@@ -123,9 +123,9 @@ def _got(value: object) -> str:
 
 def _text(value: object) -> str:
     if isinstance(value, bool):
-        raise WrongType(f"wants a string, {_got(value)}", "write it in quotes: yes, no, on and off are booleans")
+        raise WrongType(f"expects a string, {_got(value)}", "write it in quotes: yes, no, on and off are booleans")
     if isinstance(value, (list, dict)) or value is None:
-        raise WrongType(f"wants a string, {_got(value)}", "write a string in quotes, or remove the line")
+        raise WrongType(f"expects a string, {_got(value)}", "write a string in quotes, or remove the line")
     return str(value)
 
 
@@ -134,9 +134,9 @@ def _number(value: object) -> int:
         return int(value)
     if isinstance(value, str) and _NUMBER.fullmatch(value):
         return int(value)
-    # Of 5m or 8G, the number alone would be something else.
+    # Do not suggest dropping the unit of 5m or 8G, which would change the meaning.
     digits = re.fullmatch(r"[^0-9]*([0-9]{1,18})(?!\s*[A-Za-z])[^0-9]*", value) if isinstance(value, str) else None
-    raise WrongType(f"wants a whole number, {_got(value)}", f"write {int(digits[1]) if digits else 'a whole number'}")
+    raise WrongType(f"expects an integer, {_got(value)}", f"write {int(digits[1]) if digits else 'an integer'}")
 
 
 def _boolean(value: object) -> bool:
@@ -146,32 +146,32 @@ def _boolean(value: object) -> bool:
         return _BOOLEANS[value.lower()]
     meant = _BOOLEANS.get(str(value).strip(" '\"").lower())
     fix = "write true or false" if meant is None else f"write {str(meant).lower()}"
-    raise WrongType(f"wants true or false, {_got(value)}", fix)
+    raise WrongType(f"expects true or false, {_got(value)}", fix)
 
 
 def _strings(value: object) -> list[str]:
-    """A list of strings, or text that Ansible's modules read as the same list: they split it at its commas."""
+    """A list of strings, or a comma-separated string that Ansible's modules read as the same list."""
     if isinstance(value, str):
         parts = [part for text in value.split(",") if (part := text.strip(" '\"[]"))]
         if not parts or value != ",".join(parts):
-            fix = f"write '{','.join(parts)}'" if parts else "leave it out"
-            raise WrongType(f"wants a list of strings, {_got(value)}", fix)
+            fix = f"write '{','.join(parts)}'" if parts else "remove the variable"
+            raise WrongType(f"expects a list of strings, {_got(value)}", fix)
         return parts
     if not isinstance(value, list):
-        raise WrongType(f"wants a list of strings, {_got(value)}", "write a list of strings")
+        raise WrongType(f"expects a list of strings, {_got(value)}", "write a list of strings")
     for item in value:
         if isinstance(item, (bool, list, dict)) or item is None:
-            raise WrongType(f"wants a list of strings, but has the {type_name(item)} {show(item)}", "write strings")
+            raise WrongType(f"expects a list of strings, but has the {type_name(item)} {show(item)}", "quote each item")
     return [str(item) for item in value]
 
 
 def _records(value: object, keys: frozenset[str], form: str) -> list[dict[str, object]]:
     if not isinstance(value, list):
-        raise WrongType(f"wants a list of {form}, {_got(value)}", f"write a list of {form} in a YAML file")
+        raise WrongType(f"expects a list of {form}, {_got(value)}", f"write a list of {form} in a YAML file")
     result: list[dict[str, object]] = []
     for item in value:
         if not isinstance(item, dict) or not set(item) <= keys:
-            raise WrongType(f"wants a list of {form}, but has {show(item)}", f"write each item as {form}")
+            raise WrongType(f"expects a list of {form}, but has {show(item)}", f"write each item as {form}")
         result.append({str(key): part for key, part in item.items()})
     return result
 
@@ -182,7 +182,7 @@ def _args(value: object) -> list[dict[str, object]]:
         if not isinstance(record.get("name"), str) or "value" not in record:
             raise WrongType(f"has {show(record)} without name or value", "write each item as {name: flag, value: text}")
         if isinstance(record["value"], (list, dict)) or record["value"] is None:
-            raise WrongType(f"has a value that is not text in {show(record)}", "write the value as text")
+            raise WrongType(f"has a value that is not a string in {show(record)}", "write the value as a string")
     return [{"name": record["name"], "value": str(record["value"])} for record in records]
 
 
@@ -190,20 +190,18 @@ def _taints(value: object) -> list[dict[str, object]]:
     records = _records(value, _TAINT_KEYS, "{key: name, value: text, effect: NoSchedule}")
     for record in records:
         if not isinstance(record.get("key"), str) or record.get("effect") not in _EFFECTS:
-            raise WrongType(
-                f"has {show(record)} without a key or with an unknown effect",
-                "give each taint a key and an effect of {}".format(", ".join(_EFFECTS)),
-            )
+            fix = f"give each taint a key and one of the effects {', '.join(_EFFECTS)}"
+            raise WrongType(f"has {show(record)} without a key or with an unknown effect", fix)
     return records
 
 
 def _mapping(value: object) -> dict[str, object]:
     if not isinstance(value, Mapping):
-        raise WrongType(f"wants a dict, {_got(value)}", "write key: value pairs in a YAML file")
+        raise WrongType(f"expects a dict, {_got(value)}", "write key: value pairs in a YAML file")
     return {str(key): item for key, item in value.items()}
 
 
-_READERS: dict[str, Callable[[object], object]] = {
+_CONVERTERS: dict[str, Callable[[object], object]] = {
     "str": _text,
     "int": _number,
     "bool": _boolean,

@@ -31,7 +31,7 @@ WRITE = [
     )
 ]
 RENAME = re.compile(r"\b(?:rename it to|did you mean) (kube_\w+)")
-REMOVE = re.compile(r"\b(?:remove it(?! there)|remove the line|leave (?P<key>\w+) out)\b")
+REMOVE = re.compile(r"\b(?:remove it(?! there| from the file)|remove the line|leave (?P<key>\w+) out)\b")
 ADD = re.compile(r"(?:^|or )add (?P<item>\w+) to (?P<name>kube_\w+)")
 
 
