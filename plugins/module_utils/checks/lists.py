@@ -8,7 +8,6 @@ from collections.abc import Iterator
 
 from ..inventory.model import Inventory
 from ..kubeadm import defaults, disk_limits
-from ..plan.facts import mapping
 from . import settings
 from .common import Rule, about
 from .context import BUILD, Context
@@ -57,19 +56,14 @@ def eviction(inventory: Inventory) -> Iterator[Finding]:
 def immediate_eviction(context: Context) -> Iterator[Finding]:
     """Adding a default threshold to a running kubelet does not make it evict pods immediately."""
     omitted = defaults.omitted_thresholds(context.inventory.mapping(KUBELET_CONFIG))
-    for host, own in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
-        running = mapping(own.configuration, "kubelet")
+    for host, facts in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
+        running = facts.running_config.kubelet
         added = {signal: omitted[signal] for signal in defaults.omitted_thresholds(running) if signal in omitted}
         for path, signal in disk_limits.SIGNALS.items():
-            available, total = (own.disk.get(path, {}).get(key) for key in ("available_mib", "total_mib"))
-            if (
-                isinstance(available, int)
-                and isinstance(total, int)
-                and available < disk_limits.least_mib(added, path, total)
-            ):
-                wrong = (
-                    f"has {available} of {total} MiB available: the default {signal}<{added[signal]} would evict pods"
-                )
+            space = (facts.disk or {}).get(path)
+            if space and space["available_mib"] < disk_limits.least_mib(added, path, space["total_mib"]):
+                free = f"{space['available_mib']} of {space['total_mib']} MiB"
+                wrong = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
                 yield Finding("0821", path, "", wrong, fix, host)
 

@@ -16,7 +16,6 @@ from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, 
 from ..inventory.spelling import is_about_kubernetes
 from ..inventory.variables import HOST, VARIABLES
 from ..kubeadm.host_state import COMPLETE, NONE
-from ..plan.facts import text
 from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from .findings import Finding
 
@@ -170,7 +169,7 @@ def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> li
 
 
 def _blocks(finding: Finding) -> str:
-    """A variable named like another tool's setting may be the user's facts, unless it starts with kube_."""
+    """A variable named like another tool's setting may be the user's own, unless it starts with kube_."""
     if finding.code != "0907" or finding.subject.startswith("kube_"):
         return finding.blocks
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
@@ -195,5 +194,5 @@ def plannable(context: Context) -> Inventory:
     if "kube_version" not in context.inventory.invalid:
         return context.inventory
     first = context.first_control_plane()
-    running = first and (text(first.cluster_configuration, "kubernetesVersion") or first.versions.get("kubelet"))
+    running = (first.cluster_version or (first.versions or {}).get("kubelet")) if first else ""
     return context.inventory.with_value("kube_version", (running or str(DEFAULT)).lstrip("v"))

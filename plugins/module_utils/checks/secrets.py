@@ -86,8 +86,8 @@ def key_algorithm(context: Context) -> Iterator[Finding]:
     """The hosts' OpenSSL supports the key algorithm. Health checks and backups need it to use the cluster's keys."""
     algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
     for host, facts in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
-        if (facts.os_id, facts.os_version) in _WITHOUT_ML_DSA:
-            wrong = f"needs OpenSSL 3.5, which {facts.os_id} {facts.os_version} does not have"
+        if facts.os and (facts.os["id"], facts.os["version_id"]) in _WITHOUT_ML_DSA:
+            wrong = f"needs OpenSSL 3.5, which {facts.os['id']} {facts.os['version_id']} does not have"
             fix = "leave encryptionAlgorithm out, or use Debian 13 or Ubuntu 26.04"
             yield about(context.inventory, "0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}")
 

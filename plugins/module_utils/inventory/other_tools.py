@@ -104,7 +104,7 @@ FEATURES: dict[str, str] = {
     "kube_apiserver_node_port_range": f"set service-node-port-range in {_API}",
     "authorization_modes": f"set authorization-mode in {_API}",
     "tls_min_version tls_cipher_suites": f"set the tls flags in {_API}, and the tls fields in kube_kubelet_config",
-    "kube_feature_gates": f"set feature-gates in each kube_*_extra_args, and featureGates in kube_kubelet_config",
+    "kube_feature_gates": "set feature-gates in each kube_*_extra_args, and featureGates in kube_kubelet_config",
     "apiserver_extra_volumes controller_manager_extra_volumes scheduler_extra_volumes": (
         "set the component's extraVolumes in kube_cluster_configuration"
     ),
@@ -153,7 +153,7 @@ GROUPS: dict[str, str] = {
     "kube_node": "worker node agent minion",
     "load_balancer": "lb ex_lb",
 }
-"""Group of this collection -> common synonyms. They may have a tool's name as prefix, and "nodes" or "s" as suffix."""
+"""Group of this collection -> common synonyms. A tool's name may precede them, and "nodes" or "s" may follow."""
 
 CARRIERS = (
     "extra_server_args",

@@ -19,11 +19,11 @@ _KUBERNETES = re.compile(
 )
 
 
-def closest(name: str, candidates: Iterable[str], min_similarity: float = _VARIABLE_SIMILARITY) -> str:
+def closest(name: str, candidates: Iterable[str], likeness: float = _VARIABLE_SIMILARITY) -> str:
     """The most similar candidate, "" if none is similar enough. Case and full-width letters make no difference."""
     plain = unicodedata.normalize("NFKC", name).casefold()
     by_plain = {candidate.casefold(): candidate for candidate in candidates}
-    found = difflib.get_close_matches(plain, list(by_plain), n=1, cutoff=min_similarity)
+    found = difflib.get_close_matches(plain, list(by_plain), n=1, cutoff=likeness)
     return by_plain[found[0]] if found else ""
 
 

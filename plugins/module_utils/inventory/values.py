@@ -23,7 +23,7 @@ _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Misread(str):
-    """Source text that YAML parses as a date or as a different number, `read`: 06443 becomes 3363, and 1.30 1.3."""
+    """Source text that YAML parses as a date or as another number, `read`: 06443 as 3363, or 1.30 as 1.3."""
 
     read: int | float | None
 
@@ -61,7 +61,7 @@ def type_name(value: object) -> str:
 def typed(variable: Variable, value: object) -> object:
     """The value in the variable's type. Raises WrongType.
 
-    INI files and `-e` produce strings, so `"6443"` is accepted as a number, `"false"` as a boolean and `"a,b"` as a list.
+    INI files and `-e` produce strings, so `"6443"` counts as a number, `"false"` as a boolean and `"a,b"` as a list.
     """
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
         raise WrongType(f"expects a string, {_got(value)}", f"write '{','.join(map(str, value))}'")
@@ -136,7 +136,7 @@ def _number(value: object) -> int:
         return int(value)
     # Do not suggest dropping the unit of 5m or 8G, which would change the meaning.
     digits = re.fullmatch(r"[^0-9]*([0-9]{1,18})(?!\s*[A-Za-z])[^0-9]*", value) if isinstance(value, str) else None
-    raise WrongType(f"expects an integer, {_got(value)}", f"write {int(digits[1]) if digits else 'an integer'}")
+    raise WrongType(f"expects a whole number, {_got(value)}", f"write {int(digits[1]) if digits else 'a whole number'}")
 
 
 def _boolean(value: object) -> bool:

@@ -22,7 +22,7 @@ def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
     made.set("kube_cluster_name", "other")
     found = checks_report.ask((Rule("0303", broken), *checks_report.HOST_RULES), made.context)
     assert [finding.code for finding in found] == ["0999", "1023"]
-    assert "check 0303: failed with KeyError" in str(found[0])
+    assert "check 0303: raised KeyError" in str(found[0])
     assert CATALOGUE["0999"].severity == "E"
 
 

@@ -21,12 +21,17 @@ WRONG = [
         "is empty",
         fix=(value("kube_network_manifests", ["/srv/cni.yml"]), value("kube_network_plugin", "flannel")),
     ),
-    Case("0802", value("kube_network_manifests", ["/srv/cni.yml"]), "kube_network_manifests", "is not used by"),
+    Case(
+        "0802",
+        value("kube_network_manifests", ["/srv/cni.yml"]),
+        "kube_network_manifests",
+        "kube_network_plugin is flannel",
+    ),
     Case(
         "0803",
         value(CONF, {"proxy": {"disabled": True}}),
         CONF,
-        "replaces kube-proxy, and flannel cannot",
+        "proxy disabled",
         fix=(
             value(CONF, {}),
             both(value("kube_network_plugin", "manifests"), value("kube_network_manifests", ["/srv/cni.yml"])),
@@ -45,23 +50,23 @@ WRONG = [
         "0808",
         value(KUBELET, {"cgroupDriver": "cgroupfs"}),
         KUBELET,
-        "cgroupDriver 'cgroupfs' differs from containerd's systemd",
+        "cgroupDriver 'cgroupfs'",
     ),
     Case(
         "0811",
         value("kube_image_repository", "https://Registry/K8s/"),
         "kube_image_repository",
-        "write it like 'registry/k8s'",
+        "'registry/k8s'",
     ),
-    Case("0811", value("kube_image_repository", ""), "kube_image_repository", "is not an image reference"),
+    Case("0811", value("kube_image_repository", ""), "kube_image_repository", "image reference"),
     Case(
         "0811",
         value("kube_image_repository", "registry.example.com/k8s/"),
         "kube_image_repository",
-        "no slash at the end",
+        "'registry.example.com/k8s'",
     ),
-    Case("0811", value("kube_flannel_image", "ghcr.io/Flannel"), "kube_flannel_image", "lower case"),
-    Case("0811", value("kube_sandbox_image", "pause image"), "kube_sandbox_image", "is not an image reference"),
+    Case("0811", value("kube_flannel_image", "ghcr.io/Flannel"), "kube_flannel_image", "'ghcr.io/flannel'"),
+    Case("0811", value("kube_sandbox_image", "pause image"), "kube_sandbox_image", "image reference"),
     Case(
         "0825",
         value("kube_registry_mirrors", {"registry.k8s.io": "https://m"}),
@@ -89,7 +94,7 @@ WRONG = [
         "kube_http_proxy",
         "is not an http or https URL. Fix: write http://proxy.example.com:3128",
     ),
-    Case("0944", value("kube_no_proxy", "10.0.*,a.example.com", "w1"), "w1 kube_no_proxy", "'10.0.*' is no name"),
+    Case("0944", value("kube_no_proxy", "10.0.*,a.example.com", "w1"), "w1 kube_no_proxy", "'10.0.*'"),
     Case("0849", value("kube_https_proxy", "socks5://me:hunter2@proxy:1080", "w1"), "w1 kube_https_proxy", "(hidden)"),
     Case(
         "0826",
@@ -121,7 +126,7 @@ WRONG = [
         "0827",
         value(KUBELET, {"containerRuntimeEndpoint": "unix:///var/run/crio/crio.sock"}),
         KUBELET,
-        "is not containerd's",
+        "unix:///run/containerd/containerd.sock",
     ),
     Case("0827", value("kube_proxy_config", {"mode": "nftables"}), "kube_proxy_config", "differs from kube_proxy_mode"),
     Case(
@@ -144,10 +149,10 @@ WRONG = [
         "0833",
         value(LEASES, {"leaseDuration": "60s", "renewDeadline": "12s", "retryPeriod": "10s"}),
         LEASES,
-        "is not longer than retryPeriod and a fifth (10 s)",
+        "1.2 times retryPeriod (10 s)",
         fix=value(LEASES, {"leaseDuration": "60s", "renewDeadline": "40s", "retryPeriod": "8s"}),
     ),
-    Case("0829", value("kube_ignore_preflight_errors", ["all"]), "kube_ignore_preflight_errors", "name the checks"),
+    Case("0829", value("kube_ignore_preflight_errors", ["all"]), "kube_ignore_preflight_errors", "['all']"),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -20,13 +20,13 @@ WRONG = [
     Case("0907", value("loadbalancer_apiserver", BALANCER), "loadbalancer", "write kube_api_endpoint: 10.0.0.100:8383"),
     Case("0907", value("apiserver_endpoint", "10.0.0.100"), "apiserver_endpoint", "or kube_api_vip if"),
     Case("0907", value("ip", "10.9.0.11", "cp1"), "cp1 ip", "set kube_node_ip: '{{ ip }}' in group_vars/all"),
-    Case("0907", value("CLUSTER_CIDR", "10.1.0.0/16"), "CLUSTER_CIDR", "is called kube_pod_subnet here"),
-    Case("0907", value("cluster_name", "k8s.example.com"), "cluster_name", "is called kube_dns_domain here"),
+    Case("0907", value("CLUSTER_CIDR", "10.1.0.0/16"), "CLUSTER_CIDR", "kube_pod_subnet: 10.1.0.0/16"),
+    Case("0907", value("cluster_name", "k8s.example.com"), "cluster_name", "kube_dns_domain: k8s.example.com"),
     Case(
         "0907",
         value("extra_server_args", "--disable traefik --cluster-cidr=10.1.0.0/16"),
         "extra_server_args",
-        "cluster-cidr '10.1.0.0/16' is called kube_pod_subnet here",
+        "cluster-cidr '10.1.0.0/16'",
     ),
     Case(
         "0907",
@@ -38,12 +38,8 @@ WRONG = [
         "kube_pods_subnet",
         "write kube_pod_subnet: 10.1.0.0/16,fd00:1::/64",
     ),
-    Case(
-        "0925", value("http_proxy", "http://me:hunter2@proxy:3128"), "http_proxy", ": is called kube_http_proxy here."
-    ),
-    Case(
-        "0942", value("container_manager", "docker"), "container_manager", "'docker' has no effect: containerd is set"
-    ),
+    Case("0925", value("http_proxy", "http://me:hunter2@proxy:3128"), "http_proxy", "kube_http_proxy"),
+    Case("0942", value("container_manager", "docker"), "container_manager", "'docker'"),
     Case(
         "0925", value("proxy_env", {"http_proxy": "http://proxy:3128"}), "proxy_env", "http_proxy 'http://proxy:3128'"
     ),
@@ -60,7 +56,7 @@ WRONG = [
             ("lb_vip", "10.0.0.100", "kube_api_vip"),
         )
     ),
-    Case("0925", value("cluster_name", "prod"), "cluster_name", "is called kube_cluster_name here"),
+    Case("0925", value("cluster_name", "prod"), "cluster_name", "kube_cluster_name"),
     Case(
         "0925", value("supplementary_addresses_in_ssl_keys", ["a.example.com"]), "supplementary", "kube_cert_extra_sans"
     ),

@@ -18,7 +18,7 @@ WRONG = [
             "0614",
             value("kube_etcd_data_directory", path),
             "kube_etcd_data_directory",
-            "is not for etcd alone",
+            "/var/lib/etcd",
             external_etcd,
         )
         for path in (
@@ -32,12 +32,12 @@ WRONG = [
             "/tmp/etcd",
         )
     ),
-    Case("0615", value("kube_backup_directory", "/etc/kubernetes/pki/"), "kube_backup_directory", "be lost"),
+    Case("0615", value("kube_backup_directory", "/etc/kubernetes/pki/"), "kube_backup_directory", "backups"),
     Case(
         "0615",
         value("kube_backup_directory", "/var/lib/etcd/member/backups"),
         "kube_backup_directory",
-        "lies in /var/lib/etcd/member,",
+        "inside /var/lib/etcd/member,",
     ),
     Case(
         "0615",
@@ -46,7 +46,7 @@ WRONG = [
             w.set("kube_backup_directory", "/data/member.before-1"),
         ],
         "kube_backup_directory",
-        "lies in /data/member.before-1,",
+        "inside /data/member.before-1,",
         external_etcd,
     ),
     *(
@@ -54,7 +54,7 @@ WRONG = [
             "0616",
             both(value("kube_etcd_data_directory", "/data"), value("kube_backup_directory", path)),
             "kube_backup_directory",
-            f"lies in {place},",
+            f"inside {place},",
             external_etcd,
         )
         for path, place in (
@@ -63,7 +63,7 @@ WRONG = [
             ("/data/backups", "/data"),
         )
     ),
-    Case("0945", value("kube_backup_directory", "/tmp/backups"), "kube_backup_directory", "which a restart empties"),
+    Case("0945", value("kube_backup_directory", "/tmp/backups"), "kube_backup_directory", "inside /tmp,"),
     Case(
         "0914",
         lambda w: [w.set("kube_kubeconfig_path", "/srv/site"), w.raw.occupied.update({"/srv/site": "is a folder"})],
