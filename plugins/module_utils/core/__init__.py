@@ -1,4 +1,4 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What everything else stands on: errors, commands, waiting, locks, versions, and paths of files."""
+"""The base of all other packages: errors, commands, polling, locks, versions and file paths."""

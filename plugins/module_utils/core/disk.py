@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The files of a host. Reading never raises. Tests use another root."""
+"""Access to a host's file system. Reads never raise. Tests use another root directory."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from .errors import QuorumError
 
 
 def private(path: str, flags: int) -> int:
-    """An opener for ``open``: only the owner may read a file that it creates."""
+    """An opener for ``open`` that creates files with mode 0600."""
     return os.open(path, flags, 0o600)
 
 
@@ -24,15 +24,15 @@ class Disk:
         self._root = root
 
     def path(self, path: str) -> str:
-        """The real path of a host's path."""
+        """The path with the root directory prepended."""
         return os.path.join(self._root, path.lstrip("/"))
 
     def exists(self, path: str) -> bool:
-        """Whether anything has this name, even a broken link."""
+        """Whether the path exists. A broken symbolic link counts."""
         return os.path.lexists(self.path(path))
 
     def filled(self, path: str) -> bool:
-        """Whether there is a file that is not empty. An interrupted write may leave an empty one."""
+        """Whether the file exists and is not empty. An interrupted write may leave an empty one."""
         try:
             return os.path.getsize(self.path(path)) > 0
         except OSError:
@@ -56,37 +56,37 @@ class Disk:
             return ""
 
     def names(self, path: str) -> list[str]:
-        """The names in a directory, sorted. None if there is no such directory."""
+        """The sorted entries of a directory. Empty if it cannot be listed."""
         try:
             return sorted(os.listdir(self.path(path)))
         except OSError:
             return []
 
     def size(self, path: str) -> int:
-        """Bytes of all files below a directory. Files may disappear meanwhile."""
+        """The total size in bytes of the files below a directory. Files that disappear during the scan are skipped."""
         total = 0
-        for folder, _folders, names in os.walk(self.path(path)):
+        for directory, _subdirectories, names in os.walk(self.path(path)):
             for name in names:
                 with contextlib.suppress(OSError):
-                    total += os.lstat(os.path.join(folder, name)).st_size
+                    total += os.lstat(os.path.join(directory, name)).st_size
         return total
 
     def modified(self, path: str) -> float:
-        """When a file was last written, in epoch seconds; 0.0 when there is none."""
+        """A file's modification time in epoch seconds, 0.0 if it does not exist."""
         try:
             return os.path.getmtime(self.path(path))
         except OSError:
             return 0.0
 
     def mount_points(self) -> list[str]:
-        """Where file systems are mounted (/proc/self/mounts, which writes a blank as \\040)."""
+        """The mount points in /proc/self/mounts, which escapes a space as \\040."""
         lines = [line.split() for line in self.read("/proc/self/mounts").splitlines()]
         return [words[1].replace("\\040", " ") for words in lines if len(words) > 1]
 
     def mounted_below(self, path: str, prefix: str = "") -> list[str]:
-        """Mount points below a directory, which may be a link. With a prefix, only below names that begin with it."""
-        places = {path.rstrip("/"), os.path.realpath(self.path(path))}
-        return [point for point in self.mount_points() if any(point.startswith(f"{one}/{prefix}") for one in places)]
+        """Mount points below a directory, which may be a link. `prefix` selects the entries that start with it."""
+        parents = {path.rstrip("/"), os.path.realpath(self.path(path))}
+        return [point for point in self.mount_points() if any(point.startswith(f"{one}/{prefix}") for one in parents)]
 
     def is_place(self, path: str) -> bool:
         """Whether a directory is a mount point or a link. Then its content may be removed, but not the directory."""
@@ -94,7 +94,7 @@ class Disk:
         return os.path.isdir(real) and (os.path.islink(real) or path in self.mount_points())
 
     def remove(self, path: str) -> None:
-        """Remove a file or a symbolic link, if it is there."""
+        """Remove a file or a symbolic link, if it exists."""
         with contextlib.suppress(FileNotFoundError):
             os.remove(self.path(path))
 
@@ -104,14 +104,14 @@ class Disk:
             os.rmdir(self.path(directory))
 
     def empty(self, directory: str, prefix: str = "") -> None:
-        """Remove the content of a directory, or only names that begin with `prefix`. QuorumError names what cannot go.
+        """Remove the entries of a directory, or only those that start with `prefix`. Raises QuorumError on failure.
 
-        Nothing is removed while a file system is mounted in it: the disk may be shared with others.
+        Nothing is removed while a file system is mounted in it: that disk may hold unrelated data.
         """
         mounted = self.mounted_below(directory, prefix)
         if mounted:
             fix = "unmount it, then run again"
-            raise QuorumError("E2117", f"{mounted[0]} is mounted in a directory that is to be removed", fix)
+            raise QuorumError("E2117", f"{mounted[0]} is a mount point inside a directory that must be removed", fix)
         path = self.path(directory)
         try:
             names = [name for name in os.listdir(path) if name.startswith(prefix)]

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Runs kubeadm's long commands, so that they survive a lost connection and a killed module.
+"""Run long kubeadm commands so that they survive a lost SSH connection or a killed module.
 
-Each runs as the transient systemd unit `quorum-kubeadm.service`. systemd starts a unit only once, so two runs cannot
-start two commands. The second run finds the running unit and waits for it. A configuration may contain secrets, so it
-lies on a tmpfs in a directory that only root can read. It is removed when the unit ends, for whatever reason.
+Each runs as the transient systemd unit `quorum-kubeadm.service`. Unit names are unique, so two playbook runs cannot
+start two commands: the second finds the active unit and waits for it. The kubeadm configuration may contain secrets, so
+it is stored on a tmpfs in a directory that only root can read. It is removed when the unit stops, for any reason.
 """
 
 from __future__ import annotations
@@ -28,10 +28,10 @@ UNIT = "quorum-kubeadm.service"
 RUN_DIRECTORY = "/run/quorum"
 
 POLL_SECONDS = 0.2
-# The result file appears when the unit ends. If it could not be written, systemd still knows: ask it now and then.
+# The result file appears when the unit stops. Writing it can fail, so also query systemd periodically.
 POLLS_PER_UNIT_CHECK = 10
 
-# Extra time for systemd to end a command that has reached its time limit.
+# Extra time for systemd to stop a command that has reached its time limit.
 GRACE_SECONDS = 30
 
 RUNNING_STATES = ("active", "activating", "deactivating", "reloading")
@@ -41,33 +41,33 @@ _LONG_HEX = re.compile(r"(?<!sha256:)\b[0-9a-f]{64}\b")
 _PREFLIGHT = re.compile(r"^\s*\[ERROR ([^\]]+)\]: (.*)$")
 _PHASE = re.compile(r"^error execution phase ([^:]+): ")
 _STACK_TRACE_HINT = "To see the stack trace of this error"
-# systemd's result of a command that ended with a status other than 0.
+# systemd's result of a command that exited with a non-zero status.
 FAILED = "exit-code"
 REASON_LENGTH = 600
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """How a long command ended: systemd's result (`success`, `exit-code`, `signal`, `timeout`) and the output."""
+    """A finished command: systemd's result (`success`, `exit-code`, `signal`, `timeout`) and the output."""
 
     result: str
     log: str = ""
 
     @property
     def ok(self) -> bool:
-        """Whether the command ended with status 0."""
+        """Whether the command exited with status 0."""
         return self.result == "success"
 
 
-def _unfinished(why: str) -> QuorumError:
-    fix = "see what it waits for (journalctl -u kubelet, crictl ps -a); run again to go on waiting for it"
-    return QuorumError("E2102", why, fix)
+def _unfinished(problem: str) -> QuorumError:
+    fix = "check what it is waiting for (journalctl -u kubelet, crictl ps -a), then run again to keep waiting"
+    return QuorumError("E2102", problem, fix)
 
 
 class LongCommand:
-    """Starts, finds and awaits the one long command of this host.
+    """Starts and waits for long commands. A host runs only one at a time.
 
-    `directory` (0700) holds the configuration, output and result of a run (0600). Their names contain the id of this
+    `directory` (0700) holds the configuration, output and result of a run (0600). Their names contain the ID of this
     process. It also holds `log_path`, the output of the last command that failed.
     """
 
@@ -89,7 +89,7 @@ class LongCommand:
         self._end_path = os.path.join(directory, f"run-{os.getpid()}.end")
 
     def running(self) -> bool:
-        """Whether a long command runs on this host, started by this run or by an earlier one."""
+        """Whether a long command is running on this host, started by this run or by an earlier one."""
         return unit_runs(self._runner)
 
     def wait_for_running(self, timeout: float) -> bool:
@@ -103,8 +103,8 @@ class LongCommand:
     def sequence(self, timeout: float) -> Iterator[bool]:
         """Lock out other runs for several commands. Yields whether it had to wait for another run.
 
-        A module goes on if the run that started it is killed. If the module dies too, its lock ends, but its command
-        may still run. So take the lock first, then wait for the command: nothing can start between the two.
+        A module keeps running if its playbook run is killed. If the module dies too, its lock is released, but its
+        command may still run. So take the lock first, then wait for the command: nothing can start in between.
         """
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         directory = os.open(self._directory, os.O_RDONLY)
@@ -127,7 +127,7 @@ class LongCommand:
             except BlockingIOError:
                 waited = True
             if self._clock() > deadline:
-                raise _unfinished(f"another run still works on this host after {timeout:g} s")
+                raise _unfinished(f"another playbook run is still using kubeadm on this host after {timeout:g} s")
             self._sleep(POLL_SECONDS)
 
     def run(
@@ -138,10 +138,10 @@ class LongCommand:
         config: str = "",
         meanwhile: Callable[[], None] = lambda: None,
     ) -> Outcome:
-        """Run argv and return the outcome. systemd ends the command after `timeout` seconds.
+        """Run argv and return the outcome. systemd stops the command after `timeout` seconds.
 
         `config` is written to `config_path` while the command runs. It may contain secrets, argv must not. `meanwhile`
-        is called again and again until the command ends.
+        is called repeatedly until the command exits.
         """
         self._prepare(config)
         try:
@@ -157,14 +157,14 @@ class LongCommand:
     def _prepare(self, config: str) -> None:
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         os.chmod(self._directory, 0o700)
-        # Nothing runs now, so these are leftovers of runs that were killed before their unit began.
+        # No command is running, so these files are from runs that were killed before their unit started.
         remove_files(glob.glob(os.path.join(self._directory, "run-*")))
         write_private(self._output_path, "")
         # A script, because systemd 252 cannot read `;` and `$` of a transient unit again after a daemon-reload, which
         # kubeadm causes. systemd sets $SERVICE_RESULT. Remove the configuration first, so that it is gone as soon as
         # there is a result.
-        removed = f"rm -f {self.config_path} {self._end_path}"
-        write_private(self._end_path, f"{removed}\numask 077\necho $SERVICE_RESULT >{self._result_path}\n")
+        cleanup = f"rm -f {self.config_path} {self._end_path}"
+        write_private(self._end_path, f"{cleanup}\numask 077\necho $SERVICE_RESULT >{self._result_path}\n")
         if config:
             write_private(self.config_path, config)
 
@@ -189,12 +189,12 @@ class LongCommand:
             if polls % POLLS_PER_UNIT_CHECK == 0 and not self.running():
                 return
             if self._clock() > deadline:
-                raise _unfinished(f"{UNIT} still runs after {timeout:g} s")
+                raise _unfinished(f"{UNIT} is still running after {timeout:g} s")
             meanwhile()
             self._sleep(POLL_SECONDS)
 
     def _outcome(self) -> Outcome:
-        """The outcome. Only the output of a failure is kept, without secrets."""
+        """Collect the outcome. The output is saved only after a failure, with secrets masked."""
         result = Disk().read(self._result_path).strip() or "lost"
         log = masked(Disk().read(self._output_path))
         remove_files([self._result_path, self._output_path])
@@ -204,9 +204,9 @@ class LongCommand:
 
 
 def unit_runs(runner: Runner) -> bool:
-    """Whether the unit runs. If systemd does not answer in time, assume that it does."""
-    shown = runner.run(["systemctl", "show", UNIT, "--property=ActiveState", "--value"], timeout=30)
-    return shown.rc == RC_TIMEOUT or shown.stdout.strip() in RUNNING_STATES
+    """Whether the unit is active. If systemctl times out, assume that it is."""
+    state = runner.run(["systemctl", "show", UNIT, "--property=ActiveState", "--value"], timeout=30)
+    return state.rc == RC_TIMEOUT or state.stdout.strip() in RUNNING_STATES
 
 
 def failure(title: str, outcome: Outcome, log_path: str, code: str) -> QuorumError:
@@ -224,24 +224,24 @@ def reason(outcome: Outcome) -> str:
     lines = [line for line in lines if _STACK_TRACE_HINT not in line]
     fatal = [match.groups() for match in map(_PREFLIGHT.match, lines) if match]
     if fatal:
-        return _short("; ".join(f"{text} ({check})" for check, text in fatal))
+        return _truncated("; ".join(f"{text} ({check})" for check, text in fatal))
     starts = [index for index, line in enumerate(lines) if line.lower().startswith("error")]
     if starts:
         text = one_line(" ".join(lines[starts[-1] :]))
         text = text[len("error: ") :] if text.lower().startswith("error: ") else text
-        return _short(_PHASE.sub(r"\1: ", text))
+        return _truncated(_PHASE.sub(r"\1: ", text))
     if outcome.result != FAILED:
-        return f"it was ended ({outcome.result})"
-    return _short(one_line(lines[-1])) if lines else "it gave no reason"
+        return f"it was terminated (systemd result: {outcome.result})"
+    return _truncated(one_line(lines[-1])) if lines else "it printed no output"
 
 
 def masked(text: str) -> str:
-    """The text without certificate keys and the secret half of bootstrap tokens. Hashes of CAs are public and stay."""
+    """The text without certificate keys and the secret half of bootstrap tokens. CA hashes are public and stay."""
     return _LONG_HEX.sub("<hidden>", _BOOTSTRAP_TOKEN.sub(r"\1.<hidden>", text))
 
 
 def write_private(path: str, content: str) -> None:
-    """Write a file that only root can read. It replaces any other of this name."""
+    """Write a file that only root can read. An existing file is replaced."""
     remove_files([path])
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     with os.fdopen(descriptor, "w") as stream:
@@ -249,10 +249,10 @@ def write_private(path: str, content: str) -> None:
 
 
 def remove_files(paths: Iterable[str]) -> None:
-    """Remove files, if they are there."""
+    """Remove files, if they exist."""
     for path in paths:
         Disk().remove(path)
 
 
-def _short(text: str) -> str:
+def _truncated(text: str) -> str:
     return text if len(text) <= REASON_LENGTH else text[: REASON_LENGTH - 4] + " ..."

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How modules end: with a result, or with one line that says what is wrong."""
+"""Helpers for modules: build the result, check required options, and exit with the result or a one-line error."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Result = dict[str, object]
 
 
 class Reporter(Protocol):
-    """The part of AnsibleModule that ends a module."""
+    """The part of AnsibleModule that reports warnings and exits."""
 
     def warn(self, warning: str) -> None: ...
     def fail_json(self, *, msg: str, code: str) -> None: ...
@@ -32,14 +32,14 @@ def changed(steps: Sequence[str]) -> Result:
 
 
 def require(params: Mapping[str, object], *names: str) -> None:
-    """Raise QuorumError if one of these options is empty. To Ansible's own `required_if` a default is a value."""
+    """Raise QuorumError if one of these options is empty. Ansible's `required_if` accepts an empty default."""
     missing = [name for name in names if not params[name]]
     if missing:
         raise QuorumError("E2014", f"missing required arguments: {', '.join(missing)}", "add them to the task")
 
 
 def finish(module: Reporter, work: Callable[[], Mapping[str, object]]) -> None:
-    """Call `work` and end the module with its result; a QuorumError becomes the failure message and its code."""
+    """Call `work` and exit the module with its result; a QuorumError becomes the failure message and its code."""
     try:
         result = dict(work())
     except QuorumError as error:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Sizes as Kubernetes writes them, such as 500Mi."""
+"""Kubernetes resource quantities, such as 500Mi."""
 
 from __future__ import annotations
 
@@ -12,6 +12,6 @@ _QUANTITY = re.compile(r"([0-9]+(?:\.[0-9]+)?)([kMGT]|[KMGT]i)?")
 
 
 def mib(quantity: object) -> float:
-    """Return a quantity of bytes in MiB, 0 for what is none."""
+    """Convert a quantity of bytes to MiB. Returns 0 if it is not a valid quantity."""
     match = _QUANTITY.fullmatch(str(quantity or "0"))
     return float(match[1]) * _UNITS[match[2] or ""] / 2**20 if match else 0.0

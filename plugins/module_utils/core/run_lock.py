@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The lock of a run on a host: a file on a tmpfs that says who holds it, since when and until when.
+"""The cluster lock on a host: a file on a tmpfs that records the holder, the start time and the expiry time.
 
-A restart of the host removes it. If its holder dies, the lock expires.
+A reboot removes it. If its holder dies, the lock expires.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ FILE = "lock.json"
 
 @dataclass(frozen=True)
 class Lock:
-    """A held lock. `run_id` is unique, `who` is for people, times are seconds since 1970."""
+    """A held lock. `run_id` is unique, `who` is the holder's display name, times are epoch seconds."""
 
     run_id: str
     who: str
@@ -32,27 +32,27 @@ class Lock:
 
 
 def parse(text: str) -> Lock | None:
-    """A stored lock. None if it is missing or damaged."""
+    """Parse a lock file. None if it is empty or corrupt."""
     try:
-        found = json.loads(text)
-        return Lock(str(found["run_id"]), str(found["who"]), float(found["since"]), float(found["expires"]))
+        stored = json.loads(text)
+        return Lock(str(stored["run_id"]), str(stored["who"]), float(stored["since"]), float(stored["expires"]))
     except (ValueError, KeyError, TypeError):
         return None
 
 
 def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> QuorumError | None:
-    """Why a run may not take the lock. None if the lock is free, expired, its own, or that of a dead run."""
+    """Why a run may not take the lock. None if the lock is free, expired, its own, or held by `dead_run`."""
     if held is None or held.run_id in (run_id, dead_run) or held.expires <= now:
         return None
     return QuorumError(
         "E2251",
-        f"{held.who} has worked on this cluster since {clock(held.since)} (run {held.run_id})",
-        f"wait until it has ended; if it has died, its lock expires at {clock(held.expires)}",
+        f"{held.who} has held the cluster lock since {clock(held.since)} (run {held.run_id})",
+        f"wait for that run to finish; if it was killed, the lock expires at {clock(held.expires)}",
     )
 
 
 def clock(moment: float) -> str:
-    """A moment in UTC for people."""
+    """Format epoch seconds as a UTC date and time."""
     return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(moment))
 
 
@@ -68,12 +68,12 @@ class LockFile:
         return parse(Disk().read(self._path))
 
     def take(self, lock: Lock, over: Lock | None) -> None:
-        """Replace `over`, the lock that was seen, by a new one. QuorumError if another run was faster."""
+        """Replace `over`, the lock that the caller read, with a new one. Raises QuorumError if it has changed since."""
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         with open(self._path + ".guard", "w") as guard:
             fcntl.flock(guard, fcntl.LOCK_EX)
             if self.held() != over:
-                raise QuorumError("E2251", "another run has just taken the lock", "wait until it has ended")
+                raise QuorumError("E2251", "another run has just acquired the cluster lock", "wait for it to finish")
             write_private(self._path, json.dumps(asdict(lock)))
 
     def release(self) -> None:

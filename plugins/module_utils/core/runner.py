@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Runs programs. Tests replace the Runner, so that they need no host."""
+"""Run commands. Tests replace the Runner, so they need no host."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from .errors import QuorumError, one_line
 RC_TIMEOUT = 124
 RC_NOT_FOUND = 127
 
-# A line of the log of containerd's and Kubernetes' tools.
-_LOGGED = re.compile(r'time="[^"]*" level=\w+ msg="(.*)"')
+# The log format of ctr and crictl.
+_LOGRUS_LINE = re.compile(r'time="[^"]*" level=\w+ msg="(.*)"')
 
 SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 @dataclass(frozen=True)
 class Result:
-    """Exit status, standard output and standard error of a program."""
+    """Exit status, standard output and standard error of a command."""
 
     rc: int
     stdout: str = ""
@@ -33,7 +33,7 @@ class Result:
 
     @property
     def ok(self) -> bool:
-        """Whether the program ended with status 0."""
+        """Whether the command exited with status 0."""
         return self.rc == 0
 
     def reason(self) -> str:
@@ -41,13 +41,13 @@ class Result:
         for text in (self.stderr, self.stdout):
             lines = [line.strip() for line in text.splitlines() if line.strip()]
             if lines:
-                logged = _LOGGED.fullmatch(lines[-1])
+                logged = _LOGRUS_LINE.fullmatch(lines[-1])
                 return one_line(logged.group(1).replace('\\"', '"') if logged else lines[-1])
         return f"exit status {self.rc}"
 
 
 class Runner(Protocol):
-    """Runs a program and never raises. A missing program gives status 127, a timeout 124."""
+    """Runs a command and never raises. A missing binary gives status 127, a timeout 124."""
 
     def run(
         self,
@@ -60,7 +60,7 @@ class Runner(Protocol):
 
 
 class SubprocessRunner:
-    """The real runner. Output is decoded as UTF-8 with replacement, messages are in English (LC_ALL=C.UTF-8)."""
+    """Runs subprocesses with LC_ALL=C.UTF-8, so messages are in English. Invalid UTF-8 in the output is replaced."""
 
     def run(
         self,
@@ -72,7 +72,7 @@ class SubprocessRunner:
         """Run argv; see Runner.run."""
         path = os.environ.get("PATH", "")
         environment = dict(os.environ, LC_ALL="C.UTF-8", PATH=f"{path}:{SYSTEM_PATH}" if path else SYSTEM_PATH)
-        # Programs of Kubernetes read this, apt reads no_proxy. No proxy of the host must come between them and the API.
+        # Kubernetes tools must reach the API server without the host's proxy. apt is unaffected: it reads no_proxy.
         environment["NO_PROXY"] = "*"
         environment.update(env or {})
         try:
@@ -87,7 +87,7 @@ class SubprocessRunner:
                 check=False,
             )
         except subprocess.TimeoutExpired:
-            return Result(RC_TIMEOUT, "", f"{argv[0]} did not answer within {timeout:g} s")
+            return Result(RC_TIMEOUT, "", f"{argv[0]} timed out after {timeout:g} s")
         except OSError as error:
             return Result(RC_NOT_FOUND, "", f"{argv[0]}: {error.strerror or error}")
         return Result(done.returncode, done.stdout.decode(errors="replace"), done.stderr.decode(errors="replace"))

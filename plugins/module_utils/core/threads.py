@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Runs independent probes at the same time. A probe that fails or times out has a reason, which callers report."""
+"""Run independent probes concurrently. A probe that fails or times out has a reason, which callers report."""
 
 from __future__ import annotations
 
@@ -15,18 +15,18 @@ from .errors import QuorumError
 
 
 class Probed(NamedTuple):
-    """`results` has every probe, with None for those in `failed`, which has their reasons. `late` ones timed out."""
+    """Results by probe name. A failed probe has the result None and its reason in `failed`. `late` lists timeouts."""
 
     results: dict[str, Any]
     failed: dict[str, str]
     late: list[str]
 
 
-def parallel(jobs: Mapping[str, Callable[[], Any]], timeout: float) -> Probed:
-    """Run jobs in threads, for at most `timeout` seconds. Never raises: hosts may be in any condition."""
-    outcomes: dict[str, tuple[Any, str]] = {}
+def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed:
+    """Run jobs in threads, for at most `timeout` seconds. Never raises: a host may be in any state."""
+    outcomes: dict[str, tuple[object, str]] = {}
 
-    def run(name: str, job: Callable[[], Any]) -> None:
+    def run(name: str, job: Callable[[], object]) -> None:
         try:
             outcomes[name] = job(), ""
         except Exception as error:
@@ -39,10 +39,10 @@ def parallel(jobs: Mapping[str, Callable[[], Any]], timeout: float) -> Probed:
     for thread in threads:
         thread.join(max(0.0, deadline - time.monotonic()))
     finished = dict(outcomes)  # a late thread may still write
-    every = {name: finished.get(name, (None, f"timed out after {timeout:.0f} s")) for name in jobs}
+    complete = {name: finished.get(name, (None, f"timed out after {timeout:.0f} s")) for name in jobs}
     return Probed(
-        {name: result for name, (result, _reason) in every.items()},
-        {name: reason for name, (_result, reason) in every.items() if reason},
+        {name: result for name, (result, _reason) in complete.items()},
+        {name: reason for name, (_result, reason) in complete.items() if reason},
         sorted(name for name in jobs if name not in finished),
     )
 

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The versions that this collection knows, and which of them fit together.
+"""Supported versions of Kubernetes, etcd and containerd, and their compatibility rules.
 
-What Kubernetes itself says of its releases is in releases.py. ``READ`` is the date on which the other tables were
-compared with their sources. Patch numbers are minimums.
+Data from the Kubernetes sources is in releases.py. ``READ`` is the date on which the tables here were last compared
+with their upstream sources. Patch versions are minimums.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ from . import releases
 READ = date(2026, 11, 22)
 
 DEFAULT = "1.37.3"
-"""The Kubernetes of new clusters: all tests run it, the sample inventory has it, and messages propose it."""
+"""The Kubernetes version for new clusters, used by the tests, the sample inventory and suggestions in messages."""
 
 
 class Version(NamedTuple):
-    """A released version of three numbers; compares as a tuple."""
+    """A major.minor.patch version; compares as a tuple."""
 
     major: int
     minor: int
@@ -37,7 +37,7 @@ class Version(NamedTuple):
 
 
 class Components(NamedTuple):
-    """What kubeadm wants, from ``since`` on (a Kubernetes version of that minor): image tags, and steps in minors."""
+    """kubeadm's image tags and version limits from Kubernetes ``since`` on. Skews are counted in minor versions."""
 
     since: Version
     etcd: str
@@ -61,13 +61,13 @@ _VERSION = re.compile(r"v?(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})")
 
 
 def parse(text: str) -> Version | None:
-    """Read ``1.37.1`` (a leading ``v`` is allowed, as Kubernetes itself prints it); None for anything else."""
+    """Parse ``1.37.1`` (a leading ``v`` is allowed, as Kubernetes itself prints it); None for anything else."""
     match = _VERSION.fullmatch(text)
     return Version(int(match[1]), int(match[2]), int(match[3])) if match else None
 
 
 def parse_package(text: str) -> Version | None:
-    """Read the upstream version out of a package version such as ``1:2.3.7-1~debian.12`` or of ``v1.37.1``."""
+    """Extract the upstream version from a package version such as ``1:2.3.7-1~debian.12``, or from ``v1.37.1``."""
     match = re.match(r"(?:\d+:)?v?(\d+)\.(\d+)\.(\d+)", text)
     return Version(int(match[1]), int(match[2]), int(match[3])) if match else None
 
@@ -81,14 +81,14 @@ def pattern_range(pattern: str) -> tuple[Version, Version] | None:
     return (Version(int(line[1]), int(line[2]), 0), Version(int(line[1]), int(line[2]), _LAST_PATCH)) if line else None
 
 
-def _known(text: str) -> Version:
+def _version(text: str) -> Version:
     version = parse(text)
     if version is None:
         raise ValueError(f"version table: '{text}' is not a version")
     return version
 
 
-# The table of Kubernetes support in containerd's RELEASES.md. Later releases take what the last one here takes.
+# The Kubernetes support matrix in containerd's RELEASES.md. Newer Kubernetes releases use the last row.
 # For 1.37 containerd recommends 2.3 or 2.4, because 2.2 has reached its end of life; W0514 warns of that.
 _CONTAINERD: dict[str, tuple[str, ...]] = {
     "1.33": ("1.7.24", "2.0.4", "2.1.0"),
@@ -98,7 +98,7 @@ _CONTAINERD: dict[str, tuple[str, ...]] = {
 }
 
 _KUBEADM = tuple(
-    Components(_known(since), etcd, dns, pause, _known(external.partition("-")[0]), int(upgrade), int(skew))
+    Components(_version(since), etcd, dns, pause, _version(external.partition("-")[0]), int(upgrade), int(skew))
     for since, (etcd, dns, pause, external, upgrade, skew) in releases.KUBEADM.items()
 )
 
@@ -106,28 +106,28 @@ RELEASES: dict[str, Release] = {
     line: Release(
         date.fromisoformat(end),
         tuple(row for row in _KUBEADM if row.since.line == line),
-        tuple(_known(floor) for floor in _CONTAINERD.get(line, _CONTAINERD[max(_CONTAINERD)])),
+        tuple(_version(floor) for floor in _CONTAINERD.get(line, _CONTAINERD[max(_CONTAINERD)])),
     )
     for line, end in releases.END_OF_LIFE.items()
 }
 
 SUPPORTED: tuple[str, ...] = tuple(releases.READ)
-"""Kubernetes minors that this collection builds. The others of RELEASES can only be upgraded."""
+"""Kubernetes minor versions for new clusters. Clusters of the other versions in RELEASES can only be upgraded."""
 
 ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] for row in _KUBEADM))
 """etcd release lines in order; etcd is upgraded one line at a time."""
 
-# Oldest etcd that the next line may start from (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
-ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _known("3.5.32"), "3.7": _known("3.6.11")}
+# Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
+ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
 # First patch of each minor whose kubeadm restores etcd's data to the right place if an upgrade fails (its CHANGELOG).
-ETCD_PUT_BACK_SINCE: dict[str, Version] = {"1.36": _known("1.36.7"), "1.37": _known("1.37.3")}
+ETCD_PUT_BACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
 
 # Oldest patch of each etcd line without GHSA-6vch-q96h-7gc3 (unbounded TLS handshakes).
 ETCD_SECURITY_FLOORS: dict[str, Version] = {
-    "3.5": _known("3.5.33"),
-    "3.6": _known("3.6.14"),
-    "3.7": _known("3.7.1"),
+    "3.5": _version("3.5.33"),
+    "3.6": _version("3.6.14"),
+    "3.7": _version("3.7.1"),
 }
 
 CONTAINERD_ENDED: dict[str, date] = {
@@ -145,13 +145,13 @@ CONTAINERD_CONFIG_MAJOR = 2
 
 # First patch of each line whose default AppArmor profile allows signals between processes with stacked labels
 # (contrib/apparmor/template.go).
-_CONTAINERD_STACKED_LABELS = (_known("2.3.8"), _known("2.4.3"))
+_CONTAINERD_STACKED_LABELS = (_version("2.3.8"), _version("2.4.3"))
 
 FAIL_CGROUP_V1_SINCE = "1.35"
 """From this minor on the kubelet does not start on cgroup v1 unless `failCgroupV1: false` is set."""
 
-FLANNEL_IPV6_ONLY_SINCE = _known("0.15.0")
-"""Older flannel cannot do IPv6 without IPv4."""
+FLANNEL_IPV6_ONLY_SINCE = _version("0.15.0")
+"""Older flannel does not support IPv6-only clusters."""
 
 
 def minor_number(line: str) -> int:
@@ -160,7 +160,7 @@ def minor_number(line: str) -> int:
 
 
 def components(version: Version) -> Components | None:
-    """What kubeadm of this version deploys; None for a minor that is not in the table."""
+    """The components that this kubeadm version deploys; None for a minor that is not in the table."""
     release = RELEASES.get(version.line)
     if release is None:
         return None
@@ -168,12 +168,12 @@ def components(version: Version) -> Components | None:
 
 
 def wanted_by(version: Version | None) -> Components:
-    """What kubeadm of this version wants; what the newest one wants for a minor that is not in the table."""
+    """Like `components`, but falls back to the newest kubeadm for a minor that is not in the table."""
     return (components(version) if version else None) or _KUBEADM[-1]
 
 
 def example(line: str) -> str:
-    """A version of a supported release line that exists."""
+    """An existing version of a supported release line, for use in messages."""
     return DEFAULT if DEFAULT.startswith(f"{line}.") else releases.READ[line].partition("-")[0]
 
 
@@ -183,7 +183,7 @@ def etcd_version(tag: str) -> Version | None:
 
 
 def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
-    """Whether containerd's table of Kubernetes support has this pair. Lines newer than the table are accepted."""
+    """Whether containerd's Kubernetes support matrix has this pair. Lines newer than the matrix are accepted."""
     release = RELEASES.get(kubernetes.line)
     return release is None or _meets(containerd, release.containerd)
 
@@ -200,21 +200,21 @@ def containerd_allows_stacked_labels(containerd: Version) -> bool:
 
 
 def _meets(version: Version, floors: tuple[Version, ...]) -> bool:
-    """Whether the version is at least the floor of its line, or of a line that is newer than all floors."""
+    """Whether the version meets the minimum of its release line. A line without one must be newer than all minimums."""
     return version >= next((floor for floor in floors if floor.line == version.line), max(floors))
 
 
 def upgrade_problem(current: Version, target: Version) -> str | None:
     """Why kubeadm must not upgrade a cluster from `current` to `target`. None if it may, or if nothing changes.
 
-    Rules of kubeadm and the version skew policy: no downgrade, not even of a patch; only so many minors at a time.
+    Rules of kubeadm and the version skew policy: no downgrade, not even of a patch; no skipping of minor versions.
     """
     if target < current:
         return "downgrades are not supported"
-    most = wanted_by(target).upgrade
-    if target.major != current.major or target.minor - current.minor > most:
-        step = "one minor" if most == 1 else f"{most} minors"
-        return f"{step} at a time; go to {current.major}.{current.minor + most}.x first"
+    max_minors = wanted_by(target).upgrade
+    if target.major != current.major or target.minor - current.minor > max_minors:
+        step = "one minor version" if max_minors == 1 else f"{max_minors} minor versions"
+        return f"upgrade {step} at a time; go to {current.major}.{current.minor + max_minors}.x first"
     return None
 
 
@@ -224,21 +224,21 @@ def kubelet_problem(api_server: Version, kubelet: Version) -> str | None:
         return "the kubelet must not be newer than the API server"
     skew = wanted_by(api_server).kubelet_skew
     if api_server.major != kubelet.major or api_server.minor - kubelet.minor > skew:
-        return f"the kubelet may be at most {skew} minors older than the API server"
+        return f"the kubelet may be at most {skew} minor versions older than the API server"
     return None
 
 
 def etcd_upgrade_problem(current: Version, target: Version) -> str | None:
     """Why etcd must not be upgraded from `current` to `target`. None if its upgrade guide allows it."""
     if target[:2] < current[:2]:
-        return "etcd cannot go back to an older line by starting an older binary"
+        return "etcd cannot be downgraded to an older minor version by replacing the binary"
     if target.line == current.line:
         return None
-    following = f"{current.major}.{current.minor + 1}"
-    if below_etcd_floor(current, following):
-        return f"first upgrade to {ETCD_UPGRADE_FLOORS[following]} or later"
-    if target.line != following:
-        return f"one line at a time; go to {following}.x first"
+    next_line = f"{current.major}.{current.minor + 1}"
+    if below_etcd_floor(current, next_line):
+        return f"first upgrade to {ETCD_UPGRADE_FLOORS[next_line]} or later"
+    if target.line != next_line:
+        return f"upgrade one minor version at a time; go to {next_line}.x first"
     return None
 
 
@@ -249,18 +249,18 @@ def below_etcd_floor(current: Version, line: str) -> bool:
 
 
 def puts_etcd_back(target: Version) -> bool:
-    """Whether kubeadm of this version can undo an upgrade of etcd that fails."""
+    """Whether kubeadm of this version can roll back a failed etcd upgrade."""
     return target >= ETCD_PUT_BACK_SINCE.get(target.line, min(ETCD_PUT_BACK_SINCE.values()))
 
 
 def upgrade_path(current: Version, target: Version) -> list[str]:
-    """The stops from `current` to `target`, one minor at a time: ``["1.36", "1.37.1"]`` for 1.35.4 -> 1.37.1.
+    """The upgrades from `current` to `target`, one minor at a time: ``["1.36", "1.37.1"]`` for 1.35.4 -> 1.37.1.
 
-    For a stop in between, use the latest patch of that minor. The last stop is the target. Empty if the cluster already
+    For an intermediate minor version, use its latest patch. The last item is the target. Empty if the cluster already
     has that version. Raises ValueError for a downgrade or another major version.
     """
     if target.major != current.major or target < current:
-        raise ValueError(f"no upgrade leads from {current} to {target}: downgrades are not supported")
+        raise ValueError(f"there is no upgrade path from {current} to {target}: downgrades are not supported")
     if target == current:
         return []
     between = range(current.minor + 1, target.minor)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Waits until nothing is missing any more."""
+"""Poll until a condition is met."""
 
 from __future__ import annotations
 
@@ -10,30 +10,30 @@ from typing import Callable, TypeVar
 
 from .errors import QuorumError
 
-Seen = TypeVar("Seen")
+State = TypeVar("State")
 
 
 def wait_until(
-    observe: Callable[[], Seen],
-    missing: Callable[[Seen], list[str]],
+    observe: Callable[[], State],
+    missing: Callable[[State], list[str]],
     timeout: float,
     code: str,
     fix: str = "",
     interval: float = 0.5,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
-) -> Seen:
-    """Observe until `missing` returns an empty list; return the last observation.
+) -> State:
+    """Call `observe` until `missing` returns an empty list for its result, and return that result.
 
-    `missing` says in short sentences what is not there yet. `timeout` and `interval` are in seconds. It always observes
-    at least once. After the timeout it raises QuorumError with what is still missing.
+    `missing` describes each unmet condition in a short sentence. `timeout` and `interval` are in seconds. `observe` is
+    called at least once. On timeout, raises QuorumError with the unmet conditions.
     """
     deadline = clock() + timeout
     while True:
-        seen = observe()
-        lacking = missing(seen)
-        if not lacking:
-            return seen
+        state = observe()
+        unmet = missing(state)
+        if not unmet:
+            return state
         if clock() + interval > deadline:
-            raise QuorumError(code, f"after {timeout:g} s: {'; '.join(lacking)}", fix)
+            raise QuorumError(code, f"timed out after {timeout:g} s: {'; '.join(unmet)}", fix)
         sleep(interval)
