@@ -11,7 +11,7 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   ca_cert:
-    description: Certificate of etcd's CA.
+    description: The etcd CA certificate.
     type: path
     default: /etc/kubernetes/pki/etcd/ca.crt
   client_cert:
@@ -23,32 +23,32 @@ options:
     type: path
     default: /etc/kubernetes/pki/etcd/healthcheck-client.key
   request_timeout:
-    description: Seconds that one request may take.
+    description: Timeout of one request in seconds.
     type: float
     default: 5
   control_planes:
     description:
-      - The control planes and whether each is fully healthy, so that a step is refused that would leave none.
-      - Without it etcd alone is judged.
+      - The control planes and their health. A step that would leave no healthy control plane is refused.
+      - If omitted, only the health of etcd is considered.
     type: list
     elements: dict
     suboptions:
       name:
-        description: Node name, which is also the name of its etcd member where etcd is stacked.
+        description: Node name, which is also the name of its member with stacked etcd.
         type: str
         required: true
       healthy:
-        description: Whether API server, etcd member and node are all healthy.
+        description: Whether its API server, etcd member and node are all healthy.
         type: bool
         required: true
 requirements:
-  - The JSON gateway of etcd, which is on unless C(--enable-grpc-gateway=false) is set.
+  - etcd's gRPC gateway, which is enabled unless C(--enable-grpc-gateway=false) is set.
 """
 
     ENDPOINTS = r"""
 options:
   endpoints:
-    description: Client URLs of members. The first that answers names all members.
+    description: Client URLs of members. The member list is read from the first one that responds.
     type: list
     elements: str
     default: ["https://127.0.0.1:2379"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_initial_cluster
-short_description: Write the members of etcd as its option --initial-cluster wants them
+short_description: Format a list of etcd members as the value of --initial-cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
@@ -33,7 +33,7 @@ _value:
   sample: etcd1=https://10.0.0.41:2380
 """
 
-from typing import Any, Callable
+from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
@@ -41,10 +41,10 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.etcd.bootstrap import initial_cluster
 
 
-def etcd_initial_cluster(members: Any) -> str:
+def etcd_initial_cluster(members: object) -> str:
     """See DOCUMENTATION."""
     if not isinstance(members, (list, tuple)) or not all(isinstance(member, dict) for member in members):
-        raise AnsibleFilterError("quorum.kubernetes.etcd_initial_cluster wants a list of dicts")
+        raise AnsibleFilterError("quorum.kubernetes.etcd_initial_cluster expects a list of dicts")
     try:
         return initial_cluster(members)
     except QuorumError as error:
@@ -52,8 +52,8 @@ def etcd_initial_cluster(members: Any) -> str:
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Registers the filter with Ansible."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """The filters by name."""
         return {"etcd_initial_cluster": etcd_initial_cluster}

@@ -7,26 +7,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_signing
-short_description: Say which host signs which certificate requests for etcd
+short_description: Choose the host that signs the certificate signing requests for etcd
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Takes what M(quorum.kubernetes.etcd_certificates) returned on each host and says which host signs, and what.
-  - The host with the CA's key signs. A CA is made on the first candidate only if no host knows a CA yet.
+  - Takes each host's result of M(quorum.kubernetes.etcd_certificates), and returns the signing host and all requests.
+  - The host with the CA key signs. A CA is created on the first candidate only if no host has a CA certificate yet.
 options:
   _input:
     description: Results of V(requested) by host.
     type: dict
     required: true
   candidates:
-    description: Hosts that may hold the CA's key, in order.
+    description: Hosts that may hold the CA key, in order.
     type: list
     elements: str
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show who signs
+- name: Show the signing plan
   ansible.builtin.debug:
     msg: "{{ reports | quorum.kubernetes.etcd_signing(['etcd1', 'etcd2']) }}"
   vars:
@@ -36,29 +36,29 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The signing C(host), the C(requests), whether a C(new_ca) is made, the known C(ca), and a C(problem).
+  description: The signing C(host), the C(requests), the flag C(new_ca), the current C(ca), and any C(problem).
   type: dict
 """
 
-from typing import Any, Callable
+from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.etcd.certificates import signing_plan
+from ..module_utils.etcd.certificates import SigningPlan, signing_plan
 
 
-def etcd_signing(reports: Any, candidates: Any) -> dict[str, Any]:
+def etcd_signing(reports: object, candidates: object) -> SigningPlan:
     """See DOCUMENTATION."""
     if not isinstance(reports, dict) or not all(isinstance(report, dict) for report in reports.values()):
-        raise AnsibleFilterError("quorum.kubernetes.etcd_signing wants a dict of results by host")
+        raise AnsibleFilterError("quorum.kubernetes.etcd_signing expects a dict of results by host")
     if not isinstance(candidates, (list, tuple)):
-        raise AnsibleFilterError("quorum.kubernetes.etcd_signing wants a list of hosts as candidates")
+        raise AnsibleFilterError("quorum.kubernetes.etcd_signing expects a list of hosts as candidates")
     return signing_plan(reports, list(candidates))
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Registers the filter with Ansible."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """The filters by name."""
         return {"etcd_signing": etcd_signing}

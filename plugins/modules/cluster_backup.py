@@ -8,14 +8,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_backup
-short_description: Back up a cluster in one file, with a verified snapshot of etcd and the sealed PKI
+short_description: Back up a cluster to one file, with a verified etcd snapshot and the encrypted PKI
 version_added: 0.1.0
 description:
-  - Takes a snapshot of etcd from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
-  - Adds the PKI, sealed with a passphrase, kubeadm's configuration, and a manifest with versions and digests.
-  - The sealed part includes the API server's EncryptionConfiguration, which is found through the mounts of its pod.
-    Fails if the API server uses one and the file is missing.
-  - The file appears only when it is complete. Then older backups are removed, see O(keep).
+  - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
+  - Adds the PKI, encrypted with a passphrase, the kubeadm configuration, and a manifest with versions and digests.
+  - The encrypted part includes the API server's EncryptionConfiguration, which is located through the volume mounts of
+    its pod. Fails if the API server uses one and the file is missing.
+  - The file appears only when it is complete. Older backups are then removed; see O(keep).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -34,19 +34,19 @@ options:
     type: int
     default: 7
   passphrase:
-    description: Passphrase that seals the private keys. At least twelve characters.
+    description: Passphrase that encrypts the private keys. At least twelve characters.
     type: str
     required: true
   more_secrets:
-    description: Sealed texts of other hosts by name, as M(quorum.kubernetes.sealed_files) returns them.
+    description: Encrypted archives from other hosts by host name, as M(quorum.kubernetes.sealed_files) returns them.
     type: dict
     default: {}
   etcdutl:
-    description: The program etcdutl of etcd 3.6 or later.
+    description: Path of etcdutl, version 3.6 or later.
     type: path
     default: /usr/local/bin/etcdutl
   api_server_manifest:
-    description: Manifest of the API server, which says how it reaches etcd.
+    description: Static pod manifest of the API server, from which the etcd endpoints and certificates are read.
     type: path
     default: /etc/kubernetes/manifests/kube-apiserver.yaml
 attributes:
@@ -55,7 +55,7 @@ attributes:
     description: Checks that there is a healthy member, and writes nothing.
   diff_mode:
     support: none
-    description: A backup has no difference to show.
+    description: There is no diff for a backup.
 """
 
 EXAMPLES = r"""
@@ -68,11 +68,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 path:
-  description: The backup.
+  description: Path of the backup.
   returned: success
   type: str
 manifest:
-  description: What is in it.
+  description: The backup's manifest.
   returned: success
   type: dict
 removed:
@@ -84,15 +84,12 @@ removed:
 
 import json
 import os
-import tempfile
-import time
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
+from ..module_utils.core.paths import API_SERVER_MANIFEST
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import backups, encryption, snapshots
 from ..module_utils.etcd import options as etcd_options
@@ -100,17 +97,9 @@ from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed
 from ..module_utils.kubeadm import cluster_facts
 
-# Others may use the directory too, so this prefix is unique.
+# A distinctive prefix, because other tools may use the directory too.
 SCRATCH = ".quorum-backup-"
-EARLIER_SCRATCH = ".backup-"
-
-
-def read_cluster(runner: Runner) -> tuple[str, dict[str, str]]:
-    """kubeadm's configuration in the cluster, and the version of the API server."""
-    kubectl = Kubectl(runner)
-    configuration = cluster_facts.stored_configuration(kubectl)
-    version = json.loads(kubectl.checked(["get", "--raw", "/version"]).stdout)
-    return configuration, {"kubernetes": version["gitVersion"]}
+LEGACY_SCRATCH = ".backup-"
 
 
 def encryption_config(runner: Runner, manifest_path: str) -> str:
@@ -118,59 +107,51 @@ def encryption_config(runner: Runner, manifest_path: str) -> str:
     manifest = host_files.read(manifest_path).content or ""
     path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
     if path:
-        encryption.refuse_missing(path)
+        encryption.require_file(path)
     return path
 
 
 def write(path: str, text: str) -> None:
-    """A file that only root may read."""
+    """Write a file that only root can read."""
     host_files.put(host_files.WantedFile(path, text, 0o600), host_files.SeenFile(path))
 
 
-def fill(
-    params: Mapping[str, Any], snapshot: Mapping[str, Any], folder: str, timestamp: str, keys: str, runner: Runner
-) -> dict[str, Any]:
-    """Write the other parts of a backup beside its snapshot. Return the manifest. `keys`: see encryption_config."""
-    configuration, versions = read_cluster(runner)
-    files = {backups.CONFIGURATION: backups.text_digest(configuration)}
-    versions["etcd"] = snapshot["etcd_version"]
-    manifest = backups.make_manifest(
-        backups.FORMAT, params["cluster"], timestamp, snapshot, versions=versions, files=files, encryption_config=keys
-    )
+def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifest, parts: dict[str, str]) -> None:
+    """Complete the manifest, and write it with the kubeadm configuration and the encrypted secrets."""
+    kubectl = Kubectl(runner)
+    configuration = cluster_facts.stored_configuration(kubectl)
+    version = json.loads(kubectl.checked(["get", "--raw", "/version"]).stdout)
+    manifest["versions"] = {"kubernetes": version["gitVersion"], "etcd": manifest["snapshot"]["etcd_version"]}
+    manifest["files"] = {backups.CONFIGURATION: backups.text_digest(configuration)}
     text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
-    of_other_hosts = {backups.MORE + host: sealed_there for host, sealed_there in params["more_secrets"].items()}
-    content = sealed.pack(backups.secret_paths(keys), {backups.MANIFEST: text, **of_other_hosts})
-    write(os.path.join(folder, backups.MANIFEST), text)
-    write(os.path.join(folder, backups.CONFIGURATION), configuration)
-    write(os.path.join(folder, backups.SEALED), sealed.seal(runner, content, params["passphrase"]))
-    return manifest
+    other_hosts = {backups.OTHER_HOSTS + host: archive for host, archive in module.params["more_secrets"].items()}
+    content = sealed.pack(backups.secret_paths(manifest["encryption_config"]), {backups.MANIFEST: text, **other_hosts})
+    write(parts[backups.MANIFEST], text)
+    write(parts[backups.CONFIGURATION], configuration)
+    write(parts[backups.SEALED], sealed.seal(runner, content, module.params["passphrase"]))
 
 
-def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
-    """Make the backup and return the module's result."""
+def run(module: AnsibleModule, runner: Runner) -> Result:
+    """Create the backup and return the module's result."""
+    params = module.params
     sealed.refuse_weak(params["passphrase"])
     keys = encryption_config(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
-    directory, timestamp = params["directory"], time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
-    name = backups.file_name(params["cluster"], timestamp)
-    path = os.path.join(directory, name)
-    if check_mode:
+    cluster, directory, timestamp = params["cluster"], params["directory"], backups.now()
+    path = os.path.join(directory, f"{cluster}-{timestamp}.tar")
+    if module.check_mode:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
-    os.makedirs(directory, mode=0o700, exist_ok=True)
-    # No other run works here, because this one has the cluster's lock.
-    snapshots.remove_leftovers(directory, SCRATCH)
-    snapshots.remove_earlier_leftovers(directory, EARLIER_SCRATCH)
-    with tempfile.TemporaryDirectory(prefix=SCRATCH, dir=directory) as folder:
-        parts = {part: os.path.join(folder, part) for part in backups.PARTS}
+    # No other run uses the scratch directories, because this one holds the cluster lock.
+    snapshots.prepare_directory(directory, SCRATCH, LEGACY_SCRATCH)
+    with backups.assemble(path, backups.PARTS, SCRATCH) as parts:
         utl = snapshots.EtcdUtl(runner, params["etcdutl"])
         snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], utl)
-        manifest = fill(params, snapshot, folder, timestamp, keys, runner)
-        backups.bundle(os.path.join(folder, name), parts)
-        os.replace(os.path.join(folder, name), path)
-    removed = backups.outdated(os.listdir(directory), params["cluster"], params["keep"])
-    for older in removed:
-        os.unlink(os.path.join(directory, older))
+        manifest = backups.Manifest(
+            format=backups.FORMAT, cluster=cluster, created=timestamp, snapshot=snapshot, encryption_config=keys
+        )
+        write_parts(module, runner, manifest, parts)
+    removed = backups.prune(directory, cluster, params["keep"])
     return {"changed": True, "path": path, "manifest": manifest, "removed": removed}
 
 
@@ -186,11 +167,11 @@ def main() -> None:
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "more_secrets": {"type": "dict", "default": {}, "no_log": False},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
-            "api_server_manifest": {"type": "path", "default": "/etc/kubernetes/manifests/kube-apiserver.yaml"},
+            "api_server_manifest": {"type": "path", "default": API_SERVER_MANIFEST},
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, SubprocessRunner(), module.check_mode))
+    finish(module, lambda: run(module, SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -2,18 +2,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Open and verify a backup of a cluster, and restore its private keys."""
+"""Unpack and verify a cluster backup, and restore its private keys."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_restore
-short_description: Open and verify a backup of a cluster, and restore its private keys
+short_description: Unpack and verify a cluster backup, and restore its private keys
 version_added: 0.1.0
 description:
-  - Opens a backup that M(quorum.kubernetes.cluster_backup) made. Refuses it if it is truncated, changed, of another
-    cluster, sealed with another passphrase, or of a version of etcd that the installed one cannot restore. Then nothing
-    on the host has changed yet.
+  - Unpacks a backup from M(quorum.kubernetes.cluster_backup). Fails before any change if the backup is truncated or
+    modified, belongs to another cluster, was encrypted with another passphrase, or cannot be restored by the installed
+    etcd version.
   - Then writes the files in O(paths). M(quorum.kubernetes.etcd_restore) restores the snapshot.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -24,12 +24,12 @@ options:
   snapshot:
     description:
       - A file on this host that M(quorum.kubernetes.etcd_snapshot) or M(quorum.kubernetes.etcd_snapshot_timer) saved.
-        It replaces the snapshot in O(backup) and must be of the same etcd. It is not sealed, so nothing proves that its
-        manifest is genuine.
+        It replaces the snapshot in O(backup) and must come from the same etcd cluster. It is not encrypted, so its
+        manifest cannot be authenticated.
     type: path
     default: ""
   cluster:
-    description: Name of the cluster. The backup must have the same.
+    description: Name of the cluster. It must match the name in the backup.
     type: str
     required: true
   ca_cert_hash:
@@ -40,7 +40,7 @@ options:
     default: ""
   etcd_ca:
     description:
-      - CA certificate, on this host, of an etcd that keeps its data. A backup with another CA is refused.
+      - Path of the CA certificate of an etcd cluster that keeps its data. A backup with another CA is refused.
       - If there is no such file, nothing is compared.
     type: path
     default: ""
@@ -49,26 +49,26 @@ options:
     type: str
     required: true
   directory:
-    description: Directory for the opened backup. Only root can read it.
+    description: Directory for the unpacked backup. Only root can read it.
     type: path
     required: true
   paths:
-    description: Sealed directories and files to restore. Existing files are replaced.
+    description: Directories and files to restore from the encrypted part. Existing files are replaced.
     type: list
     elements: path
     default: []
   of_other_host:
     description:
-      - Whether O(paths) come from another host than the control plane, where M(quorum.kubernetes.sealed_files) sealed
-        them.
+      - Whether O(paths) come from a host other than the control plane, on which M(quorum.kubernetes.sealed_files)
+        encrypted them.
       - They are taken from any host that had all of them.
     type: bool
     default: false
   encryption_config:
     description:
-      - Restores the API server's EncryptionConfiguration to the path that it had, if the backup has one.
+      - Restores the API server's EncryptionConfiguration to its original path, if the backup has one.
       - With V(replace) it replaces a different file. With V(if_missing) that file stays, which suits data that is newer
-        than the backup. In both cases the unused version is saved beside it.
+        than the backup. In both cases the unused version is saved next to it.
       - If this is empty, the file is restored only as a part of O(paths).
     type: str
     choices: ["", replace, if_missing]
@@ -78,13 +78,13 @@ options:
     type: path
     default: ""
   etcdutl:
-    description: The program etcdutl.
+    description: Path of etcdutl.
     type: path
     default: /usr/local/bin/etcdutl
 attributes:
   check_mode:
     support: full
-    description: Verifies the backup and says what would be written.
+    description: Verifies the backup and reports what would be written.
   diff_mode:
     support: none
     description: Secrets are not shown.
@@ -105,7 +105,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 manifest:
-  description: What is in the backup.
+  description: The backup's manifest.
   returned: success
   type: dict
 snapshot:
@@ -114,7 +114,7 @@ snapshot:
   type: str
 bump_revision:
   description:
-    - By how much M(quorum.kubernetes.etcd_restore) must increase revisions, so that they are higher than ever before.
+    - Amount by which M(quorum.kubernetes.etcd_restore) must bump the revision, so that it exceeds all earlier ones.
     - It depends on the time, so all members must use the value of the same host.
   returned: success
   type: int
@@ -133,148 +133,144 @@ written:
 import os
 import tempfile
 import time
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import backups, encryption, snapshots
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed, x509
 
-# The backup's own snapshot is in the same directory.
-LATER = "later.db"
+# The file name for the option snapshot. The backup's own snapshot is in the same directory.
+NEWER_SNAPSHOT = "later.db"
 
 
-def open_backup(params: Mapping[str, Any], folder: str, runner: Runner) -> tuple[dict[str, Any], bytes]:
-    """Unpack and verify a backup. Return the manifest and what was sealed."""
-    backups.unbundle(params["backup"], folder)
-    texts = {
-        name: host_files.read(os.path.join(folder, name)).content or ""
-        for name in (backups.MANIFEST, backups.CONFIGURATION, backups.SEALED)
-    }
-    # Check the cluster before the passphrase. The sealed manifest is checked again below.
-    backups.parse_manifest(texts[backups.MANIFEST], params["cluster"])
-    content = sealed.unseal(runner, texts[backups.SEALED], params["passphrase"])
-    inner = sealed.read_text(content, backups.MANIFEST)
-    if inner != texts[backups.MANIFEST]:
-        raise QuorumError(
-            "E2353", "the manifest of the backup was changed: the sealed one says something else", backups.ANOTHER
-        )
-    manifest = backups.parse_manifest(inner, params["cluster"])
-    if backups.text_digest(texts[backups.CONFIGURATION]) != manifest["files"][backups.CONFIGURATION]:
-        raise QuorumError("E2353", "kubeadm's configuration in the backup was changed", backups.ANOTHER)
-    backups.refuse_other_ca(sealed.read_text(content, backups.CA_CERTIFICATE), params["ca_cert_hash"])
-    kept = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
-    if kept:
-        backups.refuse_other_etcd("the running one", x509.ca_cert_hash(kept), etcd_cas(content))
-    verify_snapshot(params, os.path.join(folder, backups.SNAPSHOT), manifest["snapshot"], runner)
+def read_part(directory: str, name: str) -> str:
+    """The text of an unpacked file."""
+    return host_files.read(os.path.join(directory, name)).content or ""
+
+
+def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[backups.Manifest, bytes]:
+    """Unpack and verify a backup. Return the manifest and the decrypted secrets."""
+    params = module.params
+    backups.unbundle(params["backup"], directory)
+    text = read_part(directory, backups.MANIFEST)
+    # Report a wrong cluster before a wrong passphrase. The manifest is authenticated below.
+    manifest = backups.parse_manifest(text, params["cluster"])
+    content = sealed.unseal(runner, read_part(directory, backups.SEALED), params["passphrase"])
+    if sealed.read_text(content, backups.MANIFEST) != text:
+        problem = "the backup's manifest was modified: it differs from the encrypted copy"
+        raise QuorumError("E2353", problem, backups.USE_ANOTHER_BACKUP)
+    if backups.text_digest(read_part(directory, backups.CONFIGURATION)) != manifest["files"][backups.CONFIGURATION]:
+        raise QuorumError("E2353", "the kubeadm configuration in the backup was modified", backups.USE_ANOTHER_BACKUP)
+    backups.require_same_ca(sealed.read_text(content, backups.CA_CERTIFICATE), params["ca_cert_hash"])
+    running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
+    if running_ca:
+        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_cas(content))
+    verify_snapshot(module, os.path.join(directory, backups.SNAPSHOT), manifest["snapshot"], runner)
     return manifest, content
 
 
-def open_snapshot(params: Mapping[str, Any], folder: str, content: bytes, runner: Runner) -> dict[str, Any]:
+def open_snapshot(module: AnsibleModule, directory: str, content: bytes, runner: Runner) -> backups.Manifest:
     """Unpack and verify a snapshot file. Return its manifest."""
-    with tempfile.TemporaryDirectory(dir=folder) as inner:
-        backups.unbundle(params["snapshot"], inner, backups.SNAPSHOT_PARTS)
-        text = host_files.read(os.path.join(inner, backups.MANIFEST)).content or ""
-        manifest = backups.parse_manifest(text, params["cluster"], backups.SNAPSHOT_FORMAT)
-        backups.refuse_other_etcd("the snapshot", manifest.get("etcd_ca"), etcd_cas(content))
-        verify_snapshot(params, os.path.join(inner, backups.SNAPSHOT), manifest["snapshot"], runner)
-        os.replace(os.path.join(inner, backups.SNAPSHOT), os.path.join(folder, LATER))
+    with tempfile.TemporaryDirectory(dir=directory) as inner:
+        backups.unbundle(module.params["snapshot"], inner, backups.SNAPSHOT_PARTS)
+        text = read_part(inner, backups.MANIFEST)
+        manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
+        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_cas(content))
+        verify_snapshot(module, os.path.join(inner, backups.SNAPSHOT), manifest["snapshot"], runner)
+        os.replace(os.path.join(inner, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
     return manifest
 
 
 def etcd_cas(content: bytes) -> list[str]:
-    """The certificates of etcd's CA that are sealed in a backup."""
+    """The etcd CA certificates among the secrets of a backup."""
     return [pem for pem in (sealed.read_text(content, name) for name in backups.ETCD_CA_CERTIFICATES) if pem]
 
 
-def verify_snapshot(params: Mapping[str, Any], path: str, described: Mapping[str, Any], runner: Runner) -> None:
-    """Raise QuorumError if the snapshot does not fit its description, or cannot be restored here."""
+def verify_snapshot(module: AnsibleModule, path: str, info: snapshots.SnapshotInfo, runner: Runner) -> None:
+    """Raise QuorumError if the snapshot does not match its metadata, or cannot be restored here."""
+    params = module.params
     utl = snapshots.EtcdUtl(runner, params["etcdutl"])
-    program = etcd_release.installed_version(runner, params["etcdutl"])
-    snapshots.verify(utl, path, snapshots.expected_of(described), program)
+    etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
+    snapshots.verify(utl, path, snapshots.expected_of(info), etcdutl_version)
     if params["data_directory"]:
-        refuse_disks_below(Disk(), params["data_directory"])
+        refuse_mounts_below(Disk(), params["data_directory"])
         size = os.path.getsize(path)
-        what = f"the data of {size // snapshots.MIB} MiB"
-        snapshots.refuse_full_disk(what, params["data_directory"], snapshots.room_needed(size, copies=1))
+        what = f"restoring {size // snapshots.MIB} MiB of etcd data"
+        snapshots.require_free_space(what, params["data_directory"], snapshots.space_needed(size, copies=1))
 
 
-def refuse_disks_below(disk: Disk, directory: str) -> None:
-    """Refuse a disk inside etcd's data. After a boot it would be mounted over the restored data."""
+def refuse_mounts_below(disk: Disk, directory: str) -> None:
+    """Raise QuorumError if there is a mount point inside the data directory."""
     mounted = disk.mounted_below(directory)
     if mounted:
         raise QuorumError(
             "E2358",
-            f"{mounted[0]} is a disk inside etcd's data. After a boot it would be mounted over the restored data",
-            f"unmount it, remove it from /etc/fstab, and run again; {directory} itself may be a disk",
+            f"{mounted[0]} is mounted inside the etcd data directory. After a reboot it would hide the restored data",
+            f"unmount it, remove it from /etc/fstab, and run again; {directory} itself may be a mount point",
         )
 
 
-def sealed_elsewhere(params: Mapping[str, Any], content: bytes, runner: Runner) -> bytes:
-    """What was sealed on any other host that had all these paths."""
-    wanted = {path.lstrip("/") for path in params["paths"]}
+def secrets_of_other_host(paths: Sequence[str], passphrase: str, content: bytes, runner: Runner) -> bytes:
+    """The decrypted secrets of the first other host that had all these paths."""
+    wanted = {path.lstrip("/") for path in paths}
     for name in sealed.names(content):
-        if name.startswith(backups.MORE):
-            found = sealed.unseal(runner, sealed.read_text(content, name), params["passphrase"])
-            if wanted <= set(sealed.names(found)):
-                return found
-    raise QuorumError(
-        "E2357",
-        f"no host in the backup has {' and '.join(params['paths'])}",
-        "Use a backup that was made while the first host of etcd was reachable and had the CA's key.",
-    )
+        if name.startswith(backups.OTHER_HOSTS):
+            secrets = sealed.unseal(runner, sealed.read_text(content, name), passphrase)
+            if wanted <= set(sealed.names(secrets)):
+                return secrets
+    fix = "Use a backup that was taken while the first etcd host was reachable and had the CA key."
+    raise QuorumError("E2357", f"no host in the backup has {' and '.join(paths)}", fix)
 
 
-def lacks_keys(folder: str, keys: Sequence[str]) -> list[str]:
-    """A warning for a backup of an earlier release, which left the keys out if the pod had them under another path."""
-    configuration = host_files.read(os.path.join(folder, backups.CONFIGURATION)).content or ""
-    if keys or encryption.FLAG not in configuration:
+def missing_keys_warning(directory: str, keys: Sequence[str]) -> list[str]:
+    """Warn of a backup from an earlier release, which omitted the file if the pod mounted it at another path."""
+    if keys or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
         return []
     return [
-        f"the cluster had --{encryption.FLAG}, and the backup does not contain that file. "
+        f"the API server used --{encryption.FLAG}, but the backup does not contain that file. "
         "Put it on every control plane, or Secrets cannot be decrypted"
     ]
 
 
-def write(params: Mapping[str, Any], content: bytes, keys: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Write the files that are asked for. Return their paths, and warnings."""
-    mode = params["encryption_config"]
+def write(paths: Sequence[str], mode: str, content: bytes, keys: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Restore the requested files. Return their paths, and warnings. `mode` is the option encryption_config."""
     separate = keys if mode else ()
-    written = [file for path in params["paths"] for file in sealed.unpack(content, path, without=separate)]
+    written = [file for path in paths for file in sealed.unpack(content, path, without=separate)]
     warnings = []
     for path in separate:
-        files, notes = encryption.restore(content, path, replace=mode == "replace")
+        files, more_warnings = encryption.restore(content, path, replace=mode == "replace")
         written += files
-        warnings += notes
+        warnings += more_warnings
     return written, warnings
 
 
-def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
-    """Open, verify, write, and return the module's result."""
+def run(module: AnsibleModule, runner: Runner) -> Result:
+    """Unpack and verify the backup, restore files, and return the module's result."""
+    params, check_mode = module.params, module.check_mode
     target = params["directory"]
-    # On the file system of the target, so that the parts can be renamed. Check mode uses another place.
-    beside = None if check_mode else os.path.dirname(target)
-    if beside:
-        os.makedirs(beside, mode=0o700, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".open-", dir=beside) as folder:
-        manifest, content = open_backup(params, folder, runner)
+    # On the file system of the target, so that the parts can be renamed. Check mode uses the system's default.
+    parent = None if check_mode else os.path.dirname(target)
+    if parent:
+        os.makedirs(parent, mode=0o700, exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix=".open-", dir=parent) as directory:
+        manifest, content = open_backup(module, directory, runner)
         snapshot = backups.SNAPSHOT
         if params["snapshot"]:
-            later, snapshot = open_snapshot(params, folder, content, runner), LATER
-            manifest.update(created=later["created"], snapshot=later["snapshot"])
+            newer, snapshot = open_snapshot(module, directory, content, runner), NEWER_SNAPSHOT
+            manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
         keys = encryption.in_backup(manifest, content)
-        warnings = lacks_keys(folder, keys)
+        warnings = missing_keys_warning(directory, keys)
         if params["of_other_host"]:
-            content, keys = sealed_elsewhere(params, content, runner), []
+            content, keys = secrets_of_other_host(params["paths"], params["passphrase"], content, runner), []
         revision = snapshots.expected_of(manifest["snapshot"]).revision
-        result = {
+        result: Result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
@@ -283,11 +279,11 @@ def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str
             "written": [],
         }
         if not check_mode:
-            result["written"], notes = write(params, content, keys)
-            warnings += notes
+            result["written"], more_warnings = write(params["paths"], params["encryption_config"], content, keys)
+            warnings += more_warnings
             os.makedirs(target, mode=0o700, exist_ok=True)
-            for name in os.listdir(folder):
-                os.replace(os.path.join(folder, name), os.path.join(target, name))
+            for name in os.listdir(directory):
+                os.replace(os.path.join(directory, name), os.path.join(target, name))
     return {**result, "warnings": warnings} if warnings else result
 
 
@@ -310,7 +306,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, SubprocessRunner(), module.check_mode))
+    finish(module, lambda: run(module, SubprocessRunner()))
 
 
 if __name__ == "__main__":

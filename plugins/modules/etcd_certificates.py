@@ -2,18 +2,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Make keys, certificate requests and certificates for etcd."""
+"""Manage the keys and certificates of external etcd."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_certificates
-short_description: Make keys and certificate requests for etcd, and sign them on the host that has the CA's key
+short_description: Generate keys and certificate signing requests for etcd, and sign them on the host with the CA key
 version_added: 0.1.0
 description:
-  - With V(requested) it makes missing private keys on this host. It returns requests for certificates that are missing,
-    expire soon, or do not fit.
-  - With V(signed) it signs the requests of all hosts with the CA's key on this host. If there is no CA, it makes one.
+  - With V(requested), generates the missing private keys on this host. Returns certificate signing requests (CSRs) for
+    certificates that are missing, expire soon, or do not match their key, CA, SANs or usages.
+  - With V(signed), signs the CSRs of all hosts with the CA key on this host. Creates the CA if there is none.
   - Returns certificates, but does not write them. Private keys never leave their host.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -45,7 +45,7 @@ options:
         type: str
         required: true
       names:
-        description: DNS names and addresses in it.
+        description: Subject alternative names (SANs), as DNS names and IP addresses.
         type: list
         elements: str
         default: []
@@ -60,7 +60,7 @@ options:
         type: str
         default: ""
   renew_days:
-    description: Certificates that are valid for fewer days are renewed.
+    description: Renew certificates that expire within this many days.
     type: int
     default: 90
   plan:
@@ -71,20 +71,20 @@ options:
     type: str
     default: etcd-ca
   days:
-    description: Days for which certificates are valid.
+    description: Validity of new certificates in days.
     type: int
     default: 365
 attributes:
   check_mode:
     support: full
-    description: Makes no key and signs nothing.
+    description: Generates no keys and signs nothing.
   diff_mode:
     support: full
     description: Shows what is requested or signed, and why. Keys are never shown.
 """
 
 EXAMPLES = r"""
-- name: Ask for the certificates of this member
+- name: Request the certificates of this member
   quorum.kubernetes.etcd_certificates:
     state: requested
     owner: etcd
@@ -97,15 +97,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ca:
-  description: The CA's certificate that this host has, as PEM.
+  description: The CA certificate on this host, as PEM.
   returned: success
   type: str
 has_ca_key:
-  description: Whether the CA's key is on this host.
+  description: Whether the CA key is on this host.
   returned: when O(state=requested)
   type: bool
 requests:
-  description: Certificate requests, with what the certificate is for.
+  description: The CSRs, each with the name, SANs and usages of its certificate.
   returned: when O(state=requested)
   type: list
   elements: dict
@@ -114,7 +114,7 @@ certificates:
   returned: success
   type: dict
 changes:
-  description: What was made, or would be, a sentence each.
+  description: The changes that were made, or would be made in check mode.
   returned: success
   type: list
   elements: str
@@ -122,57 +122,58 @@ changes:
 
 import os
 import pwd
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import changed, finish
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.paths import EXTERNAL_ETCD_PKI
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.etcd import certificates as etcd_certificates
-from ..module_utils.etcd.certificates import Pki, Wanted
+from ..module_utils.etcd.certificates import CertificateSpec, Pki, Request, SigningPlan
 from ..module_utils.host import files as host_files
 
 KEY_MODE = 0o600
 
 
 def write_key(pki: Pki, name: str, owner: str) -> None:
-    """Make a private key that only its owner may read."""
+    """Generate a private key that only its owner can read."""
     host_files.make_directory(pki.directory)
     path = pki.path(f"{name}.key")
     host_files.put(host_files.WantedFile(path, pki.new_key(), KEY_MODE, owner), host_files.SeenFile(path))
 
 
 def secure_key(pki: Pki, name: str, owner: str, check_mode: bool) -> list[str]:
-    """Give an existing key to its owner alone."""
+    """Set the owner and mode of an existing key. Return the changes."""
     path = pki.path(f"{name}.key")
-    seen, uid = os.stat(path), pwd.getpwnam(owner).pw_uid
-    if (seen.st_uid, seen.st_mode & 0o7777) == (uid, KEY_MODE):
+    info, uid = os.stat(path), pwd.getpwnam(owner).pw_uid
+    if (info.st_uid, info.st_mode & 0o7777) == (uid, KEY_MODE):
         return []
     if not check_mode:
         os.chown(path, uid, -1)
         os.chmod(path, KEY_MODE)
-    return [f"let only {owner} read {path}"]
+    return [f"make {path} readable only by {owner}"]
 
 
-def request(params: Mapping[str, Any], pki: Pki, check_mode: bool) -> dict[str, Any]:
-    """Make missing keys. Return requests for certificates that are missing or do not fit."""
+def request(module: AnsibleModule, pki: Pki) -> Result:
+    """Generate missing keys. Return CSRs for the certificates that must be issued or renewed."""
+    params, check_mode = module.params, module.check_mode
     changes, requests = [], []
     for entry in params["certificates"]:
         owner = entry["owner"] or params["owner"]
-        wanted = Wanted(entry["name"], entry["common_name"], tuple(entry["names"]), tuple(entry["usages"]))
-        has_key = os.path.exists(pki.path(f"{wanted.name}.key"))
+        spec = CertificateSpec(entry["name"], entry["common_name"], tuple(entry["names"]), tuple(entry["usages"]))
+        has_key = os.path.exists(pki.path(f"{spec.name}.key"))
         if has_key:
-            changes += secure_key(pki, wanted.name, owner, check_mode)
-        flaw = pki.flaw(wanted, params["renew_days"])
-        if not flaw:
+            changes += secure_key(pki, spec.name, owner, check_mode)
+        reason = pki.renewal_reason(spec, params["renew_days"])
+        if not reason:
             continue
-        changes.append(f"request the certificate {wanted.name}: {flaw}")
+        changes.append(f"request the certificate {spec.name}: {reason}")
         if not has_key and not check_mode:
-            write_key(pki, wanted.name, owner)
-        csr = "" if check_mode else pki.request(wanted)
-        requests.append({"name": wanted.name, "csr": csr, "names": entry["names"], "usages": entry["usages"]})
+            write_key(pki, spec.name, owner)
+        csr = "" if check_mode else pki.request(spec)
+        requests.append(Request(name=spec.name, csr=csr, names=entry["names"], usages=entry["usages"]))
     return {
+        **changed(changes),
         "changes": changes,
         "ca": pki.read("ca.crt"),
         "has_ca_key": os.path.exists(pki.path("ca.key")),
@@ -181,36 +182,37 @@ def request(params: Mapping[str, Any], pki: Pki, check_mode: bool) -> dict[str, 
     }
 
 
-def make_ca(pki: Pki, common_name: str) -> None:
-    """Make the CA: its key, then its certificate."""
+def create_ca(pki: Pki, common_name: str) -> None:
+    """Create the CA: its key, then its certificate."""
     if not os.path.exists(pki.path("ca.key")):
         write_key(pki, "ca", "root")
     path = pki.path("ca.crt")
     host_files.put(host_files.WantedFile(path, pki.new_ca(common_name), 0o644), host_files.SeenFile(path))
 
 
-def sign(params: Mapping[str, Any], pki: Pki, check_mode: bool) -> dict[str, Any]:
-    """Sign all requests of the plan."""
-    plan = params["plan"] or {}
-    etcd_certificates.refuse(plan.get("problem", ""))
+def sign(module: AnsibleModule, pki: Pki) -> Result:
+    """Sign all CSRs in the plan."""
+    params, check_mode = module.params, module.check_mode
+    plan: SigningPlan = params["plan"] or SigningPlan()
+    if plan.get("problem"):
+        fix = "See the section on certificates in docs/etcd.md."
+        raise QuorumError("E2321", f"the etcd certificates cannot be issued: {plan['problem']}", fix)
     changes, certificates = [], dict[str, dict[str, str]]()
     if not pki.read("ca.crt"):
-        changes.append(f"make the CA {params['common_name']}")
+        changes.append(f"create the CA {params['common_name']}")
         if not check_mode:
-            make_ca(pki, params["common_name"])
+            create_ca(pki, params["common_name"])
     for entry in plan.get("requests", ()):
         changes.append(f"sign {entry['name']} of {entry['host']}")
         if not check_mode:
             signed = pki.sign(entry["csr"], entry["usages"], entry["names"], params["days"])
             certificates.setdefault(entry["host"], {})[entry["name"]] = signed
-    return {"changes": changes, "ca": pki.read("ca.crt"), "certificates": certificates}
+    return {**changed(changes), "changes": changes, "ca": pki.read("ca.crt"), "certificates": certificates}
 
 
-def run(params: Mapping[str, Any], pki: Pki, check_mode: bool) -> dict[str, Any]:
-    """Do what the state says and return the module's result."""
-    act = request if params["state"] == "requested" else sign
-    result = act(params, pki, check_mode)
-    return {**result, **changed(result["changes"])}
+def run(module: AnsibleModule, pki: Pki) -> Result:
+    """Request or sign certificates, depending on the state."""
+    return request(module, pki) if module.params["state"] == "requested" else sign(module, pki)
 
 
 def main() -> None:
@@ -225,7 +227,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["requested", "signed"], "required": True},
-            "directory": {"type": "path", "default": "/etc/etcd/pki"},
+            "directory": {"type": "path", "default": EXTERNAL_ETCD_PKI},
             "owner": {"type": "str", "default": "root"},
             "certificates": {"type": "list", "elements": "dict", "options": certificate, "default": []},
             "renew_days": {"type": "int", "default": 90},
@@ -236,7 +238,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     pki = Pki(SubprocessRunner(), module.params["directory"])
-    finish(module, lambda: run(module.params, pki, module.check_mode))
+    finish(module, lambda: run(module, pki))
 
 
 if __name__ == "__main__":

@@ -8,14 +8,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_info
-short_description: Ask every etcd member for its own view, and wait until etcd is ready for a step
+short_description: Query the status of every etcd member, and wait until a change is safe
 version_added: 0.1.0
 description:
-  - Asks every member for its own view of health, leader, term, revision, raft index, alarms and member list, and says
+  - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.
-  - Can wait until all members are healthy and agree, until all expected members are there, and until the quorum rule
-    allows a step. If that takes too long, it fails with the reasons.
-  - Changes nothing. The host needs no program of etcd.
+  - Can wait until all members are healthy and agree, until all expected members exist, and until the quorum rule allows
+    a step. On timeout, it fails with the reasons.
+  - Changes nothing. The host does not need etcdctl.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -26,14 +26,14 @@ options:
     type: bool
     default: false
   members:
-    description: Fail unless members with these names are there.
+    description: Fail unless members with these names exist.
     type: list
     elements: str
     default: []
   only_nodes:
     description:
-      - Fail if etcd has other Kubernetes nodes than these. An empty list allows any.
-      - So no new cluster is created over an existing one, even if its control planes were reinstalled.
+      - Fail if etcd stores Kubernetes nodes other than these. An empty list allows any.
+      - This prevents creating a new cluster over an existing one, even if its control planes were reinstalled.
     type: list
     elements: str
     default: []
@@ -47,7 +47,7 @@ options:
         choices: [add, promote, remove, restart]
         required: true
       member:
-        description: Name, id or peer URL of the member. For C(add) the name of the new member.
+        description: Name, ID or peer URL of the member. For C(add) the name of the new member.
         type: str
         required: true
       peer_urls:
@@ -56,7 +56,7 @@ options:
         elements: str
         default: []
   timeout:
-    description: Seconds to wait. With 0 the members are asked only once.
+    description: Seconds to wait. With 0 the members are queried only once.
     type: float
     default: 0
 attributes:
@@ -69,7 +69,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Wait until etcd is healthy and may lose this member for a moment
+- name: Wait until etcd is healthy and this member can be restarted safely
   quorum.kubernetes.etcd_info:
     healthy: true
     step:
@@ -80,7 +80,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 members:
-  description: The members, each with its own view. If a member does not answer, its values are null.
+  description: The members, each with its own status. The status fields of an unreachable member are null.
   returned: success
   type: list
   elements: dict
@@ -110,7 +110,7 @@ agreement:
   returned: success
   type: bool
 reasons:
-  description: Why the members do not agree, in sentences.
+  description: Why RV(agreement) is false, one sentence for each problem.
   returned: success
   type: list
   elements: str
@@ -119,11 +119,11 @@ leader:
   returned: success
   type: str
 cluster_id:
-  description: Id of the cluster in hexadecimal.
+  description: ID of the cluster in hexadecimal.
   returned: success
   type: str
 versions:
-  description: Versions of etcd that run.
+  description: The etcd versions that the members run.
   returned: success
   type: list
   elements: str
@@ -133,13 +133,11 @@ decision:
   type: str
 """
 
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import options as etcd_options
@@ -147,50 +145,51 @@ from ..module_utils.etcd.members import ClusterView, disagreements, missing_memb
 from ..module_utils.etcd.quorum import ACTIONS, Decision, Step, decide
 
 
-def decided(params: Mapping[str, Any], view: ClusterView) -> Decision | None:
+def step_decision(module: AnsibleModule, view: ClusterView) -> Decision | None:
     """Return the quorum rule's decision on the step. None if there is no step."""
-    step = params["step"]
+    step = module.params["step"]
     if not step:
         return None
     intended = Step(step["action"], step["member"], tuple(step["peer_urls"]))
-    return decide(view.for_quorum(), intended, etcd_options.control_planes_of(params))
+    return decide(view.for_quorum(), intended, etcd_options.control_planes_of(module.params))
 
 
-def missing(params: Mapping[str, Any], view: ClusterView) -> list[str]:
-    """Return in sentences what the gate still waits for."""
-    reasons = disagreements(view) if params["healthy"] else []
-    reasons += missing_members(view, params["members"])
-    decision = decided(params, view)
+def unmet_conditions(module: AnsibleModule, view: ClusterView) -> list[str]:
+    """Describe the requested conditions that are not met yet."""
+    reasons = disagreements(view) if module.params["healthy"] else []
+    reasons += missing_members(view, module.params["members"])
+    decision = step_decision(module, view)
     return reasons if decision is None or decision.allowed else [*reasons, decision.why]
 
 
-def refuse_strangers(only_nodes: list[str], view: ClusterView, gateway: etcd_client.Gateway) -> None:
+def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_client.Gateway) -> None:
     """Raise QuorumError if etcd holds Kubernetes nodes other than these."""
     healthy = next((member for member in view.members if member.healthy), None)
     if not only_nodes or healthy is None:
         return
-    held = etcd_client.kubernetes_nodes(gateway, healthy.client_urls[0])
-    strangers = [name for name in held if name not in only_nodes]
-    if strangers:
+    nodes = etcd_client.kubernetes_nodes(gateway, healthy.client_urls[0])
+    unexpected = [name for name in nodes if name not in only_nodes]
+    if unexpected:
         raise QuorumError(
             "E2335",
-            f"etcd already has a cluster, with the nodes {', '.join(strangers)}",
+            f"etcd already stores a Kubernetes cluster, with the nodes {', '.join(unexpected)}",
             "If its control planes are lost, use restore.yml with kube_restore_keep_etcd, which keeps etcd's data. "
-            "If nobody needs the cluster any more, use reset.yml.",
+            "If the cluster is no longer needed, use reset.yml.",
         )
 
 
-def run(params: Mapping[str, Any], gateway: etcd_client.Gateway) -> dict[str, Any]:
-    """Ask, wait, and return the module's result."""
+def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
+    """Wait for the requested conditions, and return the status of the cluster."""
+    params = module.params
     view = wait_until(
         lambda: etcd_client.look(gateway, params["endpoints"]),
-        lambda seen: missing(params, seen),
+        lambda current: unmet_conditions(module, current),
         params["timeout"],
         "E2305",
-        "Check these members. docs/etcd.md says how to replace one.",
+        "Check these members. docs/etcd.md explains how to replace one.",
     )
-    decision = decided(params, view)
-    refuse_strangers(params["only_nodes"], view, gateway)
+    decision = step_decision(module, view)
+    require_only_nodes(params["only_nodes"], view, gateway)
     return {"changed": False, **view.as_dict(), **({"decision": decision.why} if decision else {})}
 
 
@@ -213,7 +212,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, etcd_options.gateway_of(module.params)))
+    finish(module, lambda: run(module, etcd_options.gateway_of(module.params)))
 
 
 if __name__ == "__main__":

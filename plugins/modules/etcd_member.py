@@ -11,9 +11,9 @@ module: etcd_member
 short_description: Add, promote and remove etcd members and move leadership, as the quorum rule allows
 version_added: 0.1.0
 description:
-  - Asks healthy members to change one member.
-  - The quorum rule checks every step first. If it refuses one, the module fails and says why.
-  - Moves leadership away before it removes a member. The host needs no program of etcd.
+  - Reconfigures one member through the healthy members of the cluster.
+  - Checks every step against the quorum rule first, and fails with the reason if the step is not safe.
+  - Transfers leadership before it removes the leader. The host does not need etcdctl.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -21,10 +21,10 @@ extends_documentation_fragment:
 options:
   state:
     description:
-      - With V(learner) the member is added as a learner, which does not vote, unless it is there already.
+      - With V(learner) the member is added as a learner, which does not vote, unless it already exists.
       - With V(voter) a learner is promoted as soon as it has caught up with the leader.
-      - With V(absent) all members with this name, id or one of these peer URLs are removed, including learners and
-        members that never started.
+      - With V(absent) all members with this name, ID or one of these peer URLs are removed, including learners and
+        unstarted members.
       - With V(follower) another member becomes the leader, unless this one is the only voting member.
     type: str
     choices: [learner, voter, absent, follower]
@@ -34,11 +34,11 @@ options:
     type: str
     default: ""
   id:
-    description: Id of the member in hexadecimal.
+    description: ID of the member in hexadecimal.
     type: str
     default: ""
   peer_urls:
-    description: Peer URLs of the member. Required for V(learner). A member that never started has no name, only these.
+    description: Peer URLs of the member. Required for V(learner). An unstarted member has no name, only peer URLs.
     type: list
     elements: str
     default: []
@@ -49,20 +49,20 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Asks the quorum rule, and says what would be done.
+    description: Checks the quorum rule and reports what would be done.
   diff_mode:
     support: full
     description: Shows the steps.
 """
 
 EXAMPLES = r"""
-- name: Remove what a failed join left
+- name: Remove the member that a failed join left behind
   quorum.kubernetes.etcd_member:
     name: cp2
     peer_urls: ["https://10.0.0.12:2380"]
     state: absent
 
-- name: Move leadership away before this member restarts
+- name: Transfer leadership before this member restarts
   quorum.kubernetes.etcd_member:
     name: cp1
     state: follower
@@ -70,7 +70,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, or would be, a sentence each.
+  description: The steps that were taken, or would be taken in check mode.
   returned: success
   type: list
   elements: str
@@ -82,18 +82,17 @@ members:
   elements: dict
 """
 
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import changed, finish, require
+from ..module_utils.core.module import Result, changed, finish, require
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd.membership import Membership
 
 
-def run(params: Mapping[str, Any], membership: Membership) -> dict[str, Any]:
+def run(module: AnsibleModule, membership: Membership) -> Result:
     """Change the member and return the module's result."""
+    params = module.params
     if params["state"] == "learner":
         require(params, "name", "peer_urls")
         change = membership.add_learner(params["name"], *params["peer_urls"])
@@ -101,8 +100,8 @@ def run(params: Mapping[str, Any], membership: Membership) -> dict[str, Any]:
         keys = [key for key in (params["id"], params["name"], *params["peer_urls"]) if key]
         if not keys:
             require(params, "name")
-        act = {"voter": membership.promote, "absent": membership.remove, "follower": membership.follow}
-        change = act[params["state"]](*keys)
+        operations = {"voter": membership.promote, "absent": membership.remove, "follower": membership.follow}
+        change = operations[params["state"]](*keys)
     members = change.view.as_dict()["members"]
     return {**changed(change.steps), "steps": list(change.steps), "members": members}
 
@@ -121,9 +120,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    params = module.params
-    membership = etcd_options.membership_of(params, params["endpoints"], module.check_mode)
-    finish(module, lambda: run(params, membership))
+    membership = etcd_options.membership_of(module.params, module.params["endpoints"], module.check_mode)
+    finish(module, lambda: run(module, membership))
 
 
 if __name__ == "__main__":

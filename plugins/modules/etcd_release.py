@@ -2,43 +2,43 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install etcd's programs from a release archive."""
+"""Install the etcd binaries from a release archive."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_release
-short_description: Install etcd's programs from a release archive and verify its checksum
+short_description: Install the etcd binaries from a release archive and verify its checksum
 version_added: 0.1.0
 description:
-  - Downloads a release archive of etcd, verifies its SHA-256 digest and installs its programs.
-  - Does nothing if the programs have the wanted version. Does not restart a running etcd.
+  - Downloads an etcd release archive, verifies its SHA-256 digest and installs the binaries.
+  - Does nothing if the binaries have the requested version. Does not restart a running etcd.
   - Refuses a version to which etcd cannot be upgraded directly.
-  - With O(data_directory) it also creates the system user C(etcd), and this directory, which only that user can read.
-    Refuses a directory with other files, a directory of the system, and a host on which another service is called
-    C(etcd). Then nothing has changed yet.
+  - With O(data_directory), also creates the system user C(etcd) and this directory, which only that user can read.
+    Fails before any change if the directory contains other files or is a system directory, or if the host has an
+    unmanaged service named C(etcd).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   version:
-    description: Version of etcd, three numbers.
+    description: The etcd version, as C(MAJOR.MINOR.PATCH).
     type: str
     required: true
   url:
-    description: Address of the archive. C({version}) and C({arch}) are filled in.
+    description: URL of the archive. C({version}) and C({arch}) are filled in.
     type: str
     default: https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz
   checksum:
-    description: Checksum of the archive as C(sha256:HEX). The collection knows those of some releases.
+    description: Checksum of the archive as C(sha256:HEX). Optional for the default etcd versions.
     type: str
     default: ""
   programs:
-    description: Programs to install.
+    description: Binaries to install.
     type: list
     elements: str
     choices: [etcd, etcdctl, etcdutl]
     default: [etcd, etcdctl, etcdutl]
   directory:
-    description: Directory of the programs.
+    description: Directory of the binaries.
     type: path
     default: /usr/local/bin
   proxy:
@@ -52,7 +52,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be installed, without downloading it.
+    description: Reports what would be installed, without downloading it.
   diff_mode:
     support: full
     description: Shows the versions.
@@ -71,7 +71,7 @@ has_data:
   returned: success
   type: bool
 installed:
-  description: Version of each program before the task. Empty if it was missing.
+  description: Version of each binary before the task. Empty if it was missing.
   returned: success
   type: dict
   sample: {"etcd": "3.6.14", "etcdctl": "3.6.14", "etcdutl": "3.6.14"}
@@ -81,14 +81,12 @@ import os
 import platform
 import pwd
 import tempfile
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import changed, finish
+from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.etcd import data_directory, lost_data
 from ..module_utils.etcd import release as etcd_release
@@ -98,100 +96,101 @@ from ..module_utils.host.download import fetch_digest
 from ..module_utils.kubeadm import disk_facts
 
 USER = "etcd"
-# Lines that are in units of other etcds, but never in the unit of role etcd.
-_OTHERS_LINE = r"ExecStart=(?!/usr/local/bin/etcd$)|EnvironmentFile=(?!-?/etc/etcd/)"
+# Lines that occur in other etcd units, but never in the unit that the etcd role writes.
+_UNMANAGED_UNIT_LINE = r"ExecStart=(?!/usr/local/bin/etcd$)|EnvironmentFile=(?!-?/etc/etcd/)"
 
 
 def download(url: str, digest: str, path: str) -> None:
-    """Write what is at ``url`` to ``path``; raise QuorumError unless it has this SHA-256 digest."""
+    """Download ``url`` to ``path``; raise QuorumError unless it has this SHA-256 digest."""
     try:
-        seen = fetch_digest(url, path)
+        actual = fetch_digest(url, path)
     except OSError as error:
         fix = "Check kube_etcd_archive_url, and the proxy of this host."
         raise QuorumError("E2314", f"{url} cannot be downloaded: {error}", fix) from error
-    if seen != digest:
-        raise QuorumError(
-            "E2315",
-            f"{url} has the digest sha256:{seen}, but sha256:{digest} is expected",
-            "Do not use this archive until you know why.",
-        )
+    if actual != digest:
+        problem = f"{url} has the digest sha256:{actual}, but sha256:{digest} is expected"
+        raise QuorumError("E2315", problem, "Do not use this archive until you know why the digest differs.")
 
 
 def user_id() -> int | None:
-    """The id of etcd's user. None if there is no such user."""
+    """The UID of the etcd user. None if there is no such user."""
     try:
         return pwd.getpwnam(USER).pw_uid
     except KeyError:
         return None
 
 
-def refuse_others_service(disk: Disk) -> None:
-    """Raise QuorumError if the service etcd is not that of role etcd. systemd uses the first unit that it finds."""
+def refuse_unmanaged_service(disk: Disk) -> None:
+    """Raise QuorumError if the etcd role did not install the etcd service. systemd uses the first unit file found."""
     unit = next(filter(disk.filled, disk_facts.ETCD_UNITS), "")
-    if unit and host_files.serves_others(disk.read(unit), _OTHERS_LINE):
-        fix = "use another host, or remove that service with its package if nobody needs it"
-        raise QuorumError("E2420", f"{unit} runs an etcd that serves others, and would be replaced", fix)
+    if unit and host_files.serves_others(disk.read(unit), _UNMANAGED_UNIT_LINE):
+        fix = "use another host, or remove that service with its package if it is not needed"
+        raise QuorumError(
+            "E2420", f"{unit} runs an etcd that this collection does not manage, and would be replaced", fix
+        )
 
 
-class Host:
-    """Reads and changes a host."""
-
-    def __init__(self, runner: Runner, check_mode: bool) -> None:
-        self._runner = runner
-        self._check_mode = check_mode
-        self.changes: list[str] = []
-
-    def installed(self, directory: str, programs: list[str]) -> dict[str, str]:
-        """The version of each program, "" if it is not there or does not run."""
-        return {name: etcd_release.installed_version(self._runner, os.path.join(directory, name)) for name in programs}
-
-    def install(self, params: Mapping[str, Any]) -> None:
-        """Download and unpack."""
-        arch = etcd_release.architecture(platform.machine())
-        digest = etcd_release.expected_digest(params["checksum"], params["version"], arch)
-        self.changes.append(f"install etcd {params['version']} in {params['directory']}")
-        if self._check_mode:
-            return
-        host_files.make_directory(params["directory"])
-        with tempfile.TemporaryDirectory(dir=params["directory"]) as directory:
-            archive = os.path.join(directory, "etcd.tar.gz")
-            download(etcd_release.address(params["url"], params["version"], arch), digest, archive)
-            etcd_release.unpack(archive, params["programs"], params["directory"])
-
-    def make_home(self, directory: str) -> None:
-        """Create the system user and its data directory, which nobody else can read."""
-        if user_id() is None:
-            self.changes.append(f"make the user {USER}")
-            if not self._check_mode:
-                shell = "/usr/sbin/nologin"
-                argv = ["useradd", "--system", "--user-group", "--home-dir", directory, "--shell", shell, USER]
-                run_checked(self._runner, argv, "E2316")
-        if data_directory.is_given(directory, user_id()):
-            return
-        self.changes.append(f"make {directory} for the user {USER} alone")
-        if not self._check_mode:
-            data_directory.give(directory, USER)
+def install(module: AnsibleModule) -> list[str]:
+    """Download the archive and extract the binaries. Return the changes."""
+    params = module.params
+    version, directory = params["version"], params["directory"]
+    arch = etcd_release.architecture(platform.machine())
+    digest = etcd_release.expected_digest(params["checksum"], version, arch)
+    if not module.check_mode:
+        host_files.make_directory(directory)
+        with tempfile.TemporaryDirectory(dir=directory) as scratch:
+            archive = os.path.join(scratch, "etcd.tar.gz")
+            download(etcd_release.address(params["url"], version, arch), digest, archive)
+            etcd_release.unpack(archive, params["programs"], directory)
+    return [f"install etcd {version} in {directory}"]
 
 
-def run(params: Mapping[str, Any], host: Host) -> dict[str, Any]:
-    """Bring the host to the wanted state and return the module's result."""
-    data = params["data_directory"]
+def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) -> list[str]:
+    """Create the system user and its data directory, which nobody else can read. Return the changes."""
+    changes = []
+    if user_id() is None:
+        changes.append(f"create the user {USER}")
+        if not check_mode:
+            argv = [
+                "useradd",
+                "--system",
+                "--user-group",
+                "--home-dir",
+                directory,
+                "--shell",
+                "/usr/sbin/nologin",
+                USER,
+            ]
+            run_checked(runner, argv, "E2316")
+    if not data_directory.is_owned_by(directory, user_id()):
+        changes.append(f"create {directory} with owner {USER} and mode 0700")
+        if not check_mode:
+            data_directory.create_for(directory, USER)
+    return changes
+
+
+def run(module: AnsibleModule, runner: Runner) -> Result:
+    """Bring the host to the desired state and return the module's result."""
+    params, changes = module.params, []
+    data, directory = params["data_directory"], params["directory"]
     if data:
-        refuse_others_service(Disk())
-    if data and not data_directory.is_given(data, user_id()):
-        data_directory.refuse_others(data)
-    installed = host.installed(params["directory"], params["programs"])
+        refuse_unmanaged_service(Disk())
+    if data and not data_directory.is_owned_by(data, user_id()):
+        data_directory.require_dedicated(data)
+    installed = {
+        name: etcd_release.installed_version(runner, os.path.join(directory, name)) for name in params["programs"]
+    }
     if any(version != params["version"] for version in installed.values()):
         if installed.get("etcd"):
-            etcd_release.refuse_bad_step(installed["etcd"], params["version"])
-        host.install(params)
+            etcd_release.require_upgradable(installed["etcd"], params["version"])
+        changes += install(module)
     if data:
-        host.make_home(data)
+        changes += create_user_and_directory(runner, data, module.check_mode)
     return {
-        **changed(host.changes),
-        "changes": host.changes,
+        **changed(changes),
+        "changes": changes,
         "installed": installed,
-        "has_data": bool(data) and lost_data.has_log(Disk(), os.path.join(data, lost_data.WAL)),
+        "has_data": bool(data) and lost_data.has_wal(Disk(), os.path.join(data, lost_data.WAL)),
     }
 
 
@@ -212,7 +211,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["url"]]))
-    finish(module, lambda: run(module.params, Host(SubprocessRunner(), module.check_mode)))
+    finish(module, lambda: run(module, SubprocessRunner()))
 
 
 if __name__ == "__main__":

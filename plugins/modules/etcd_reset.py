@@ -8,17 +8,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_reset
-short_description: Remove external etcd from a host, with its service, data, certificates and programs
+short_description: Remove external etcd from a host, with its service, data, certificates and binaries
 version_added: 0.1.0
 description:
-  - Stops the service of an etcd member and removes everything that role etcd has installed, including the data. Other
-    files stay, and so does an etcd that the role did not install.
-  - Does not remove the member from its cluster. First use M(quorum.kubernetes.etcd_member) on another host for that.
+  - Stops the service of an etcd member and removes everything that the C(etcd) role installed, including the data.
+    Other files are kept, and so is an etcd that the role did not install.
+  - Does not remove the member from its cluster. Do that first, with M(quorum.kubernetes.etcd_member) on another host.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   leave_cluster:
     description:
-      - Whether the cluster goes on without this host. Then the host is refused while its member is one of several.
+      - Whether the cluster keeps running without this host. If so, the module fails until the member has been removed.
       - Use V(false) to remove the whole cluster.
     type: bool
     default: true
@@ -34,11 +34,11 @@ options:
     type: path
     default: /var/lib/etcd
   configuration:
-    description: Directory of the settings and certificates.
+    description: Directory of the configuration and certificates.
     type: path
     default: /etc/etcd
   programs:
-    description: Directory of the programs. If it is empty, they stay.
+    description: Directory of the binaries. With V("") they are kept.
     type: path
     default: /usr/local/bin
 attributes:
@@ -51,7 +51,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Remove etcd from the host, with the whole cluster
+- name: Remove etcd from the host as part of removing the whole cluster
   quorum.kubernetes.etcd_reset:
     leave_cluster: false
 """
@@ -65,14 +65,14 @@ removed:
 """
 
 import os
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
+from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import data_directory
@@ -85,61 +85,58 @@ SETTINGS_FILE = "etcd.env"
 SETTINGS = ("pki", SETTINGS_FILE, "bootstrap.env")
 
 
-def paths_of(params: Mapping[str, Any], disk: Disk) -> list[str]:
-    """Existing files of role etcd, except the unit, and except directories that may have other files."""
-    data, settings, programs = params["data_directory"], params["configuration"], params["programs"]
+def managed_paths(disk: Disk, settings: str, data: str, programs: str) -> list[str]:
+    """The existing files of the etcd role in these three directories. A directory of "" is skipped."""
     found = [os.path.join(settings, name) for name in SETTINGS]
     found += [os.path.join(programs, name) for name in etcd_release.PROGRAMS if programs]
     found += [os.path.join(data, name) for name in data_directory.own(disk.names(data) if data else [])]
     return [path for path in found if os.path.lexists(path)]
 
 
-def folders_of(params: Mapping[str, Any], disk: Disk, paths: Sequence[str]) -> list[str]:
-    """The directories of settings and data that will be empty without these paths. Mount points and links stay."""
-    folders = [path for path in (params["configuration"], params["data_directory"]) if path and os.path.isdir(path)]
-    left = {
-        folder: [name for name in os.listdir(folder) if os.path.join(folder, name) not in paths] for folder in folders
-    }
-    return [folder for folder in folders if not left[folder] and not disk.is_place(folder)]
+def emptied_directories(disk: Disk, candidates: Sequence[str], paths: Sequence[str]) -> list[str]:
+    """The candidates that will be empty without these paths, except mount points and links."""
+    return [
+        directory
+        for directory in candidates
+        if os.path.isdir(directory)
+        and all(os.path.join(directory, name) in paths for name in os.listdir(directory))
+        and not disk.is_place(directory)
+    ]
 
 
-def refuse_living_member(gateway: Gateway) -> None:
-    """Refuse if this member is one of several, which may need it. One that does not answer is lost already."""
+def refuse_active_member(gateway: Gateway) -> None:
+    """Refuse if other members may need this one for quorum. A member that does not respond is already lost to them."""
     members = etcd_client.look(gateway, [LOCAL_ENDPOINT]).members
     if len(members) > 1:
-        raise QuorumError(
-            "E2337",
-            f"etcd on this host is one of {len(members)} members",
-            "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster",
-        )
+        fix = "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster"
+        raise QuorumError("E2337", f"etcd on this host is still one of {len(members)} members of its cluster", fix)
 
 
-def run(
-    params: Mapping[str, Any], runner: Runner, check_mode: bool, gateway: Gateway, disk: Disk | None = None
-) -> dict[str, Any]:
-    """Stop and remove, and return the module's result."""
-    disk = disk or Disk()
+def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | None = None) -> Result:
+    """Stop the service, remove its files, and return the module's result."""
+    params, disk = module.params, disk or Disk()
+    settings, data, programs = params["configuration"], params["data_directory"], params["programs"]
     unit = os.path.join(UNITS, f"{params['service']}.service")
     installed = os.path.lexists(unit)
-    if installed and f"EnvironmentFile={params['configuration']}/{SETTINGS_FILE}" not in disk.read(unit):
-        # Another etcd. Besides it, only our client certificates can be on this host.
-        installed, params = False, {**params, "data_directory": "", "programs": ""}
+    if installed and f"EnvironmentFile={settings}/{SETTINGS_FILE}" not in disk.read(unit):
+        # An unmanaged etcd. Only the client certificates on this host can be ours.
+        installed, data, programs = False, "", ""
     if installed and params["leave_cluster"]:
-        refuse_living_member(gateway)
-    paths = paths_of(params, disk)
-    folders = folders_of(params, disk, paths)
-    removed = [*([f"the service {params['service']}", unit] if installed else []), *paths, *folders]
-    if not check_mode:
+        refuse_active_member(gateway)
+    paths = managed_paths(disk, settings, data, programs)
+    directories = emptied_directories(disk, (settings, data), paths)
+    removed = [*([f"the service {params['service']}", unit] if installed else []), *paths, *directories]
+    if not module.check_mode:
         if installed:
             argv = ["systemctl", "disable", "--now", params["service"]]
-            run_checked(runner, argv, "E2336", f"Look at: systemctl status {params['service']}", timeout=120)
-        if params["data_directory"]:
-            data_directory.refuse_in_use(params["data_directory"])
+            run_checked(runner, argv, "E2336", f"Check systemctl status {params['service']}", timeout=120)
+        if data:
+            data_directory.refuse_in_use(data)
         for path in paths:
             disk.clear(path)
-        for folder in folders:
-            os.rmdir(folder)
-        if installed:  # last, so that the next run can finish a removal that was killed
+        for directory in directories:
+            os.rmdir(directory)
+        if installed:  # last, so that the next run can finish an interrupted removal
             disk.remove(unit)
             run_checked(runner, ["systemctl", "daemon-reload"], "E2336", timeout=60)
     return {"changed": bool(removed), "removed": removed}
@@ -151,8 +148,8 @@ def main() -> None:
         argument_spec={
             "leave_cluster": {"type": "bool", "default": True},
             "service": {"type": "str", "default": "etcd"},
-            "data_directory": {"type": "path", "default": "/var/lib/etcd"},
-            "configuration": {"type": "path", "default": "/etc/etcd"},
+            "data_directory": {"type": "path", "default": ETCD_DATA},
+            "configuration": {"type": "path", "default": EXTERNAL_ETCD},
             "programs": {"type": "path", "default": "/usr/local/bin"},
         },
         supports_check_mode=True,
@@ -160,7 +157,7 @@ def main() -> None:
     pki = os.path.join(module.params["configuration"], "pki")
     credentials = Credentials(*(os.path.join(pki, name) for name in ("ca.crt", "client.crt", "client.key")))
     gateway = HttpGateway(credentials, timeout=3.0)
-    finish(module, lambda: run(module.params, SubprocessRunner(), module.check_mode, gateway))
+    finish(module, lambda: run(module, SubprocessRunner(), gateway))
 
 
 if __name__ == "__main__":

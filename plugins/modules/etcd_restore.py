@@ -2,21 +2,21 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Restore a snapshot of etcd on this host."""
+"""Restore an etcd snapshot on this host."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_restore
-short_description: Verify a snapshot of etcd and restore a member from it
+short_description: Verify an etcd snapshot and restore a member from it
 version_added: 0.1.0
 description:
-  - Refuses a snapshot that is truncated or damaged, that does not fit its manifest, or that the installed etcd cannot
-    restore. Then nothing on the host has changed yet.
+  - Fails before any change if the snapshot is truncated or corrupt, does not match its manifest, or cannot be restored
+    by the installed etcd version.
   - Creates the data of one member of a new cluster. Stop etcd on the hosts of all members and run this module on each,
     with the same snapshot and members.
-  - Increases revisions and marks the old ones as compacted, so that controllers do not mistake old data for new.
-  - Replaces existing data only with O(replace), and keeps it under another name. Refuses data that an etcd still uses.
+  - Bumps the revision and marks older revisions as compacted, so that controllers do not mistake old data for new.
+  - Replaces existing data only with O(replace), and keeps it under another name. Fails if etcd is still using the data.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   snapshot:
@@ -57,17 +57,17 @@ options:
     type: bool
     default: false
   bump_revision:
-    description: By how much revisions increase. 0 leaves them unchanged.
+    description: Amount by which the revision is increased. 0 leaves it unchanged.
     type: int
     default: 1000000000
   etcdutl:
-    description: The program etcdutl.
+    description: Path of etcdutl.
     type: path
     default: /usr/local/bin/etcdutl
 attributes:
   check_mode:
     support: full
-    description: Verifies the snapshot and says what would be done.
+    description: Verifies the snapshot and reports what would be done.
   diff_mode:
     support: none
     description: Data is not shown.
@@ -86,7 +86,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 snapshot:
-  description: What the snapshot is, as etcdutl reads it.
+  description: The status of the snapshot, as etcdutl reports it.
   returned: success
   type: dict
   sample: {"revision": 5421, "keys": 812, "size": 8261632, "version": "3.7.0"}
@@ -100,13 +100,13 @@ import os
 import pwd
 import shutil
 import tempfile
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
+from ..module_utils.core.paths import ETCD_DATA
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import bootstrap as etcd_bootstrap
 from ..module_utils.etcd import data_directory, snapshots
@@ -114,55 +114,71 @@ from ..module_utils.etcd import release as etcd_release
 from ..module_utils.etcd.snapshots import EtcdUtl
 
 
-def own_everything(directory: str, owner: str) -> None:
-    """Give a tree to one user alone."""
+class Params(TypedDict):
+    """The module's options."""
+
+    snapshot: str
+    expected: snapshots.SnapshotInfo
+    verify_only: bool
+    name: str
+    members: list[etcd_bootstrap.MemberSpec]
+    token: str
+    data_directory: str
+    owner: str
+    replace: bool
+    bump_revision: int
+    etcdutl: str
+
+
+def chown_tree(directory: str, owner: str) -> None:
+    """Set the owner of a directory tree, and mode 0700 on its directories."""
     user = pwd.getpwnam(owner)
-    for folder, _folders, files in os.walk(directory):
-        os.chown(folder, user.pw_uid, user.pw_gid)
-        os.chmod(folder, 0o700)
+    for parent, _subdirectories, files in os.walk(directory):
+        os.chown(parent, user.pw_uid, user.pw_gid)
+        os.chmod(parent, 0o700)
         for name in files:
-            os.chown(os.path.join(folder, name), user.pw_uid, user.pw_gid)
+            os.chown(os.path.join(parent, name), user.pw_uid, user.pw_gid)
 
 
-def put_in_place(params: Mapping[str, Any], utl: EtcdUtl) -> str:
-    """Restore beside the old data, then swap them with two renames. Return where the old data is kept, or ""."""
-    own = etcd_bootstrap.peer_url(etcd_bootstrap.own_member(params["members"], params["name"]))
+def restore_member(params: Params, utl: EtcdUtl) -> str:
+    """Restore next to the old data, then swap them with two renames. Return where the old data is kept, or ""."""
+    peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], params["name"]))
     cluster = etcd_bootstrap.initial_cluster(params["members"])
-    data, kept = params["data_directory"], ""
+    data, old_data = params["data_directory"], ""
     member = os.path.join(data, data_directory.MEMBER)
-    if not os.path.isdir(member):  # otherwise the directory is etcd's already
-        data_directory.give(data, params["owner"])
+    if not os.path.isdir(member):  # otherwise etcd already owns the directory
+        data_directory.create_for(data, params["owner"])
     snapshots.remove_leftovers(data, data_directory.SCRATCH)
     # Inside the data directory, which may be a mount point: a rename must not cross file systems.
     scratch = tempfile.mkdtemp(prefix=data_directory.SCRATCH, dir=data)
     try:
-        options = snapshots.restore_options(params["name"], cluster, own, params["token"], params["bump_revision"])
+        options = snapshots.restore_options(params["name"], cluster, peer_url, params["token"], params["bump_revision"])
         utl.restore(params["snapshot"], os.path.join(scratch, "data"), *options)
-        own_everything(os.path.join(scratch, "data"), params["owner"])
+        chown_tree(os.path.join(scratch, "data"), params["owner"])
         if os.path.isdir(member):
-            kept = data_directory.new_copy(data)
-            os.rename(member, kept)
+            old_data = data_directory.new_backup_directory(data)
+            os.rename(member, old_data)
         os.rename(os.path.join(scratch, "data", "member"), member)
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
-    return kept
+    return old_data
 
 
-def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
+def run(params: Params, runner: Runner, check_mode: bool) -> Result:
     """Verify, restore, and return the module's result."""
     utl = EtcdUtl(runner, params["etcdutl"])
-    program = etcd_release.installed_version(runner, params["etcdutl"])
-    status = snapshots.verify(utl, params["snapshot"], snapshots.expected_of(params["expected"]), program)
-    result: dict[str, Any] = {"changed": not params["verify_only"], "snapshot": vars(status), "kept": ""}
+    etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
+    status = snapshots.verify(utl, params["snapshot"], snapshots.expected_of(params["expected"]), etcdutl_version)
+    result: Result = {"changed": not params["verify_only"], "snapshot": vars(status), "kept": ""}
     if params["verify_only"]:
         return result
-    etcd_bootstrap.own_member(params["members"], params["name"])
+    etcd_bootstrap.member_named(params["members"], params["name"])
     if os.path.isdir(os.path.join(params["data_directory"], "member")) and not params["replace"]:
         fix = "Set replace to true. The old data is kept under another name."
-        raise QuorumError("E2349", f"{params['data_directory']} holds data of a member", fix)
+        raise QuorumError("E2349", f"{params['data_directory']} already contains the data of an etcd member", fix)
     data_directory.refuse_in_use(params["data_directory"])
     if not check_mode:
-        result["kept"] = put_in_place(params, utl)
+        result["kept"] = restore_member(params, utl)
     return result
 
 
@@ -176,7 +192,7 @@ def main() -> None:
             "name": {"type": "str", "default": ""},
             "members": {"type": "list", "elements": "dict", "default": []},
             "token": {"type": "str", "default": "kubernetes", "no_log": False},
-            "data_directory": {"type": "path", "default": "/var/lib/etcd"},
+            "data_directory": {"type": "path", "default": ETCD_DATA},
             "owner": {"type": "str", "default": "root"},
             "replace": {"type": "bool", "default": False},
             "bump_revision": {"type": "int", "default": snapshots.BUMP_REVISION},

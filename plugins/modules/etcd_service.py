@@ -11,13 +11,13 @@ module: etcd_service
 short_description: Start, join and restart the etcd member of this host, as the quorum rule allows
 version_added: 0.1.0
 description:
-  - With V(started) it starts the member, but does not wait, because a member is ready only when a majority runs. The
-    member forms a new cluster only if no member has data.
-  - RV(needs) says whether the member must still join an existing cluster, or restart because of newer files.
-  - With V(joined) a member without data joins as a learner and is promoted when it has caught up. If it has lost its
-    data, its old entry is removed first.
-  - With V(restarted) a member whose files are newer than its start is restarted as soon as the quorum rule allows it.
-    Before that it hands leadership over. Then the module waits until all members agree again.
+  - With V(started), starts the member without waiting, because a member is ready only when a majority is running. The
+    member bootstraps a new cluster only if no member has data.
+  - RV(needs) reports whether the member must still join an existing cluster, or restart because files have changed.
+  - With V(joined), a member without data joins as a learner and is promoted when it has caught up. If it has lost its
+    data, its old entry is first removed from the member list.
+  - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as the
+    quorum rule allows it. The module then waits until all members are healthy and agree.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -37,15 +37,15 @@ options:
     elements: dict
     required: true
   nobody_has_data:
-    description: Whether no member has data. Then a new cluster may be formed.
+    description: Whether no member has data. Only then can a new cluster be bootstrapped.
     type: bool
     default: false
   in_use:
-    description: Whether a Kubernetes cluster already has its data here. Then no new cluster may be formed.
+    description: Whether a Kubernetes cluster already uses this etcd. If so, no new cluster is bootstrapped.
     type: bool
     default: false
   token:
-    description: Token that keeps clusters apart while they form.
+    description: The C(--initial-cluster-token), which keeps clusters apart during bootstrap.
     type: str
     default: kubernetes
   data_directory:
@@ -61,7 +61,7 @@ options:
     type: str
     default: etcd
   restart_on:
-    description: Files that need a restart when they change.
+    description: Files whose change requires a restart.
     type: list
     elements: path
     default: []
@@ -72,7 +72,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports what would be done.
   diff_mode:
     support: full
     description: Shows the steps.
@@ -95,22 +95,20 @@ needs:
   returned: success
   type: str
 steps:
-  description: What was done, or would be, a sentence each.
+  description: The steps that were taken, or would be taken in check mode.
   returned: success
   type: list
   elements: str
 """
 
 import os
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.checks.findings import Finding
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import changed, finish
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import bootstrap as etcd_bootstrap
@@ -132,13 +130,12 @@ class Service:
     def __init__(self, runner: Runner, name: str) -> None:
         self._runner = runner
         self.name = name
-        shown = self._systemctl(*services.SHOW, name)
-        self.seen = services.parse_show(shown, services.boot_time())
+        self.state = services.parse_show(self._systemctl(*services.SHOW, name), services.boot_time())
 
     def is_older_than(self, paths: list[str]) -> bool:
         """Whether the running process started before one of the files was written."""
         wanted = WantedService(self.name, restart_on=tuple(paths))
-        return "restart" in services.actions(wanted, self.seen, (), services.file_times(wanted))
+        return "restart" in services.actions(wanted, self.state, (), services.file_times(wanted))
 
     def act(self, verb: str) -> None:
         """Start, stop or restart. Do not wait, because a member is ready only when a majority is."""
@@ -152,43 +149,42 @@ class Service:
         return self._runner.run(argv, timeout=30).stdout
 
     def _systemctl(self, *arguments: str) -> str:
-        return run_checked(
-            self._runner, ["systemctl", *arguments], "E2333", "systemd must run here.", timeout=60
-        ).stdout
+        argv = ["systemctl", *arguments]
+        return run_checked(self._runner, argv, "E2333", "Check that systemd is running.", timeout=60).stdout
 
 
-def _stopped(service: Service) -> list[str]:
-    return [f"{service.name} still runs"] if service.seen.running else []
+def _still_running(service: Service) -> list[str]:
+    return [f"{service.name} is still running"] if service.state.running else []
 
 
 class LocalMember:
     """The member of this host."""
 
-    def __init__(self, params: Mapping[str, Any], membership: Membership, runner: Runner) -> None:
-        self._params = params
+    def __init__(self, module: AnsibleModule, membership: Membership, runner: Runner) -> None:
+        self._params = params = module.params
         self._membership = membership
         self._runner = runner
         self._service = Service(runner, params["service"])
         self.steps: list[str] = []
         self.warnings: list[str] = []
         self._name = params["name"]
-        self._peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.own_member(params["members"], self._name))
+        self._peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], self._name))
         self._keys = (self._name, self._peer_url)
-        # The data is older than what the member has acknowledged, for example after a rollback of its virtual machine.
-        self._is_outdated = not self._service.seen.ready and self._ended_as_outdated()
+        # Stale data lacks Raft entries that the member has acknowledged, for example after a VM was rolled back.
+        self._has_stale_data = not self._service.state.ready and self._crashed_on_stale_data()
 
-    def _ended_as_outdated(self) -> bool:
-        """Whether the service ended with that error since its present data was created."""
+    def _crashed_on_stale_data(self) -> bool:
+        """Whether the service has logged Raft's stale-data panic since its current data was created."""
         try:
-            put_there = os.stat(os.path.join(self._params["data_directory"], "member")).st_ctime
+            created = os.stat(os.path.join(self._params["data_directory"], "member")).st_ctime
         except OSError:
             return False
-        return lost_data.is_outdated(self._service.log(put_there))
+        return lost_data.reports_stale_data(self._service.log(created))
 
     @property
     def _has_data(self) -> bool:
-        folder = os.path.join(self._params["data_directory"], lost_data.WAL)
-        return lost_data.has_log(Disk(), folder) and not self._is_outdated
+        wal = os.path.join(self._params["data_directory"], lost_data.WAL)
+        return lost_data.has_wal(Disk(), wal) and not self._has_stale_data
 
     @property
     def _needs_restart(self) -> bool:
@@ -197,35 +193,39 @@ class LocalMember:
     def start(self) -> str:
         """Start the member, unless it must join first. Return what must still be done."""
         if self._has_data:
-            if not self._service.seen.running:
-                self._do("start the member", "start")
-            elif self._service.seen.ready:
-                self._forget_bootstrap()
+            if not self._service.state.running:
+                self._apply("start the member", "start")
+            elif self._service.state.ready:
+                self._remove_bootstrap_file()
             return "restart" if self._needs_restart else ""
-        how = self._how()
-        if how.action == "join":
-            if how.lost:
-                loss = lost_data.OUTDATED if self._is_outdated else f"has no data in {self._params['data_directory']}"
-                self.warnings = [str(Finding("1033", "member of etcd", "", loss, lost_data.REJOINS, self._name))]
+        start = self._decide_start()
+        if start.action == "join":
+            if start.lost:
+                loss = (
+                    lost_data.OUTDATED if self._has_stale_data else f"has no data in {self._params['data_directory']}"
+                )
+                self.warnings = [f"W1033 {self._name} etcd member: {loss}. Fix: {lost_data.REJOINS}."]
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
         self._write_bootstrap(cluster, etcd_bootstrap.NEW)
-        self._do("form a new cluster" if how.action == "form" else "finish forming the cluster", "start")
+        self._apply(
+            "bootstrap a new cluster" if start.action == "form" else "finish bootstrapping the cluster", "start"
+        )
         return ""
 
     def join(self) -> None:
-        """Let a member without data join."""
-        how = None if self._has_data else self._how()
-        if how is None or how.action != "join":
+        """Add a member without data to the cluster, start it and promote it."""
+        start = None if self._has_data else self._decide_start()
+        if start is None or start.action != "join":
             # An earlier run has added this member. It may still be a learner.
-            if not self._service.seen.running:
+            if not self._service.state.running:
                 self.start()
             self.steps += self._membership.promote(*self._keys).steps
             return
-        if how.lost:
+        if start.lost:
             self.steps += self._membership.remove(*self._keys).steps
-        if self._is_outdated:
-            self._do("stop the member", "stop")
+        if self._has_stale_data:
+            self._apply("stop the member", "stop")
             self._set_data_aside()
         self.steps += self._membership.add_learner(*self._keys).steps
         if self._membership.dry_run:
@@ -234,12 +234,12 @@ class LocalMember:
         view = self._membership.look()
         cluster = etcd_bootstrap.existing_cluster(view, self._name, self._peer_url)
         self._write_bootstrap(cluster, etcd_bootstrap.EXISTING)
-        self._do("start the member", "restart" if self._service.seen.running else "start")
+        self._apply("start the member", "restart" if self._service.state.running else "start")
         self.steps += self._membership.promote(*self._keys).steps
-        self._wait_until_settled()
+        self._wait_until_healthy()
 
-    def _forget_bootstrap(self) -> None:
-        """Remove the file of the first start, which older versions of this collection left."""
+    def _remove_bootstrap_file(self) -> None:
+        """Remove the environment file for the first start, which older releases of this collection left behind."""
         path = self._params["bootstrap_file"]
         if not os.path.exists(path):
             return
@@ -248,39 +248,41 @@ class LocalMember:
             Disk().remove(path)
 
     def _set_data_aside(self) -> None:
-        self.steps.append("rename its outdated data")
+        self.steps.append("move the stale data aside")
         if not self._membership.dry_run:
-            wait_until(lambda: Service(self._runner, self._service.name), _stopped, self._params["timeout"], "E2305")
+            wait_until(
+                lambda: Service(self._runner, self._service.name), _still_running, self._params["timeout"], "E2305"
+            )
             data_directory.set_aside(Disk(), self._params["data_directory"])
 
     def restart(self) -> None:
         """Restart the member as soon as the quorum rule allows it. Wait until all members agree again."""
         if not self._needs_restart:
             return
-        self._refuse_bad_version()
+        self._check_version()
         self._wait_until_allowed()
         if self._has_peers:
             self.steps += self._membership.follow(*self._keys).steps
-        self._do("restart the member", "restart")
-        self._wait_until_settled()
+        self._apply("restart the member", "restart")
+        self._wait_until_healthy()
 
     @property
     def _has_peers(self) -> bool:
         return len(self._params["members"]) > 1
 
-    def _how(self) -> etcd_bootstrap.Start:
-        nobody = self._params["nobody_has_data"]
-        view = ClusterView(()) if nobody else self._others()
-        return etcd_bootstrap.decide(self._name, self._peer_url, nobody, view, self._params["in_use"])
+    def _decide_start(self) -> etcd_bootstrap.Start:
+        no_data = self._params["nobody_has_data"]
+        view = ClusterView(()) if no_data else self._query_others()
+        return etcd_bootstrap.decide(self._name, self._peer_url, no_data, view, self._params["in_use"])
 
-    def _others(self) -> ClusterView:
-        """What the other members report. They may be starting now, so wait for them. Their silence is no error here."""
+    def _query_others(self) -> ClusterView:
+        """The status of the other members. They may still be starting, so wait for them. A timeout is not an error."""
         try:
             return wait_until(
-                self._look, lambda seen: [] if seen.members else [seen.error], self._params["timeout"], "E2301"
+                self._query, lambda view: [] if view.members else [view.error], self._params["timeout"], "E2301"
             )
         except QuorumError:
-            return self._look()
+            return self._query()
 
     def _write_bootstrap(self, cluster: str, state: str) -> None:
         if self._membership.dry_run:
@@ -289,16 +291,16 @@ class LocalMember:
         path = self._params["bootstrap_file"]
         host_files.put(host_files.WantedFile(path, text), host_files.read(path))
 
-    def _do(self, step: str, verb: str) -> None:
+    def _apply(self, step: str, verb: str) -> None:
         self.steps.append(step)
         if not self._membership.dry_run:
             self._service.act(verb)
 
-    def _refuse_bad_version(self) -> None:
-        """Refuse if the new program is too new for the version that other members still run."""
+    def _check_version(self) -> None:
+        """Refuse if the installed binary is too new for the version that any member still runs."""
         installed = etcd_release.installed_version(self._runner, "/usr/local/bin/etcd")
         for version in sorted({view.version for view in self._membership.look().views}):
-            etcd_release.refuse_bad_step(version, installed or version)
+            etcd_release.require_upgradable(version, installed or version)
 
     def _wait_until_allowed(self) -> None:
         def missing(view: ClusterView) -> list[str]:
@@ -307,33 +309,33 @@ class LocalMember:
 
         wait_until(self._membership.look, missing, self._params["timeout"], "E2307", "Repair the other members first.")
 
-    def _wait_until_settled(self) -> None:
-        """Wait until the new process is ready and all members agree. The old process may still answer for a while."""
+    def _wait_until_healthy(self) -> None:
+        """Wait until the new process is ready and all members agree. The old process may still respond briefly."""
         if self._membership.dry_run:
             return
 
         def observe() -> tuple[Service, ClusterView]:
-            return Service(self._runner, self._service.name), self._look()
+            return Service(self._runner, self._service.name), self._query()
 
-        def missing(seen: tuple[Service, ClusterView]) -> list[str]:
-            service, view = seen
-            is_new = service.seen.ready and service.seen.started_at != self._service.seen.started_at
+        def missing(observed: tuple[Service, ClusterView]) -> list[str]:
+            service, view = observed
+            is_new = service.state.ready and service.state.started_at != self._service.state.started_at
             return disagreements(view) if is_new else [f"{self._name} has not started yet"]
 
-        fix = f"Look at: journalctl -u {self._service.name}"
+        fix = f"Check journalctl -u {self._service.name}"
         wait_until(observe, missing, self._params["timeout"], "E2305", fix)
 
-    def _look(self) -> ClusterView:
-        """What all members report. It is no error if none answers, because the only member may be starting."""
+    def _query(self) -> ClusterView:
+        """The status of all members. None may be reachable, because the only member may be starting."""
         return etcd_client.look(self._membership.gateway, self._membership.endpoints)
 
 
-def run(params: Mapping[str, Any], membership: Membership, runner: Runner) -> dict[str, Any]:
+def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:
     """Start, join or restart the member, and return the module's result."""
-    member, needs = LocalMember(params, membership, runner), ""
-    if params["state"] == "started":
+    member, needs = LocalMember(module, membership, runner), ""
+    if module.params["state"] == "started":
         needs = member.start()
-    elif params["state"] == "joined":
+    elif module.params["state"] == "joined":
         member.join()
     else:
         member.restart()
@@ -341,10 +343,10 @@ def run(params: Mapping[str, Any], membership: Membership, runner: Runner) -> di
     return {**changed(member.steps), "steps": member.steps, "needs": needs, **warnings}
 
 
-def endpoints_of_others(params: Mapping[str, Any]) -> list[str]:
+def endpoints_of_others(members: list[etcd_bootstrap.MemberSpec], own_name: str) -> list[str]:
     """The client URLs of the other members, or of this one if it is the only one."""
-    urls = {str(member.get("name")): str(member.get("client_url")) for member in params["members"]}
-    return [url for name, url in urls.items() if name != params["name"]] or list(urls.values())
+    urls = {str(member.get("name")): str(member.get("client_url")) for member in members}
+    return [url for name, url in urls.items() if name != own_name] or list(urls.values())
 
 
 def main() -> None:
@@ -358,17 +360,17 @@ def main() -> None:
             "nobody_has_data": {"type": "bool", "default": False},
             "in_use": {"type": "bool", "default": False},
             "token": {"type": "str", "default": "kubernetes", "no_log": False},
-            "data_directory": {"type": "path", "default": "/var/lib/etcd"},
-            "bootstrap_file": {"type": "path", "default": "/etc/etcd/bootstrap.env"},
+            "data_directory": {"type": "path", "default": ETCD_DATA},
+            "bootstrap_file": {"type": "path", "default": f"{EXTERNAL_ETCD}/bootstrap.env"},
             "service": {"type": "str", "default": "etcd"},
             "restart_on": {"type": "list", "elements": "path", "default": []},
             "timeout": {"type": "float", "default": 120},
         },
         supports_check_mode=True,
     )
-    params = module.params
-    membership = etcd_options.membership_of(params, endpoints_of_others(params), module.check_mode)
-    finish(module, lambda: run(params, membership, SubprocessRunner()))
+    endpoints = endpoints_of_others(module.params["members"], module.params["name"])
+    membership = etcd_options.membership_of(module.params, endpoints, module.check_mode)
+    finish(module, lambda: run(module, membership, SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -2,22 +2,22 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Save a snapshot of etcd on this host."""
+"""Save an etcd snapshot on this host."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_snapshot
-short_description: Save a snapshot of etcd on this host and verify it by a test restore
+short_description: Save an etcd snapshot on this host and verify it with a test restore
 version_added: 0.1.0
 description:
   - Takes a snapshot from a healthy member, restores it to a scratch directory, and compares revision, number of keys
     and the hash of all keys with the running member.
-  - The file has a manifest, but no PKI, like those of M(quorum.kubernetes.etcd_snapshot_timer). To restore it you need
-    an earlier backup too, see M(quorum.kubernetes.cluster_restore).
-  - Its name contains the cluster, the time and the member, so it replaces no earlier file. It appears only after it is
-    verified. A failure leaves nothing behind. Then older files are removed, see O(keep).
-  - Fails if the disk has no room for the snapshot and the restored copy.
+  - Like those of M(quorum.kubernetes.etcd_snapshot_timer), the file has a manifest but no PKI. Restoring it also
+    requires an earlier backup; see M(quorum.kubernetes.cluster_restore).
+  - The file name contains the cluster, the time and the member, so no earlier file is overwritten. The file appears
+    only after verification, and a failure leaves nothing behind. Older files are then removed; see O(keep).
+  - Fails if there is not enough disk space for the snapshot and the restored copy.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -30,7 +30,7 @@ options:
   directory:
     description:
       - Where snapshots are kept on this host. If it is missing, it is created and only root can read it.
-      - Do not use the directory of a timer, which may save at the same time.
+      - Do not use the directory of the scheduled snapshots, because the timer may run at the same time.
     type: path
     required: true
   keep:
@@ -38,13 +38,13 @@ options:
     type: int
     default: 0
   etcdutl:
-    description: The program etcdutl of etcd 3.6 or later.
+    description: Path of etcdutl, version 3.6 or later.
     type: path
     default: /usr/local/bin/etcdutl
   api_server_manifest:
     description:
       - Manifest of the API server. If it exists, endpoints and certificates come from it.
-      - So the same task works with stacked and external etcd.
+      - This lets the same task work with both stacked and external etcd.
     type: path
     default: ""
 attributes:
@@ -53,24 +53,24 @@ attributes:
     description: Checks that there is a healthy member, and takes no snapshot.
   diff_mode:
     support: none
-    description: A snapshot has no difference to show.
+    description: There is no diff for a snapshot.
 """
 
 EXAMPLES = r"""
-- name: Save etcd before a risky change
+- name: Take a snapshot before a risky change
   quorum.kubernetes.etcd_snapshot:
     cluster: kubernetes
-    directory: /var/backups/kubernetes/by-hand
+    directory: /var/backups/kubernetes/manual
 """
 
 RETURN = r"""
 path:
-  description: The file. Empty in check mode.
+  description: Path of the snapshot file. Empty in check mode.
   returned: success
   type: str
-  sample: /var/backups/kubernetes/by-hand/kubernetes-20261129T013000Z-cp2.snapshot.tar
+  sample: /var/backups/kubernetes/manual/kubernetes-20261129T013000Z-cp2.snapshot.tar
 snapshot:
-  description: What the snapshot is. Empty in check mode.
+  description: Metadata of the snapshot. Empty in check mode.
   returned: success
   type: dict
   sample:
@@ -92,24 +92,23 @@ removed:
 """
 
 import os
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd import snapshot_job, snapshots
 from ..module_utils.host import writeback
 
 
-def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
-    """Save the member that suits best and return the module's result."""
+def run(module: AnsibleModule, runner: Runner) -> Result:
+    """Take a snapshot of the most suitable member and return the module's result."""
+    params = module.params
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
-    if check_mode:
+    if module.check_mode:
         return {"changed": True, "path": "", "snapshot": {}, "removed": []}
     job = snapshot_job.Job(
         cluster=params["cluster"],
@@ -138,8 +137,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    os.umask(0o077)  # only root can read new parent directories either
-    finish(module, lambda: run(module.params, SubprocessRunner(), module.check_mode))
+    os.umask(0o077)  # also for parent directories that are created
+    finish(module, lambda: run(module, SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -2,30 +2,30 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Save etcd on a schedule."""
+"""Schedule etcd snapshots."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_snapshot_timer
-short_description: Let a host save its etcd member on a schedule, with a systemd timer
+short_description: Schedule snapshots of the local etcd member with a systemd timer
 version_added: 0.1.0
 description:
   - Installs a program that takes and verifies a snapshot like M(quorum.kubernetes.etcd_snapshot), and a systemd timer
     that runs it.
-  - A snapshot is one file with a manifest. To restore it you need an earlier backup too, see
+  - A snapshot is one file with a manifest. Restoring it also requires an earlier backup; see
     M(quorum.kubernetes.cluster_restore).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
     description:
       - With V(present) the timer runs.
-      - With V(absent) the timer and the program are removed. Snapshots stay.
+      - With V(absent) the timer and the program are removed. Snapshots are kept.
     type: str
     choices: [present, absent]
     default: present
   schedule:
-    description: When to save, as C(OnCalendar) of systemd.timer(5). Required for V(present).
+    description: The schedule, in the C(OnCalendar) syntax of systemd.timer(5). Required for V(present).
     type: str
     default: ""
   directory:
@@ -33,37 +33,37 @@ options:
     type: path
     default: /var/backups/kubernetes
   service:
-    description: Text of the systemd service, which runs the program C(/usr/local/lib/quorum-etcd-snapshot.pyz).
+    description: Content of the systemd service unit, which runs the program C(/usr/local/lib/quorum-etcd-snapshot.pyz).
     type: str
     default: ""
   timer:
-    description: Text of the systemd timer.
+    description: Content of the systemd timer unit.
     type: str
     default: ""
 attributes:
   check_mode:
     support: full
-    description: Says what would be written, started or removed.
+    description: Reports what would be written, started or removed.
   diff_mode:
     support: full
-    description: Shows the difference of the units.
+    description: Shows the changes to the unit files.
 """
 
 EXAMPLES = r"""
-- name: Save etcd every four hours
+- name: Take a snapshot every four hours
   quorum.kubernetes.etcd_snapshot_timer:
     schedule: "*-*-* 00/4:00:00"
     service: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.service.j2') }}"
     timer: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.timer.j2') }}"
 
-- name: Stop saving etcd
+- name: Stop taking snapshots
   quorum.kubernetes.etcd_snapshot_timer:
     state: absent
 """
 
 RETURN = r"""
 changes:
-  description: What was changed, or would be, a sentence each.
+  description: The changes that were made, or would be made in check mode.
   returned: success
   type: list
   elements: str
@@ -71,12 +71,10 @@ changes:
 """
 
 import os
-from collections.abc import Mapping
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import finish, require
+from ..module_utils.core.module import Result, finish, require
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.etcd import snapshot_program
 from ..module_utils.host.configuration import HostConfig
@@ -85,15 +83,16 @@ from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.services import WantedService
 
 
-def install(params: Mapping[str, Any], paths: snapshot_program.Paths, host: HostConfig, check_mode: bool) -> None:
-    """Create the directory, install program and units, and start the timer."""
+def install(module: AnsibleModule, paths: snapshot_program.Paths, host: HostConfig) -> None:
+    """Create the directory, install the program and the units, and start the timer."""
+    params, check_mode = module.params, module.check_mode
     if not os.path.isdir(params["directory"]):
-        host.changes.append(f"make {params['directory']}")
+        host.changes.append(f"create {params['directory']}")
         if not check_mode:
             os.makedirs(params["directory"], mode=0o700)
     # Let systemd check the schedule before anything is installed.
-    understood = ("systemd-analyze", "calendar", params["schedule"])
-    timer = WantedFile(paths.timer, params["timer"], validate=understood)
+    validate = ("systemd-analyze", "calendar", params["schedule"])
+    timer = WantedFile(paths.timer, params["timer"], validate=validate)
     host.write_files([WantedFile(paths.service, params["service"]), timer])
     program = snapshot_program.build()
     if snapshot_program.read(paths.program) != program:
@@ -109,28 +108,26 @@ def install(params: Mapping[str, Any], paths: snapshot_program.Paths, host: Host
 def remove(paths: snapshot_program.Paths, host: HostConfig, runner: Runner, check_mode: bool) -> None:
     """Stop the timer and a running snapshot, and remove what was installed.
 
-    The unit of the timer is removed last, so that the next run can finish a removal that was killed.
+    The timer unit is removed last, so that the next run can finish an interrupted removal.
     """
-    there = [path for path in paths if os.path.lexists(path)]
-    if paths.timer in there and not check_mode:
+    existing = [path for path in paths if os.path.lexists(path)]
+    if paths.timer in existing and not check_mode:
         units = os.path.basename(paths.timer), os.path.basename(paths.service)
         run_checked(runner, ["systemctl", "disable", "--now", units[0]], "E2356", timeout=60)
         run_checked(runner, ["systemctl", "stop", units[1]], "E2356", timeout=60)
-    host.remove_files(there)
-    if there and not check_mode:
+    host.remove_files(existing)
+    if existing and not check_mode:
         run_checked(runner, ["systemctl", "daemon-reload"], "E2356", timeout=60)
 
 
-def run(
-    params: Mapping[str, Any], runner: Runner, check_mode: bool, paths: snapshot_program.Paths = snapshot_program.PATHS
-) -> dict[str, Any]:
-    """Install or remove, and return the module's result."""
-    host = HostConfig(runner, KernelView(), check_mode)
-    if params["state"] == "present":
-        require(params, "schedule", "service", "timer")
-        install(params, paths, host, check_mode)
+def run(module: AnsibleModule, runner: Runner, paths: snapshot_program.Paths = snapshot_program.PATHS) -> Result:
+    """Install or remove the timer, and return the module's result."""
+    host = HostConfig(runner, KernelView(), module.check_mode)
+    if module.params["state"] == "present":
+        require(module.params, "schedule", "service", "timer")
+        install(module, paths, host)
     else:
-        remove(paths, host, runner, check_mode)
+        remove(paths, host, runner, module.check_mode)
     return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff}
 
 
@@ -146,7 +143,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, SubprocessRunner(), module.check_mode))
+    finish(module, lambda: run(module, SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Backups of a cluster: a tar file with a verified snapshot, the sealed PKI, kubeadm's configuration and a manifest.
+"""Cluster backups: a tar file with a verified snapshot, the encrypted PKI, the kubeadm configuration and a manifest.
 
-The plain manifest is for people. The sealed part has the same manifest, which nobody can change without the passphrase.
-That one counts. It contains the digests of all other files.
+The plain-text manifest is informational. The authoritative copy is in the encrypted part, where it cannot be changed
+without the passphrase. The manifest contains the digests of the other files.
 
-The timer on a host of etcd saves only a snapshot and a manifest, because that host has no passphrase.
+A scheduled snapshot file has only a snapshot and a manifest, because etcd hosts do not have the passphrase.
 """
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import hashlib
 import json
@@ -17,12 +18,16 @@ import os
 import re
 import shutil
 import tarfile
-from collections.abc import Mapping, Sequence
-from typing import Any
+import tempfile
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from typing import TypedDict
 
+from ..core import paths
 from ..core.disk import private
 from ..core.errors import QuorumError
 from ..host import x509
+from .snapshots import SnapshotInfo
 
 FORMAT = "quorum.kubernetes backup 1"
 SNAPSHOT_FORMAT = "quorum.kubernetes snapshot 1"
@@ -35,26 +40,39 @@ CONFIGURATION = "kubeadm.yaml"
 PARTS = (MANIFEST, CONFIGURATION, SEALED, SNAPSHOT)
 SNAPSHOT_PARTS = (MANIFEST, SNAPSHOT)
 
-ANOTHER = "use another backup, or the version of this collection that made this one"  # for a bad one
+USE_ANOTHER_BACKUP = "use another backup, or the version of this collection that created this one"
 
 # The cluster's PKI, and the client PKI of external etcd.
-PKI_DIRECTORIES: tuple[str, ...] = ("/etc/kubernetes/pki", "/etc/etcd/pki")
+PKI_DIRECTORIES: tuple[str, ...] = (paths.PKI, paths.EXTERNAL_ETCD_PKI)
 
-# In the sealed part: the CA of the cluster, and that of stacked or external etcd.
-CA_CERTIFICATE = "etc/kubernetes/pki/ca.crt"
-ETCD_CA_CERTIFICATES = ("etc/kubernetes/pki/etcd/ca.crt", "etc/etcd/pki/ca.crt")
+# Names in the encrypted part: the cluster CA, and the CA of stacked or external etcd.
+CA_CERTIFICATE = paths.CA_CERTIFICATE.lstrip("/")
+ETCD_CA_CERTIFICATES = tuple(f"{pki}/ca.crt".lstrip("/") for pki in (paths.STACKED_ETCD_PKI, paths.EXTERNAL_ETCD_PKI))
 
-# Prefix of the sealed texts of other hosts.
-MORE = "more/"
+# Prefix of the encrypted archives from other hosts.
+OTHER_HOSTS = "more/"
 
-# Cluster and time in UTC. Names of snapshots contain the member too, because many hosts save them.
+# Cluster name and UTC time. A snapshot's name also has the member, because every etcd host takes snapshots.
 BACKUP_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z\.tar$")
 SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z-.+\.snapshot\.tar$")
 
 
-def file_name(cluster: str, timestamp: str) -> str:
-    """The name of a backup file; ``timestamp`` is UTC as 20261129T013000Z."""
-    return f"{cluster}-{timestamp}.tar"
+class Manifest(TypedDict, total=False):
+    """The content of manifest.json. Only a snapshot file has ``etcd_ca``, and only a backup has the last three."""
+
+    format: str
+    cluster: str
+    created: str
+    snapshot: SnapshotInfo
+    etcd_ca: str
+    versions: dict[str, str]
+    files: dict[str, str]
+    encryption_config: str
+
+
+def now() -> str:
+    """The timestamp for file names and manifests, in UTC: 20261129T013000Z."""
+    return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
 
 
 def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
@@ -64,58 +82,57 @@ def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
 
 def outdated(names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
     """Backups of this cluster (or snapshots, with SNAPSHOT_NAME) beyond the ``keep`` newest. 0 keeps all."""
-    own = sorted(name for name in names for hit in [pattern.match(name)] if hit and hit["cluster"] == cluster)
-    return own[:-keep] if keep > 0 else []
+    matching = sorted(
+        name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster
+    )
+    return matching[:-keep] if keep > 0 else []
+
+
+def prune(directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
+    """Delete the files that `outdated` selects, and return their names."""
+    names = outdated(os.listdir(directory), cluster, keep, pattern)
+    for name in names:
+        os.unlink(os.path.join(directory, name))
+    return names
 
 
 def is_in_pki(path: str) -> bool:
-    """Whether a file lies in one of the PKI directories."""
+    """Whether a file is in one of the PKI directories."""
     return path.startswith(tuple(f"{directory}/" for directory in PKI_DIRECTORIES))
 
 
 def secret_paths(encryption_config: str) -> list[str]:
-    """What a new control plane needs from the old one: the PKI, etcd's client PKI, the keys that encrypt Secrets."""
+    """The secrets that a restored control plane needs: the PKI directories and the EncryptionConfiguration."""
     return [*PKI_DIRECTORIES, *([encryption_config] if encryption_config and not is_in_pki(encryption_config) else [])]
 
 
-def make_manifest(
-    kind: str, cluster: str, timestamp: str, snapshot: Mapping[str, Any], **more: object
-) -> dict[str, Any]:
-    """Describe a backup (``kind`` is FORMAT) or a snapshot file (SNAPSHOT_FORMAT)."""
-    return {"format": kind, "cluster": cluster, "created": timestamp, "snapshot": dict(snapshot), **more}
-
-
-def parse_manifest(text: str, cluster: str, wanted_format: str = FORMAT) -> dict[str, Any]:
-    """Read a manifest. Raises QuorumError if it is damaged, of another format, or of another cluster."""
+def parse_manifest(text: str, cluster: str, expected_format: str = FORMAT) -> Manifest:
+    """Parse a manifest. Raises QuorumError if it is corrupt, has another format, or belongs to another cluster."""
     try:
-        manifest = json.loads(text)
-        seen = (manifest["format"], manifest["cluster"], manifest["snapshot"]["sha256"])
+        manifest: Manifest = json.loads(text)
+        kind, name, _digest = manifest["format"], manifest["cluster"], manifest["snapshot"]["sha256"]
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2353", "the manifest of the backup is damaged", ANOTHER) from error
-    if seen[0] != wanted_format:
-        raise QuorumError("E2353", f"the backup has the format {seen[0]!r}, which this version does not know", ANOTHER)
-    if seen[1] != cluster:
-        raise QuorumError("E2354", f"the backup is of the cluster {seen[1]}, not of {cluster}")
-    return dict(manifest)
+        raise QuorumError("E2353", "the backup's manifest is corrupt", USE_ANOTHER_BACKUP) from error
+    if kind != expected_format:
+        raise QuorumError("E2353", f"the backup has the unsupported format {kind!r}", USE_ANOTHER_BACKUP)
+    if name != cluster:
+        raise QuorumError("E2354", f"the backup belongs to the cluster {name}, not to {cluster}")
+    return manifest
 
 
-def refuse_other_ca(pem: str, ca_cert_hash: str) -> None:
-    """Raise QuorumError if the running cluster has another CA. The name is no proof: most clusters have the same."""
+def require_same_ca(pem: str, ca_cert_hash: str) -> None:
+    """Raise QuorumError if the running cluster has another CA. Names do not suffice: most clusters use the default."""
     if ca_cert_hash and x509.ca_cert_hash(pem) != ca_cert_hash:
-        raise QuorumError(
-            "E2354",
-            "the backup is of another cluster of the same name: its CA is not the one of this cluster",
-            "Use a backup of this cluster that is newer than its CA.",
-        )
+        problem = "the backup belongs to another cluster with the same name: its CA differs from this cluster's CA"
+        raise QuorumError("E2354", problem, "Use a backup of this cluster that was taken after its CA was created.")
 
 
-def refuse_other_etcd(what: str, etcd_ca: object, pems: Sequence[str]) -> None:
+def require_same_etcd_ca(source: str, etcd_ca: str | None, pems: Sequence[str]) -> None:
     """Raise QuorumError unless ``etcd_ca`` is the hash of one of the backup's CAs (``pems``)."""
     if etcd_ca not in [x509.ca_cert_hash(pem) for pem in pems]:
+        problem = f"the backup and {source} belong to different etcd clusters: their etcd CAs differ"
         raise QuorumError(
-            "E2354",
-            f"the backup is of another etcd than {what}: the CAs are not the same",
-            "Use a backup of this cluster that is newer than etcd's CA.",
+            "E2354", problem, "Use a backup of this cluster that was taken after its etcd CA was created."
         )
 
 
@@ -124,8 +141,19 @@ def text_digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
+@contextlib.contextmanager
+def assemble(path: str, parts: Sequence[str], prefix: str) -> Iterator[dict[str, str]]:
+    """Yield a temporary path for each part, then bundle the parts. ``path`` appears only when it is complete."""
+    with tempfile.TemporaryDirectory(prefix=prefix, dir=os.path.dirname(path)) as scratch:
+        files = {part: os.path.join(scratch, part) for part in parts}
+        yield files
+        archive = os.path.join(scratch, os.path.basename(path))
+        bundle(archive, files)
+        os.replace(archive, path)
+
+
 def bundle(path: str, files: Mapping[str, str]) -> None:
-    """Write a tar of files (name in it to path on disk) that only root may read."""
+    """Write a tar file with mode 0600. ``files`` maps names in the archive to paths on disk."""
     with open(path, "wb", opener=private) as stream:
         with tarfile.open(fileobj=stream, mode="w") as archive:
             for name, source in files.items():
@@ -134,21 +162,21 @@ def bundle(path: str, files: Mapping[str, str]) -> None:
         os.fsync(stream.fileno())
 
 
-def unbundle(path: str, directory: str, wanted: Sequence[str] = PARTS) -> None:
-    """Unpack a backup into ``directory``. Raises QuorumError unless it has exactly the wanted files."""
+def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
+    """Unpack a backup into ``directory``. Raises QuorumError unless it has exactly these parts."""
     try:
         with tarfile.open(path, mode="r:") as archive:
             members = {member.name: member for member in archive.getmembers()}
-            if set(members) == set(SNAPSHOT_PARTS) != set(wanted):
+            if set(members) == set(SNAPSHOT_PARTS) != set(parts):
                 fix = "Use it as the snapshot, together with an earlier backup of the cluster."
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)
-            if set(members) != set(wanted) or not all(member.isfile() for member in members.values()):
-                raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: it holds {sorted(members)}")
-            for name in sorted(wanted):
+            if set(members) != set(parts) or not all(member.isfile() for member in members.values()):
+                raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: it contains {sorted(members)}")
+            for name in sorted(parts):
                 _extract(archive, members[name], os.path.join(directory, name))
     except (tarfile.TarError, OSError, EOFError) as error:
         if isinstance(error, OSError) and error.errno == errno.ENOSPC:
-            raise QuorumError("E2346", f"{directory} has no room for what is in {path}", "Make room.") from error
+            raise QuorumError("E2346", f"not enough space in {directory} to unpack {path}", "Free up space.") from error
         raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: {error}") from error
 
 

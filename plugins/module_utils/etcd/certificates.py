@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""etcd's certificates. Private keys never leave the host on which they were made.
+"""Certificates for external etcd. Private keys never leave the host that generated them.
 
-Every host makes its own keys and certificate requests. The one host that has the CA's key signs them. Names and usages
-of a certificate come from the inventory, not from the request. openssl does all cryptography. Keys are never arguments
-of a program.
+Every host generates its own keys and certificate signing requests (CSRs). The one host with the CA key signs them. The
+SANs and usages of a certificate come from the inventory, not from the CSR. openssl does all the cryptography, and keys
+are never passed on a command line.
 """
 
 from __future__ import annotations
@@ -16,10 +16,9 @@ import secrets
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import TypedDict
 
 from ..core.addresses import canonical
-from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
 from ..host import files as host_files
 
@@ -42,8 +41,8 @@ _DAY = 86400
 
 
 @dataclass(frozen=True)
-class Wanted:
-    """A certificate that a host needs. ``names`` are DNS names and addresses, ``usages`` keys of USAGES."""
+class CertificateSpec:
+    """A certificate that a host needs. ``names`` are its SANs, and ``usages`` are keys of USAGES."""
 
     name: str
     common_name: str
@@ -51,13 +50,38 @@ class Wanted:
     usages: tuple[str, ...]
 
 
-def alternative_names(names: Sequence[str]) -> str:
-    """The names as openssl writes a subjectAltName: ``DNS:etcd1, IP:10.0.0.1``."""
-    return ", ".join(("IP:" if _is_address(name) else "DNS:") + name for name in names)
+class Request(TypedDict, total=False):
+    """A CSR with the SANs and usages to sign it for. The signing plan adds ``host``."""
+
+    name: str
+    csr: str
+    names: list[str]
+    usages: list[str]
+    host: str
 
 
-def _is_address(name: str) -> bool:
-    return ":" in name or re.fullmatch(r"\d+(\.\d+){3}", name) is not None
+class Report(TypedDict, total=False):
+    """The part of a host's result of ``state: requested`` that the signing plan needs."""
+
+    ca: str
+    has_ca_key: bool
+    requests: list[Request]
+
+
+class SigningPlan(TypedDict, total=False):
+    """The result of the filter etcd_signing."""
+
+    host: str
+    requests: list[Request]
+    new_ca: bool
+    ca: str
+    problem: str
+
+
+def _san(name: str) -> str:
+    """A name in openssl's subjectAltName syntax: ``DNS:etcd1`` or ``IP:10.0.0.1``."""
+    is_address = ":" in name or re.fullmatch(r"\d+(\.\d+){3}", name)
+    return f"IP:{name}" if is_address else f"DNS:{name}"
 
 
 def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
@@ -70,36 +94,38 @@ def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
         "authorityKeyIdentifier = keyid",
     ]
     if names:
-        lines.append("subjectAltName = " + alternative_names(names))
+        lines.append("subjectAltName = " + ", ".join(map(_san, names)))
     return "\n".join(lines) + "\n"
 
 
 def parse_extensions(text: str) -> tuple[set[str], set[str]]:
-    """Names and usages in what ``openssl x509 -ext subjectAltName,extendedKeyUsage`` prints."""
-    found = set(re.findall(r"(?:DNS|IP Address):([^,\s]+)", text))
-    usages = {name for words, name in _USAGE_NAMES.items() if words in text}
-    return {canonical(name) for name in found}, usages
+    """The SANs and usages in the output of ``openssl x509 -ext subjectAltName,extendedKeyUsage``."""
+    names = set(re.findall(r"(?:DNS|IP Address):([^,\s]+)", text))
+    usages = {name for label, name in _USAGE_NAMES.items() if label in text}
+    return {canonical(name) for name in names}, usages
 
 
-def signing_plan(reports: Mapping[str, Mapping[str, Any]], candidates: Sequence[str]) -> dict[str, Any]:
-    """Who signs what. ``reports`` are the hosts' results of ``state: requested``, ``candidates`` may have the CA's key.
+def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> SigningPlan:
+    """Choose the signing host among ``candidates``, and collect the CSRs in the hosts' ``reports``.
 
-    The host with the CA's key signs. If no host knows a CA yet, the first candidate makes one. Otherwise there must be
-    no second CA, because it would split the cluster.
+    The host with the CA key signs. If no host has a CA certificate yet, the first candidate creates the CA. A second CA
+    is never created, because it would split the cluster.
     """
-    holders = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
-    known = {report["ca"] for report in reports.values() if report.get("ca")}
-    requests = [dict(request, host=host) for host, report in reports.items() for request in report.get("requests", ())]
+    key_holders = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
+    known_cas = {report["ca"] for report in reports.values() if report.get("ca")}
+    requests: list[Request] = [
+        {**request, "host": host} for host, report in reports.items() for request in report.get("requests", ())
+    ]
     problem = ""
-    if len(holders) > 1:
-        problem = f"{' and '.join(holders)} have a CA's key each, but there must be only one CA"
-    elif len(known) > 1:
+    if len(key_holders) > 1:
+        problem = f"{' and '.join(key_holders)} each have a CA key, but there must be only one CA"
+    elif len(known_cas) > 1:
         problem = "the hosts do not have the same CA certificate"
-    elif not holders and known and requests:
-        problem = "no host of etcd has the CA's key any more; restore it from a backup"
-    signer = holders[0] if holders else (candidates[0] if candidates else "")
-    new_ca = not holders and not known
-    return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known), ""), "problem": problem}
+    elif not key_holders and known_cas and requests:
+        problem = "no etcd host has the CA key any more; restore it from a backup"
+    signer = key_holders[0] if key_holders else (candidates[0] if candidates else "")
+    new_ca = not key_holders and not known_cas
+    return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
 
 
 class Pki:
@@ -110,15 +136,15 @@ class Pki:
         self.directory = directory
 
     def path(self, name: str) -> str:
-        """Where a file of this directory is."""
+        """The path of a file in this directory."""
         return os.path.join(self.directory, name)
 
     def read(self, name: str) -> str:
-        """The text of a file, "" if it is not there."""
+        """The text of a file, "" if it does not exist."""
         return host_files.read(self.path(name)).content or ""
 
     def openssl(self, *arguments: str, stdin: str = "") -> str:
-        """Run openssl and return what it prints."""
+        """Run openssl and return its output."""
         fix = "Install openssl on this host, or check the file in the message."
         return run_checked(self._runner, ["openssl", *arguments], "E2320", fix, stdin=stdin, timeout=60).stdout
 
@@ -126,34 +152,34 @@ class Pki:
         """A private key, as PEM."""
         return self.openssl("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256")
 
-    def request(self, wanted: Wanted) -> str:
-        """A certificate request with the key of this name."""
+    def request(self, spec: CertificateSpec) -> str:
+        """A CSR signed with the certificate's private key, as PEM."""
         with _temporary(_CONFIG) as config:
-            key, subject = self.path(f"{wanted.name}.key"), f"/CN={wanted.common_name}"
+            key, subject = self.path(f"{spec.name}.key"), f"/CN={spec.common_name}"
             return self.openssl("req", "-new", "-config", config, "-key", key, "-subj", subject)
 
-    def flaw(self, wanted: Wanted, renew_days: int) -> str:
-        """Why a new certificate is needed. "" if the present one is good for ``renew_days`` more days."""
-        key, cert, ca = (self.path(name) for name in (f"{wanted.name}.key", f"{wanted.name}.crt", "ca.crt"))
+    def renewal_reason(self, spec: CertificateSpec, renew_days: int) -> str:
+        """Why a new certificate is needed. "" if the current one is valid for ``renew_days`` more days."""
+        key, cert, ca = (self.path(name) for name in (f"{spec.name}.key", f"{spec.name}.crt", "ca.crt"))
         if not os.path.exists(key):
-            return "there is no key"
+            return "the private key is missing"
         if not os.path.exists(cert) or not os.path.exists(ca):
-            return "there is no certificate"
+            return "the certificate is missing"
         if not self._runner.run(["openssl", "verify", "-CAfile", ca, cert], timeout=60).ok:
-            return "the CA has not signed it"
+            return "it does not verify against the CA"
         if self.openssl("x509", "-in", cert, "-noout", "-pubkey") != self.openssl("pkey", "-in", key, "-pubout"):
-            return "it does not belong to the key"
+            return "it does not match the private key"
         window = str(renew_days * _DAY)
         if not self._runner.run(["openssl", "x509", "-in", cert, "-noout", "-checkend", window], timeout=60).ok:
             return f"it expires within {renew_days} days"
         text = self.openssl("x509", "-in", cert, "-noout", "-ext", "subjectAltName,extendedKeyUsage")
         names, usages = parse_extensions(text)
-        if not {canonical(name) for name in wanted.names} <= names or set(wanted.usages) != usages:
-            return "it has other names or usages"
+        if not {canonical(name) for name in spec.names} <= names or set(spec.usages) != usages:
+            return "its SANs or usages differ"
         return ""
 
     def new_ca(self, common_name: str) -> str:
-        """A certificate for the CA's key, as PEM."""
+        """A self-signed certificate for the CA key, as PEM."""
         with _temporary(_CONFIG) as config:
             arguments = ("req", "-x509", "-new", "-config", config, "-extensions", "ca", "-key", self.path("ca.key"))
             return self.openssl(*arguments, "-subj", f"/CN={common_name}", "-days", str(CA_DAYS), "-sha256")
@@ -168,14 +194,8 @@ class Pki:
 
 @contextlib.contextmanager
 def _temporary(text: str) -> Iterator[str]:
-    """The path of a file with this text, which is no secret."""
+    """Yield the path of a temporary file with this text, which must not be secret."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
         file.write(text)
         file.flush()
         yield file.name
-
-
-def refuse(problem: str) -> None:
-    """Raise QuorumError for a problem of a signing plan."""
-    if problem:
-        raise QuorumError("E2321", f"etcd's certificates cannot be made: {problem}", "See docs/etcd.md, certificates.")

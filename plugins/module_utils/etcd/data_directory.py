@@ -3,8 +3,8 @@
 
 """etcd's data directory: whether etcd may use a directory, which files in it are etcd's, and whether it is in use.
 
-The directory belongs only to the user etcd, and a reset empties it. So a directory with other files is refused. A reset
-removes only files of etcd and of this collection, because others may have been added later.
+Only the etcd user can access the directory, and a reset empties it, so a directory with unrelated files is refused. A
+reset removes only the files of etcd and of this collection, because other files may have been added later.
 """
 
 from __future__ import annotations
@@ -20,31 +20,32 @@ import stat
 import tempfile
 import time
 from collections.abc import Iterable
+from typing import TypedDict
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
-from ..core.paths import ETCD_DATA
+from ..core.paths import ETCD_DATA, EXTERNAL_ETCD
 from ..host import files as host_files
+from ..host.runtime import CONTAINERD
 from . import kubeadm_copies
 
 MEMBER = "member"
 KEPT = "member.before-"
 """Prefix of the directories in which a restore or a rejoin keeps the old data."""
 SCRATCH = ".restore-"
-"""Prefix of the directories in which a restore works."""
-ENVIRONMENT = "/etc/etcd/etcd.env"
-"""The settings of an external etcd member."""
+"""Prefix of the temporary directories of a restore."""
+ENVIRONMENT = f"{EXTERNAL_ETCD}/etcd.env"
+"""The environment file of an external etcd member."""
 
 _DATA_DIRECTORY = re.compile(r'^ETCD_DATA_DIR="(.+)"$', re.MULTILINE)
-_OWN = (MEMBER, f"{KEPT}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
-_OF_THE_FILE_SYSTEM = "lost+found"
+_MANAGED_PATTERNS = (MEMBER, f"{KEPT}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
+_LOST_AND_FOUND = "lost+found"
 
-# Directories of the system and of Kubernetes, with everything below them. etcd's service cannot see some of them.
-_CLOSED = (
+# System and Kubernetes directories, including everything below them. The etcd unit's sandbox hides some of them.
+_SYSTEM_TREES = (
     *("/bin", "/boot", "/dev", "/etc", "/home", "/lib", "/lib32", "/lib64", "/libx32", "/proc", "/root", "/run"),
     *("/sbin", "/sys", "/tmp", "/usr", "/var/run", "/var/tmp"),  # noqa: S108 - they are refused
-    *("/var/lib/cni", "/var/lib/containerd", "/var/lib/kube-proxy", "/var/lib/kubelet", "/var/log/containers"),
+    *("/var/lib/cni", CONTAINERD.data_directory, "/var/lib/kube-proxy", "/var/lib/kubelet", "/var/log/containers"),
     "/var/log/pods",
 )
 # Shared directories. etcd may have its own directory below them.
@@ -56,70 +57,77 @@ _SHARED = (
 _MOUNT_POINTS = ("/media", "/mnt", "/opt", "/srv")
 
 
+class DataFacts(TypedDict):
+    """Whether this host's member has data, and the size in MiB of each copy of earlier data, by path."""
+
+    has_data: bool
+    copies: dict[str, int]
+
+
 def normal(path: str) -> str:
-    """An absolute path without double slashes and without a slash at the end."""
+    """An absolute path without repeated or trailing slashes."""
     return posixpath.normpath("/" + path.lstrip("/"))
 
 
 def is_inside(path: str, directory: str) -> bool:
-    """Whether a path is the directory or lies below it."""
+    """Whether a path is the directory or is below it."""
     inner, outer = normal(path), normal(directory)
     return inner == outer or inner.startswith(outer.rstrip("/") + "/")
 
 
 def is_others(path: str) -> bool:
-    """Whether etcd can never have this directory, on any host."""
-    return normal(path) in _SHARED or any(is_inside(path, closed) for closed in _CLOSED)
+    """Whether this is a system directory, which cannot be a data directory on any host."""
+    return normal(path) in _SHARED or any(is_inside(path, tree) for tree in _SYSTEM_TREES)
 
 
 def own(names: Iterable[str]) -> list[str]:
     """The names in a data directory that belong to etcd or to this collection."""
-    return [name for name in names if any(fnmatch.fnmatchcase(name, pattern) for pattern in _OWN)]
+    return [name for name in names if any(fnmatch.fnmatchcase(name, pattern) for pattern in _MANAGED_PATTERNS)]
 
 
 def own_part(path: str, directory: str) -> str:
-    """The entry of the data directory, made by etcd or this collection, that contains this path. "" for other paths."""
-    place = normal(directory)
-    name = posixpath.relpath(normal(path), place).split("/")[0]
-    return posixpath.join(place, name) if own([name]) else ""
+    """The entry of the data directory that contains this path, if `own` accepts it. Otherwise ""."""
+    root = normal(directory)
+    name = posixpath.relpath(normal(path), root).split("/")[0]
+    return posixpath.join(root, name) if own([name]) else ""
 
 
-def is_given(directory: str, uid: int | None) -> bool:
-    """Whether the directory exists and belongs only to this user."""
+def is_owned_by(directory: str, uid: int | None) -> bool:
+    """Whether the directory exists, is owned by this user and has mode 0700."""
     try:
-        seen = os.stat(directory)
+        info = os.stat(directory)
     except FileNotFoundError:
         return False
-    return (seen.st_uid, stat.S_IMODE(seen.st_mode)) == (uid, 0o700)
+    return (info.st_uid, stat.S_IMODE(info.st_mode)) == (uid, 0o700)
 
 
-def give(directory: str, owner: str) -> None:
-    """Give the directory to this user alone. Raises QuorumError if it has other files."""
+def create_for(directory: str, owner: str) -> None:
+    """Create the directory if necessary, with this owner and mode 0700. Raises QuorumError if it has other files."""
     user = pwd.getpwnam(owner)
-    if is_given(directory, user.pw_uid):
+    if is_owned_by(directory, user.pw_uid):
         return
-    refuse_others(directory)
+    require_dedicated(directory)
     host_files.make_directory(directory)  # the user must be able to reach it
     os.chown(directory, user.pw_uid, user.pw_gid)
     os.chmod(directory, 0o700)
 
 
-def refuse_others(directory: str) -> None:
-    """Raise QuorumError unless etcd may have this directory for itself. It need not exist yet."""
+def require_dedicated(directory: str) -> None:
+    """Raise QuorumError unless this directory can be dedicated to etcd. It need not exist yet."""
     real = os.path.realpath(directory)  # it may be a link
-    where = directory if real == normal(directory) else f"{directory}, which is {real},"
+    label = directory if real == normal(directory) else f"{directory}, which is {real},"
     if is_others(real) or (real in _MOUNT_POINTS and not os.path.ismount(real)):
-        _refuse(f"{where} is a directory of the system")
+        _refuse(f"{label} is a system directory")
     names = sorted(os.listdir(real)) if os.path.isdir(real) else []
-    foreign = [name for name in names if name not in (*own(names), _OF_THE_FILE_SYSTEM)]
-    if foreign:
-        _refuse(f"{where} has files that are not etcd's: {', '.join(foreign[:3])}{' ...' if foreign[3:] else ''}")
+    unrelated = [name for name in names if name not in (*own(names), _LOST_AND_FOUND)]
+    if unrelated:
+        _refuse(f"{label} contains non-etcd files: {', '.join(unrelated[:3])}{' ...' if unrelated[3:] else ''}")
 
 
 def refuse_in_use(directory: str) -> None:
-    """Raise QuorumError while an etcd uses the data, on the host or in a container.
+    """Raise QuorumError while an etcd process uses the data, on the host or in a container.
 
-    A running etcd has an exclusive lock on its database (flock(2), in bbolt).
+    A running etcd holds an exclusive lock on its database (flock(2), in bbolt).
     """
     path = os.path.join(directory, MEMBER, "snap", "db")
     try:
@@ -129,14 +137,14 @@ def refuse_in_use(directory: str) -> None:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except BlockingIOError as error:
-        fix = f"stop it (fuser -v {path} names it), then run again"
-        raise QuorumError("E2318", f"an etcd still runs on the data in {directory}", fix) from error
+        fix = f"stop it (fuser -v {path} shows the process), then run again"
+        raise QuorumError("E2318", f"an etcd process is still using the data in {directory}", fix) from error
     finally:
         os.close(descriptor)
 
 
-def new_copy(directory: str) -> str:
-    """Create the empty directory that a rename of the data replaces. Its name is unique also within one second."""
+def new_backup_directory(directory: str) -> str:
+    """Create a uniquely named, empty directory to which the old data can be renamed."""
     return tempfile.mkdtemp(prefix=f"{KEPT}{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-", dir=directory)
 
 
@@ -145,26 +153,26 @@ def set_aside(disk: Disk, directory: str) -> str:
     member = posixpath.join(directory, MEMBER)
     mounted = disk.mounted_below(member)
     if mounted:
-        raise QuorumError("E2117", f"{mounted[0]} is mounted inside etcd's data", "unmount it, then run again")
+        raise QuorumError("E2117", f"{mounted[0]} is a mount point inside etcd's data", "unmount it, then run again")
     if not any(files for _path, _directories, files in os.walk(disk.path(member))):
         disk.clear(member)
         return ""
     try:
-        copy = new_copy(disk.path(directory))
+        copy = new_backup_directory(disk.path(directory))
         if disk.is_place(member):
-            # wal first: a member without it counts as having no data, also if this is interrupted.
+            # Move wal first, so that the member counts as having no data even if this is interrupted.
             for name in reversed(disk.names(member)):
                 shutil.move(disk.path(f"{member}/{name}"), copy)
         else:
             os.rename(disk.path(member), copy)
     except OSError as error:
-        fix = "free space on that file system or move the data yourself, then run again"
+        fix = "free up space on that file system or move the data yourself, then run again"
         raise QuorumError("E2126", f"etcd's data in {member} cannot be renamed: {error}", fix) from error
     return posixpath.join(directory, os.path.basename(copy))
 
 
-def facts(disk: Disk) -> Json:
-    """`has_data`: whether this host's member has data. `copies`: MiB of each copy of earlier data, by its path."""
+def facts(disk: Disk) -> DataFacts:
+    """Inspect the data directory of this host's member, stacked or external."""
     external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
     directory = normal(external[1]) if external else ETCD_DATA
     copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(KEPT)]
@@ -175,5 +183,5 @@ def facts(disk: Disk) -> Json:
 
 
 def _refuse(why: str) -> None:
-    fix = "move other files away, or set kube_etcd_data_directory to a directory for etcd alone, such as /data/etcd"
+    fix = "move the other files away, or set kube_etcd_data_directory to a dedicated directory such as /data/etcd"
     raise QuorumError("E2317", why, fix)

@@ -3,8 +3,8 @@
 
 """Copies of etcd's data that kubeadm makes before it upgrades a control plane, and never removes.
 
-Each one fills the disk of /etc/kubernetes with the whole etcd, including all Secrets. They are needed only until the
-member works again (kubernetes/cmd/kubeadm/app/phases/upgrade/staticpods.go).
+Each one holds the whole database, including all Secrets, on the disk of /etc/kubernetes. They are needed only until the
+member is healthy again (kubernetes/cmd/kubeadm/app/phases/upgrade/staticpods.go).
 """
 
 from __future__ import annotations
@@ -17,12 +17,11 @@ PREFIX = "kubeadm-backup-etcd-"
 
 
 def refuse_full_disk(disk: Disk) -> None:
-    """Raise QuorumError unless there is room for the next copy after the old ones are removed."""
+    """Raise QuorumError unless there is enough free space for the next copy after the old ones are removed."""
     data = disk.size(ETCD_DATA) - _size(disk, ETCD_DATA)
-    needed = snapshots.room_needed(data, copies=1) - _size(disk, KUBEADM_SCRATCH)
-    snapshots.refuse_full_disk(
-        "kubeadm's copy of etcd's data", disk.path(KUBEADM_SCRATCH), needed, "Make room and run again."
-    )
+    needed = snapshots.space_needed(data, copies=1) - _size(disk, KUBEADM_SCRATCH)
+    fix = "Free up disk space and run again."
+    snapshots.require_free_space("kubeadm's copy of etcd's data", disk.path(KUBEADM_SCRATCH), needed, fix)
 
 
 def remove(disk: Disk) -> None:
@@ -30,9 +29,9 @@ def remove(disk: Disk) -> None:
 
     They may be in the data directory too: kubeadm before 1.36.7 and 1.37.3 restores a copy to the wrong place.
     """
-    for folder in (KUBEADM_SCRATCH, ETCD_DATA):
-        disk.empty(folder, PREFIX)
+    for directory in (KUBEADM_SCRATCH, ETCD_DATA):
+        disk.empty(directory, PREFIX)
 
 
-def _size(disk: Disk, folder: str) -> int:
-    return sum(disk.size(f"{folder}/{name}") for name in disk.names(folder) if name.startswith(PREFIX))
+def _size(disk: Disk, directory: str) -> int:
+    return sum(disk.size(f"{directory}/{name}") for name in disk.names(directory) if name.startswith(PREFIX))

@@ -1,18 +1,19 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Keeps the etcd member that kubeadm runs on a control plane from starting without its data.
+"""Prevent a stacked etcd member from starting without its data.
 
-A member must not start if its disk is not mounted or was wiped. With the manifest of ``kubeadm init`` it would form an
-empty cluster, and load balancers would send clients there. With the manifest of a join it would vote under its old
-identity without knowing what it has acknowledged. Three things prevent this:
+A member must not start if its disk is not mounted or was wiped. With the manifest from ``kubeadm init`` it would
+bootstrap an empty cluster, and load balancers would send clients there. With the manifest from ``kubeadm join`` it
+would vote under its old ID without the Raft entries that it has acknowledged. There are three safeguards:
 
-- A patch mounts the write-ahead log a second time, through a symbolic link. The kubelet starts no pod whose volume is
-  missing. It does not check again when a container restarts. Then containerd fails, because it cannot create a missing
-  directory where a link is. The directory of the log is made before kubeadm runs, so no member has to restart for this.
-- The kubelet waits until the disk for the data is mounted, because an old copy may lie below the mount point.
-- The cluster's stored configuration says ``initial-cluster-state: existing``. So if somebody upgrades by hand, without
-  the patch, the manifest names only this member and says that it exists. etcd then ends if it finds no data.
+- A kubeadm patch mounts the write-ahead log (WAL) a second time, through a symbolic link. The kubelet does not start a
+  pod whose volume is missing. It does not check again on a container restart, but then containerd fails, because it
+  cannot create a directory in place of the link. The WAL directory is created before kubeadm runs, so no member has to
+  restart for this.
+- The kubelet waits until the data disk is mounted, because an old copy may be hidden below the mount point.
+- The stored ClusterConfiguration sets ``initial-cluster-state: existing``. After a manual upgrade without the patch,
+  the manifest lists only this member and declares the cluster as existing, so etcd exits if it finds no data.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ _MOUNTED_AT = "/etcd-data"
 _VOLUME = "etcd-wal"
 
 EXISTING = {"name": "initial-cluster-state", "value": "existing"}
-#: kubeadm's preflight check that refuses the directory made by `prepare`, and its name for all checks.
+#: kubeadm's preflight check that rejects the directory created by `prepare`, and its name for all checks.
 PREFLIGHT_CHECK = "DirAvailable--var-lib-etcd"
 _ALL_CHECKS = "all"
 # Settings of a member, in the form of `pod_settings` (kubeadm/drift.py).
@@ -48,14 +49,14 @@ STATE = "--initial-cluster-state="
 _MEMBERS = "--initial-cluster="
 
 WAL = "member/wal"
-# A new file system has the first one. `prepare` makes the others.
-_NOTHING = ("lost+found", "member", WAL)
+# A new file system has the first one. `prepare` creates the others.
+_EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
-REJOINS = "nothing: it leaves etcd and joins again if the others have a quorum"
-OUTDATED = "has data that is older than what it has acknowledged"
+REJOINS = "none needed: the member is removed and added again if the other members have quorum"
+OUTDATED = "has stale data (its Raft log lacks entries that it has acknowledged)"
 POD_LOGS = "/var/log/pods"
-_FORGOTTEN = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
-_SOON = 60.0  # seconds
+_STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
+_RESTART_WINDOW = 60.0  # seconds
 
 _DATA_DIRECTORY = re.compile(r"--data-dir=([^\s\"',\]]+)")
 _WAL_DIRECTORY = re.compile(r"--wal-dir=([^\s\"',\]]+)")
@@ -66,19 +67,19 @@ _FIELD = re.compile(r"\b(name|mountPath|path)[\"']?:[ \t]+[\"']?([^\s\"',}]+)")
 
 
 def log_folder(manifest: str) -> str:
-    """The host's directory with the write-ahead log of the member with this manifest ("" for a new one)."""
+    """The WAL directory on the host, according to the etcd manifest. Pass "" for a new member."""
     manifest = _COMMENT.sub("", manifest)
     wal, data = _WAL_DIRECTORY.findall(manifest), _DATA_DIRECTORY.findall(manifest)
     return on_host(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", _mounts(manifest))
 
 
 def on_host(path: str, mounts: Mapping[str, str]) -> str:
-    """Where a path in a container is on the host. `mounts` has the host path of each mount path."""
+    """Translate a container path to the host path. `mounts` maps mount paths to host paths."""
     path = posixpath.normpath(path)
-    above = [one for one in mounts if f"{path}/".startswith(f"{one.rstrip('/')}/")]
-    if not above:
+    parents = [one for one in mounts if f"{path}/".startswith(f"{one.rstrip('/')}/")]
+    if not parents:
         return path
-    nearest = max(above, key=len)
+    nearest = max(parents, key=len)
     return posixpath.normpath(posixpath.join(mounts[nearest], posixpath.relpath(path, nearest)))
 
 
@@ -92,95 +93,89 @@ def _mounts(manifest: str) -> dict[str, str]:
     }
 
 
-def has_log(disk: Disk, folder: str) -> bool:
+def has_wal(disk: Disk, directory: str) -> bool:
     """Whether this directory contains the write-ahead log of a member."""
-    return any(name.endswith(".wal") for name in disk.names(folder))
+    return any(name.endswith(".wal") for name in disk.names(directory))
 
 
 def is_there(disk: Disk, manifest: str = "") -> bool:
     """Whether the member with this manifest has data."""
-    return has_log(disk, log_folder(manifest))
+    return has_wal(disk, log_folder(manifest))
 
 
 def loss(disk: Disk, manifest: str) -> str:
     """What is wrong with the data of the member with this manifest. "" if nothing is known."""
     if not is_there(disk, manifest):
         return f"has no data in {log_folder(manifest)}"
-    return OUTDATED if _ends_as_outdated(disk) else ""
+    return OUTDATED if _crashes_on_stale_data(disk) else ""
 
 
-def _ends_as_outdated(disk: Disk) -> bool:
-    """Whether the member keeps crashing because its data is older than what it has acknowledged.
+def _crashes_on_stale_data(disk: Disk) -> bool:
+    """Whether the member is in a crash loop because its Raft log lacks entries that it has acknowledged.
 
-    The latest container may not have reached the leader yet. Then read the log of the one before, too.
+    A container that has just restarted may not have reached the leader yet, so the previous log is read too.
     """
     pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if name.startswith("kube-system_etcd-")]
     logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
     latest = sorted(logs, key=disk.modified)[-2:]
     if not latest:
         return False
-    is_new = disk.modified(latest[-1]) - disk.modified(latest[0]) < _SOON
-    return any(is_outdated(disk.tail(path)) for path in (latest if is_new else latest[-1:]))
+    just_restarted = disk.modified(latest[-1]) - disk.modified(latest[0]) < _RESTART_WINDOW
+    return any(reports_stale_data(disk.tail(path)) for path in (latest if just_restarted else latest[-1:]))
 
 
-def is_outdated(log: str) -> bool:
-    """Whether etcd ended with raft's message that the leader knows more log entries of this member than it has."""
-    return bool(_FORGOTTEN.search(log))
+def reports_stale_data(log: str) -> bool:
+    """Whether the log has Raft's panic about a commit index beyond the member's last log entry."""
+    return bool(_STALE_LOG_PANIC.search(log))
 
 
 def refuse_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Sequence[str] = ()) -> None:
     """Raise QuorumError if the directory for a new member's data has other files.
 
-    This replaces kubeadm's own check, which would refuse the directory that `prepare` makes.
+    This replaces kubeadm's own check, which would reject the directory that `prepare` creates.
     """
     if {check.lower() for check in ignored_checks} & {PREFLIGHT_CHECK.lower(), _ALL_CHECKS}:
         return
-    inside = [f"{folder}/{name}" for folder in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{folder}")]
-    found = [name for name in (*disk.names(ETCD_DATA), *inside) if name not in (*_NOTHING, *allowed)]
+    inside = [f"{directory}/{name}" for directory in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{directory}")]
+    found = [name for name in (*disk.names(ETCD_DATA), *inside) if name not in (*_EXPECTED_ENTRIES, *allowed)]
     if found:
-        raise QuorumError(
-            "E2122",
-            f"{ETCD_DATA} is for etcd's data, but has other files: {', '.join(found[:3])}",
-            "move them away, or remove them if nobody needs them",
-        )
+        problem = f"the etcd data directory {ETCD_DATA} contains other files: {', '.join(found[:3])}"
+        raise QuorumError("E2122", problem, "move them away, or delete them if they are not needed")
 
 
 def ignored(checks: Sequence[str], more: Sequence[str]) -> list[str]:
-    """The checks that kubeadm ignores: those of the user and `more`. kubeadm accepts ``all`` only alone."""
-    every = [check for check in checks if check.lower() == _ALL_CHECKS]
-    return every[:1] or list(dict.fromkeys([*checks, *more]))
+    """The preflight checks to ignore: the user's and `more`. kubeadm accepts ``all`` only alone."""
+    all_checks = [check for check in checks if check.lower() == _ALL_CHECKS]
+    return all_checks[:1] or list(dict.fromkeys([*checks, *more]))
 
 
 def prepare(disk: Disk) -> None:
-    """Make the directory without which no member starts. For the first start of a member."""
-    for folder in ("", "/member", f"/{WAL}"):
-        os.makedirs(disk.path(f"{ETCD_DATA}{folder}"), mode=0o700, exist_ok=True)
+    """Create the WAL directory that the patch requires. Call this before a member's first start."""
+    for directory in ("", "/member", f"/{WAL}"):
+        os.makedirs(disk.path(f"{ETCD_DATA}{directory}"), mode=0o700, exist_ok=True)
     protect(disk)
 
 
 def protect(disk: Disk) -> None:
-    """From now on etcd's manifests from kubeadm need the member's data."""
+    """Install the symbolic link, the kubeadm patch and the kubelet drop-in that require the member's data."""
     os.makedirs(disk.path(PATCHES), exist_ok=True)
-    folder, link = log_folder(disk.read(MANIFEST)), disk.path(LINK)
-    if not os.path.islink(link) or os.readlink(link) != folder:
+    directory, link = log_folder(disk.read(MANIFEST)), disk.path(LINK)
+    if not os.path.islink(link) or os.readlink(link) != directory:
         disk.remove(LINK)
-        os.symlink(folder, link)
+        os.symlink(directory, link)
+    mount = {"name": _VOLUME, "mountPath": _MOUNTED_AT, "readOnly": True}
+    volume = {"name": _VOLUME, "hostPath": {"path": LINK, "type": "Directory"}}
+    patch = {"spec": {"containers": [{"name": "etcd", "volumeMounts": [mount]}], "volumes": [volume]}}
     with open(disk.path(PATCH), "w") as stream:
-        stream.write(json.dumps(_patch(), indent=2) + "\n")
+        stream.write(json.dumps(patch, indent=2) + "\n")
     # This matters at the next boot, so no daemon-reload is needed now.
     os.makedirs(disk.path(KUBELET_SETTINGS), mode=0o755, exist_ok=True)
     with open(disk.path(DISK_FIRST), "w") as stream:
-        stream.write(f"[Unit]\nRequiresMountsFor={folder}\n")
-
-
-def _patch() -> Json:
-    mount = {"name": _VOLUME, "mountPath": _MOUNTED_AT, "readOnly": True}
-    volume = {"name": _VOLUME, "hostPath": {"path": LINK, "type": "Directory"}}
-    return {"spec": {"containers": [{"name": "etcd", "volumeMounts": [mount]}], "volumes": [volume]}}
+        stream.write(f"[Unit]\nRequiresMountsFor={directory}\n")
 
 
 def with_patches(documents: Sequence[Json]) -> list[Json]:
-    """The documents for kubeadm init, join or upgrade, with the directory of the patches."""
+    """Add the patches directory to the kubeadm configuration for init, join or upgrade."""
     patches = {"patches": {"directory": PATCHES}}
     found = []
     for one in documents:
@@ -198,11 +193,11 @@ def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
 
 
 def of_living_cluster(documents: Sequence[Json]) -> list[Json]:
-    """The documents of an existing cluster: members that kubeadm runs join it and never form another one."""
-    return [_existing(one) if one.get("kind") == "ClusterConfiguration" else one for one in documents]
+    """The kubeadm configuration of an existing cluster: stacked members join it and never bootstrap a new one."""
+    return [_with_state_existing(one) if one.get("kind") == "ClusterConfiguration" else one for one in documents]
 
 
-def _existing(cluster: Json) -> Json:
+def _with_state_existing(cluster: Json) -> Json:
     etcd = cluster.get("etcd") or {}
     if "external" in etcd:
         return cluster

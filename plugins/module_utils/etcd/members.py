@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What each member of an etcd cluster reports, and whether the reports agree. Pure: client.py asks the members.
+"""The status of each etcd member, and whether the members agree. Pure: client.py queries the members.
 
-Each member is asked for its own leader, term, revision and member list. The cluster agrees only if all reports are the
-same. Ids are lower-case hexadecimal, as etcdctl prints them. The JSON gateway writes 64-bit numbers as decimal strings
-and leaves out what is zero, false or empty.
+Each member reports its own leader, Raft term, revision and member list. IDs are lower-case hexadecimal, as etcdctl
+prints them. The gRPC gateway encodes 64-bit integers as decimal strings and omits fields that are zero, false or empty.
 """
 
 from __future__ import annotations
@@ -12,11 +11,11 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import TypedDict
 
 from .quorum import MemberView, find_member
 
-# Members answer a few milliseconds apart, so their applied indexes differ by what was written in between (some hundred
+# Members respond a few milliseconds apart, so their applied indexes differ by the writes in between (a few hundred
 # entries a second in a busy cluster). A member that is further behind has not caught up.
 MAX_LAG = 1000
 
@@ -24,22 +23,93 @@ MAX_LAG = 1000
 _ALARM = re.compile(r"(?:memberID:\s*(\d+)\s*)?alarm:\s*([A-Z]+)")
 
 
-def hex_id(value: Any) -> str:
-    """Return a gateway's 64-bit number as hexadecimal; "" for none."""
+class MemberEntry(TypedDict, total=False):
+    """A member in the response of /v3/cluster/member/list."""
+
+    ID: str
+    name: str
+    peerURLs: list[str]
+    clientURLs: list[str]
+    isLearner: bool
+
+
+class ResponseHeader(TypedDict, total=False):
+    """The header of every response."""
+
+    cluster_id: str
+    member_id: str
+    revision: str
+
+
+class StatusResponse(TypedDict, total=False):
+    """The response of /v3/maintenance/status."""
+
+    header: ResponseHeader
+    leader: str
+    raftTerm: str
+    raftIndex: str
+    raftAppliedIndex: str
+    version: str
+    storageVersion: str
+    dbSize: str
+    dbSizeInUse: str
+    dbSizeQuota: str
+    errors: list[str]
+    isLearner: bool
+
+
+class MemberStatus(TypedDict):
+    """A member as modules return it. The fields from ``leader`` on are None if it is unreachable."""
+
+    id: str
+    name: str
+    peer_urls: list[str]
+    client_urls: list[str]
+    is_learner: bool
+    is_leader: bool
+    started: bool
+    healthy: bool
+    error: str
+    alarms: list[str]
+    leader: str | None
+    revision: int | None
+    raft_term: int | None
+    raft_index: int | None
+    raft_applied_index: int | None
+    version: str | None
+    storage_version: str | None
+    db_size: int | None
+    db_size_in_use: int | None
+    db_size_quota: int | None
+
+
+class ClusterStatus(TypedDict):
+    """The cluster as modules return it. ``reasons`` explains a false ``agreement``."""
+
+    members: list[MemberStatus]
+    agreement: bool
+    reasons: list[str]
+    leader: str | None
+    cluster_id: str | None
+    versions: list[str]
+
+
+def hex_id(value: str | None) -> str:
+    """Convert the gateway's decimal ID to hexadecimal; "" if it is missing or 0."""
     number = int(value or 0)
     return format(number, "x") if number else ""
 
 
 def decimal_id(member_id: str) -> str:
-    """Return an identifier as the gateway wants it."""
+    """Convert a hexadecimal ID to the gateway's decimal form."""
     return str(int(member_id, 16))
 
 
 @dataclass(frozen=True)
-class OwnView:
-    """What one member reports of itself and of the cluster.
+class EndpointStatus:
+    """What one member reports about itself and the cluster, like ``etcdctl endpoint status``.
 
-    Sizes are in bytes. ``leader`` is "" if it knows none. ``members`` is None if it is a learner, which has no list.
+    Sizes are in bytes. ``leader`` is "" without a leader. ``members`` is None for a learner, which serves no list.
     """
 
     member_id: str
@@ -59,26 +129,26 @@ class OwnView:
     read_error: str
 
 
-def parse_members(answer: Mapping[str, Any]) -> tuple[Member, ...]:
-    """Read the answer of /v3/cluster/member/list, ordered by name and peer URL."""
+def parse_members(entries: Sequence[MemberEntry]) -> tuple[Member, ...]:
+    """Parse a member list, and sort it by name and peer URL."""
     listed = [
         Member(
             member_id=hex_id(entry.get("ID")),
-            name=str(entry.get("name", "")),
+            name=entry.get("name", ""),
             peer_urls=tuple(sorted(entry.get("peerURLs", ()))),
             client_urls=tuple(sorted(entry.get("clientURLs", ()))),
-            learner=bool(entry.get("isLearner", False)),
+            learner=entry.get("isLearner", False),
             answers=False,
         )
-        for entry in answer.get("members", ())
+        for entry in entries
     ]
     return tuple(sorted(listed, key=lambda one: (one.name, one.peer_urls, one.member_id)))
 
 
-def parse_view(status: Mapping[str, Any], members: tuple[Member, ...] | None, read_error: str) -> OwnView:
-    """Read the answer of /v3/maintenance/status. ``read_error`` is why a linearizable read failed, or ""."""
+def parse_status(status: StatusResponse, members: tuple[Member, ...] | None, read_error: str) -> EndpointStatus:
+    """Parse a status response. ``read_error`` is why a linearizable read failed, or ""."""
     header = status.get("header", {})
-    return OwnView(
+    return EndpointStatus(
         member_id=hex_id(header.get("member_id")),
         cluster_id=hex_id(header.get("cluster_id")),
         leader=hex_id(status.get("leader")),
@@ -86,8 +156,8 @@ def parse_view(status: Mapping[str, Any], members: tuple[Member, ...] | None, re
         raft_term=int(status.get("raftTerm", 0)),
         raft_index=int(status.get("raftIndex", 0)),
         applied_index=int(status.get("raftAppliedIndex", 0)),
-        version=str(status.get("version", "")),
-        storage_version=str(status.get("storageVersion", "")),
+        version=status.get("version", ""),
+        storage_version=status.get("storageVersion", ""),
         db_size=int(status.get("dbSize", 0)),
         db_size_in_use=int(status.get("dbSizeInUse", 0)),
         db_size_quota=int(status.get("dbSizeQuota", 0)),
@@ -98,34 +168,34 @@ def parse_view(status: Mapping[str, Any], members: tuple[Member, ...] | None, re
 
 
 def parse_alarms(errors: Sequence[str], own_id: str) -> tuple[tuple[str, str], ...]:
-    """Return the alarms in a status as (member id, alarm). An alarm without an id is that of the answering member."""
+    """Return the alarms in a status as (member ID, alarm). An alarm without an ID is the responding member's."""
     found = [_ALARM.search(error) for error in errors]
-    return tuple(sorted((hex_id(hit.group(1)) or own_id, hit.group(2)) for hit in found if hit))
+    return tuple(sorted((hex_id(match.group(1)) or own_id, match.group(2)) for match in found if match))
 
 
 @dataclass(frozen=True)
 class Member(MemberView):
-    """A member with its own view, or the reason why it has none.
+    """A member with its endpoint status (``view``), or the error that prevented reading it.
 
     The name and the client URLs are empty until the member has started once.
     """
 
     client_urls: tuple[str, ...] = ()
-    view: OwnView | None = None
+    view: EndpointStatus | None = None
     error: str = ""
 
     @property
     def started(self) -> bool:
-        """Whether it has ever started. Then it has published its name."""
+        """Whether it has ever started. A member publishes its name on its first start."""
         return bool(self.name)
 
     @property
     def leads(self) -> bool:
-        """Whether it believes that it is the leader."""
+        """Whether it reports itself as the leader."""
         return self.view is not None and self.view.leader == self.member_id
 
-    def as_dict(self) -> dict[str, Any]:
-        """What a module returns."""
+    def as_dict(self) -> MemberStatus:
+        """The member as modules return it."""
         view = self.view
         return {
             "id": self.member_id,
@@ -153,14 +223,14 @@ class Member(MemberView):
 
 @dataclass(frozen=True)
 class ClusterView:
-    """All members, each with its own view."""
+    """All members with their status. Without members, ``error`` says why the list could not be read."""
 
     members: tuple[Member, ...]
     error: str = ""
 
     @property
-    def views(self) -> list[OwnView]:
-        """The views of those that answer."""
+    def views(self) -> list[EndpointStatus]:
+        """The status of each reachable member."""
         return [member.view for member in self.members if member.view is not None]
 
     @property
@@ -169,16 +239,16 @@ class ClusterView:
         latest = max(self.views, key=lambda view: view.raft_term, default=None)
         return next((m for m in self.members if latest and latest.leader == m.member_id), None)
 
-    def find(self, wanted: str) -> Member | None:
-        """Return the member whose id, name or one of whose peer URLs is ``wanted``."""
-        return find_member(self.members, wanted)
+    def find(self, key: str) -> Member | None:
+        """Return the member whose ID, name or peer URL is ``key``."""
+        return find_member(self.members, key)
 
     def for_quorum(self) -> list[MemberView]:
         """All members for the quorum rule."""
         return list(self.members)
 
-    def as_dict(self) -> dict[str, Any]:
-        """What a module returns: members, agreement, reasons against it, leader, versions."""
+    def as_dict(self) -> ClusterStatus:
+        """The cluster as modules return it."""
         problems = disagreements(self)
         leader = self.leader
         return {
@@ -191,40 +261,40 @@ class ClusterView:
         }
 
 
-def merge(members: Sequence[Member], answers: Mapping[str, OwnView | str]) -> ClusterView:
-    """Give every listed member its own view, or the sentence why there is none. ``answers`` are by member id."""
-    views = {key: view for key, view in answers.items() if isinstance(view, OwnView)}
+def merge(members: Sequence[Member], responses: Mapping[str, EndpointStatus | str]) -> ClusterView:
+    """Attach to each listed member its status, or an error message. ``responses`` is keyed by member ID."""
+    views = {key: view for key, view in responses.items() if isinstance(view, EndpointStatus)}
     alarms = {pair for view in views.values() for pair in view.alarms}
     merged = []
     for member in members:
-        answer = answers.get(member.member_id, "it was not asked" if member.started else "it has never started")
-        own: OwnView | None = views.get(member.member_id)
-        error = own.read_error if own is not None else str(answer)
+        response = responses.get(member.member_id, "it was not queried" if member.started else "it has never started")
+        own: EndpointStatus | None = views.get(member.member_id)
+        error = own.read_error if own is not None else str(response)
         if own is not None and own.member_id != member.member_id:
-            error = f"member {own.member_id} answers at its client URL"
+            error = f"its client URL is served by member {own.member_id}"
             own = None
-        raised = tuple(sorted({alarm for member_id, alarm in alarms if member_id == member.member_id}))
+        own_alarms = tuple(sorted({alarm for member_id, alarm in alarms if member_id == member.member_id}))
         # A learner serves no reads, so its status is enough.
-        answers_reads = own is not None and (member.learner or not own.read_error)
-        merged.append(replace(member, view=own, error=error, alarms=raised, answers=answers_reads))
+        responds = own is not None and (member.learner or not own.read_error)
+        merged.append(replace(member, view=own, error=error, alarms=own_alarms, answers=responds))
     return ClusterView(tuple(merged))
 
 
 def disagreements(cluster: ClusterView) -> list[str]:
-    """Return in short sentences why not all members are healthy and agree. Empty if they are and do."""
+    """The problems of the cluster, one short sentence each. Empty if all members are healthy and agree."""
     if not cluster.members:
-        return [cluster.error or "no etcd member answers"]
-    reasons = [reason for member in cluster.members for reason in _complaints(member)]
+        return [cluster.error or "no etcd member is reachable"]
+    reasons = [reason for member in cluster.members for reason in _member_problems(member)]
     views = cluster.views
     if not views:
         return reasons
-    for what, values in (
-        ("cluster id", {view.cluster_id for view in views}),
+    for field, values in (
+        ("cluster ID", {view.cluster_id for view in views}),
         ("leader", {view.leader for view in views}),
-        ("term", {str(view.raft_term) for view in views}),
+        ("Raft term", {str(view.raft_term) for view in views}),
     ):
         if len(values) > 1:
-            reasons.append(f"the members do not agree on the {what}: {', '.join(sorted(values))}")
+            reasons.append(f"the members do not agree on the {field}: {', '.join(sorted(values))}")
     if len({view.members for view in views if view.members is not None}) > 1:
         reasons.append("the members do not have the same member list")
     if "" in {view.leader for view in views}:
@@ -232,17 +302,17 @@ def disagreements(cluster: ClusterView) -> list[str]:
     newest = max(view.applied_index for view in views)
     for member in cluster.members:
         if member.view is not None and newest - member.view.applied_index > MAX_LAG:
-            reasons.append(f"{member.label} is {newest - member.view.applied_index} entries behind")
+            reasons.append(f"{member.label} is {newest - member.view.applied_index} Raft entries behind")
     return reasons
 
 
-def _complaints(member: Member) -> list[str]:
-    """What is wrong with one member by itself."""
-    found = [f"{member.label} has the alarm {alarm}" for alarm in member.alarms]
+def _member_problems(member: Member) -> list[str]:
+    """The problems of a single member."""
+    found = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
-        found.append(f"{member.label} is listed but never joined")
+        found.append(f"{member.label} was added but has never started")
     elif not member.answers:
-        found.append(f"{member.label} does not answer: {member.error}")
+        found.append(f"{member.label} is unhealthy: {member.error}")
     if member.learner:
         found.append(f"{member.label} is a learner, not a voting member yet")
     return found
@@ -254,14 +324,14 @@ def missing_members(cluster: ClusterView, names: Sequence[str]) -> list[str]:
     return [f"{name} is not a member" for name in names if name not in present]
 
 
-def best_successor(cluster: ClusterView, leaving: str) -> Member | None:
-    """Return the best next leader: the healthy voting member, other than ``leaving`` (an id), with the newest data."""
-    able = [m for m in cluster.members if m.healthy and not m.learner and m.member_id != leaving]
-    return max(able, key=lambda m: (m.view.applied_index if m.view else 0, m.name), default=None)
+def best_transferee(cluster: ClusterView, leaving: str) -> Member | None:
+    """The best next leader: the healthy voting member with the highest applied index, except the ID ``leaving``."""
+    candidates = [m for m in cluster.members if m.healthy and not m.learner and m.member_id != leaving]
+    return max(candidates, key=lambda m: (m.view.applied_index if m.view else 0, m.name), default=None)
 
 
-def in_step(cluster: ClusterView, learner: Member) -> bool:
-    """Whether a learner has caught up with the leader, apart from what is written now."""
+def has_caught_up(cluster: ClusterView, learner: Member) -> bool:
+    """Whether a learner has caught up with the leader, to within MAX_LAG entries."""
     leader = cluster.leader
     if learner.view is None or leader is None or leader.view is None:
         return False

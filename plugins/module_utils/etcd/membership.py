@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Change etcd's members one step at a time. The quorum rule must allow each step, and each step is waited for.
+"""Runtime reconfiguration of etcd, one member at a time. The quorum rule must allow each step.
 
-Every function asks the cluster first, so calling it again is safe. A member is named by keys: its id, its name and its
-peer URLs. Any of them identifies it.
+Every operation queries the cluster first, so it is idempotent, and waits for its result. A member is identified by any
+of its keys: its ID, its name or a peer URL.
 """
 
 from __future__ import annotations
@@ -17,28 +17,28 @@ from typing import Callable, TypeVar
 from ..core.errors import QuorumError
 from ..core.waiter import wait_until
 from . import client as etcd_client
-from .client import Gateway
-from .members import ClusterView, Member, best_successor, in_step
-from .quorum import ControlPlane, Decision, Step, decide
+from .client import CHECK_LOGS, MEMBER_ADD, MEMBER_PROMOTE, MEMBER_REMOVE, MOVE_LEADER, Gateway
+from .members import ClusterView, Member, best_transferee, decimal_id, has_caught_up
+from .quorum import ControlPlane, Step, decide
 
-Seen = TypeVar("Seen")
+State = TypeVar("State")
 
-# etcd refuses a change with these words if it will accept it a little later: a member must be connected for five
-# seconds, a learner must have caught up, an election must end (--strict-reconfig-check, server/etcdserver/errors.go).
-PASSING = (
+# etcd errors after which a retry can succeed: members must have been connected for five seconds, a learner must have
+# caught up, an election must finish (--strict-reconfig-check, server/etcdserver/errors.go).
+TRANSIENT_MESSAGES = (
     "unhealthy cluster",
     "leader changed",
     "no leader",
     "too many learner members",
     "request timed out",
     "server stopped",
-    # The change was made, but the answer came too late, so it was asked for again.
+    # An earlier attempt was applied, but its response timed out.
     "can only promote a learner member",
     "Peer URLs already exists",
     "member not found",
 )
-# Errors that may pass: a member does not answer, or no member can be asked now.
-SILENT = ("E2301", "E2306")
+# A member is unreachable, or no suitable member is available at the moment.
+TRANSIENT_CODES = ("E2301", "E2306")
 
 
 @dataclass(frozen=True)
@@ -51,7 +51,7 @@ class Change:
 
 @dataclass
 class Membership:
-    """The members of one cluster. Each step may take ``timeout`` seconds. A dry run only asks the quorum rule."""
+    """The members of one cluster. Each step may take ``timeout`` seconds. A dry run only checks the quorum rule."""
 
     gateway: Gateway
     endpoints: Sequence[str]
@@ -60,30 +60,27 @@ class Membership:
     control_planes: Sequence[ControlPlane] | None = None
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
-    _known: list[str] = field(default_factory=list)
+    _known_urls: list[str] = field(default_factory=list)
 
     def look(self) -> ClusterView:
-        """Every member's own view. Asks the given endpoints first, then members seen earlier."""
-        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known])
-        answering = [url for member in view.members if member.answers for url in member.client_urls]
-        self._known = answering or self._known
+        """The status of every member. Tries the given endpoints first, then members that responded earlier."""
+        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known_urls])
+        responding = [url for member in view.members if member.answers for url in member.client_urls]
+        self._known_urls = responding or self._known_urls
         if not view.members:
-            raise QuorumError("E2301", view.error, "Look at etcd's log on the hosts of its members.")
+            raise QuorumError("E2301", view.error, CHECK_LOGS)
         return view
 
     def add_learner(self, name: str, *peer_urls: str) -> Change:
-        """Make sure that this member is in the list. A new member is added as a learner."""
+        """Add the member as a learner, unless it is already in the member list."""
         view = self.look()
         found = view.find(peer_urls[0]) if peer_urls else None
         if found is not None and found.name in ("", name):
             return Change((), view)
-        self._allow(view, Step("add", name, peer_urls))
+        self._check_quorum(view, Step("add", name, peer_urls))
         if not self.dry_run:
-            self._persist(
-                view,
-                lambda seen: etcd_client.add_learner(self.gateway, _healthy_url(seen, ""), peer_urls),
-                lambda seen: seen.find(peer_urls[0]) is not None,
-            )
+            request = partial(self._request, MEMBER_ADD, {"peerURLs": list(peer_urls), "isLearner": True}, "")
+            self._retry(view, request, lambda current: current.find(peer_urls[0]) is not None)
         return self._changed([f"add {name} as a learner"], view)
 
     def promote(self, *keys: str) -> Change:
@@ -92,24 +89,24 @@ class Membership:
         member = _require(view, keys)
         if not member.learner:
             return Change((), view)
-        self._allow(view, Step("promote", member.member_id))
+        self._check_quorum(view, Step("promote", member.member_id))
         if not self.dry_run:
             member_id = member.member_id
-            view = self._wait(partial(self._look_again, view), partial(_not_in_step, learner=member))
-            member = _require(view, [member_id])  # its name is known only since it started
-            self._persist(
+            view = self._wait(partial(self._refresh, view), partial(_lagging, learner=member))
+            member = _require(view, [member_id])  # it has a name now that it has started
+            self._retry(
                 view,
-                lambda seen: etcd_client.promote(self.gateway, _healthy_url(seen, member_id), member_id),
-                lambda seen: any(one.member_id == member_id and not one.learner for one in seen.members),
+                partial(self._request, MEMBER_PROMOTE, {"ID": decimal_id(member_id)}, member_id),
+                lambda current: any(one.member_id == member_id and not one.learner for one in current.members),
             )
         return self._changed([f"promote {member.label}"], view)
 
     def remove(self, *keys: str) -> Change:
-        """Remove every member that has one of these keys, learners first. A leader hands leadership over before."""
+        """Remove every member that has one of these keys, learners first. A leader transfers leadership first."""
         view, steps = self.look(), []
         for member in sorted(_matching(view, keys), key=lambda one: not one.learner):
-            self._allow(view, Step("remove", member.member_id))
-            steps += self._hand_over(view, member) if member.leads else []
+            self._check_quorum(view, Step("remove", member.member_id))
+            steps += self._transfer_leadership(view, member) if member.leads else []
             steps.append(f"remove {member.label}")
             if self.dry_run:
                 view = ClusterView(tuple(one for one in view.members if one != member))
@@ -119,54 +116,47 @@ class Membership:
         return Change(tuple(steps), view)
 
     def follow(self, *keys: str) -> Change:
-        """Make sure that the member does not lead, unless it is the only voting member."""
+        """Transfer leadership away from the member, unless it is the only voting member."""
         view = self.look()
         member = _require(view, keys)
         voters = [one for one in view.members if not one.learner]
         if not member.leads or voters == [member]:
             return Change((), view)
-        return self._changed(self._hand_over(view, member), view)
+        return self._changed(self._transfer_leadership(view, member), view)
+
+    def _request(self, path: str, body: dict[str, object], subject: str, view: ClusterView) -> None:
+        """Send a membership change to a voting member other than ``subject`` (an ID)."""
+        self.gateway.call(_healthy_url(view, subject), path, body)
 
     def _remove(self, view: ClusterView, member_id: str) -> None:
-        self._persist(
-            view,
-            lambda seen: etcd_client.remove(self.gateway, _healthy_url(seen, member_id), member_id),
-            lambda seen: seen.find(member_id) is None,
-        )
+        request = partial(self._request, MEMBER_REMOVE, {"ID": decimal_id(member_id)}, member_id)
+        self._retry(view, request, lambda current: current.find(member_id) is None)
 
-    def _hand_over(self, view: ClusterView, member: Member) -> list[str]:
-        successor = best_successor(view, member.member_id)
-        if successor is None:
-            raise QuorumError(
-                "E2306",
-                f"{member.label} leads etcd and no other voting member is healthy to take over",
-                "Repair the other members first.",
-            )
+    def _transfer_leadership(self, view: ClusterView, member: Member) -> list[str]:
+        transferee = _require_transferee(view, member)
         if not self.dry_run:
-            self._persist(view, partial(self._move_leader, member), lambda seen: not _still_leads(seen, member))
-            view = self._wait(partial(self._look_again, view), partial(_still_leads, member=member))
-            successor = view.leader or successor
-        return [f"move leadership from {member.label} to {successor.label}"]
+            self._retry(view, partial(self._move_leader, member), lambda current: not _still_leads(current, member))
+            view = self._wait(partial(self._refresh, view), partial(_still_leads, member=member))
+            transferee = view.leader or transferee
+        return [f"move leadership from {member.label} to {transferee.label}"]
 
     def _move_leader(self, member: Member, view: ClusterView) -> None:
-        heir = best_successor(view, member.member_id)
-        if heir is None:
-            raise QuorumError("E2306", f"no other voting member is healthy to take over from {member.label}")
-        etcd_client.move_leader(self.gateway, member.client_urls[0], heir.member_id)
+        # Only the leader accepts this request.
+        target = decimal_id(_require_transferee(view, member).member_id)
+        self.gateway.call(member.client_urls[0], MOVE_LEADER, {"targetID": target})
 
-    def _allow(self, view: ClusterView, step: Step) -> Decision:
+    def _check_quorum(self, view: ClusterView, step: Step) -> None:
         decision = decide(view.for_quorum(), step, self.control_planes)
         if not decision.allowed:
             raise QuorumError("E2307", decision.why, decision.fix)
-        return decision
 
-    def _persist(
-        self, view: ClusterView, request: Callable[[ClusterView], object], is_so: Callable[[ClusterView], bool]
+    def _retry(
+        self, view: ClusterView, request: Callable[[ClusterView], object], is_applied: Callable[[ClusterView], bool]
     ) -> None:
-        """Ask for a change until etcd has made it.
+        """Repeat a request until etcd has applied it.
 
-        With a slow disk etcd may refuse the change for a moment, give it up, or make it and answer too late. So check
-        the members before each retry.
+        With a slow disk etcd may reject a change temporarily, drop it, or apply it and respond too late. So check the
+        member list before each retry.
         """
 
         def attempt() -> list[str]:
@@ -174,24 +164,25 @@ class Membership:
             try:
                 request(view)
             except QuorumError as error:
-                view = self._look_again(view)
-                if is_so(view):
+                view = self._refresh(view)
+                if is_applied(view):
                     return []
-                if error.code not in SILENT and not any(words in error.seen for words in PASSING):
+                if error.code not in TRANSIENT_CODES and not any(
+                    message in error.seen for message in TRANSIENT_MESSAGES
+                ):
                     raise
                 return [error.seen]
             return []
 
         self._wait(attempt, list)
 
-    def _look_again(self, before: ClusterView) -> ClusterView:
-        """As look, but return the view from before if no member answers now."""
-        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known])
+    def _refresh(self, before: ClusterView) -> ClusterView:
+        """Query the members again. Return ``before`` if none is reachable now."""
+        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known_urls])
         return view if view.members else before
 
-    def _wait(self, observe: Callable[[], Seen], missing: Callable[[Seen], list[str]]) -> Seen:
-        fix = "Look at etcd's log on the hosts of its members."
-        return wait_until(observe, missing, self.timeout, "E2305", fix, clock=self.clock, sleep=self.sleep)
+    def _wait(self, observe: Callable[[], State], missing: Callable[[State], list[str]]) -> State:
+        return wait_until(observe, missing, self.timeout, "E2305", CHECK_LOGS, clock=self.clock, sleep=self.sleep)
 
     def _changed(self, steps: Sequence[str], before: ClusterView) -> Change:
         return Change(tuple(steps), before if self.dry_run else self.look())
@@ -206,29 +197,37 @@ def _matching(view: ClusterView, keys: Sequence[str]) -> list[Member]:
 def _require(view: ClusterView, keys: Sequence[str]) -> Member:
     found = _matching(view, keys)
     if not found:
-        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "Look at the member list.")
+        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "Check the member list.")
     return found[0]
 
 
+def _require_transferee(view: ClusterView, leader: Member) -> Member:
+    transferee = best_transferee(view, leader.member_id)
+    if transferee is None:
+        problem = f"{leader.label} is the etcd leader, and no other voting member is healthy enough to take over"
+        raise QuorumError("E2306", problem, "Repair the other members first.")
+    return transferee
+
+
 def _healthy_url(view: ClusterView, subject: str) -> str:
-    """The client URL of a healthy voting member, else of one that answers, but never of ``subject`` (an id)."""
+    """The client URL of a healthy voting member, else of one that responds, but never of ``subject`` (an ID)."""
     fallback = (m for m in view.members if m.answers and not m.learner and m.member_id != subject)
-    member = best_successor(view, subject) or next(fallback, None)
+    member = best_transferee(view, subject) or next(fallback, None)
     if member is None:
-        raise QuorumError("E2306", "no other voting member of etcd answers", "Bring a member back first.")
+        raise QuorumError("E2306", "no other voting etcd member responds", "Start or repair another member first.")
     return member.client_urls[0]
 
 
-def _not_in_step(view: ClusterView, learner: Member) -> list[str]:
+def _lagging(view: ClusterView, learner: Member) -> list[str]:
     now = view.find(learner.member_id)
     if now is None:
         return [f"{learner.label} is no longer a member"]
     why = now.error or "it is behind"
-    return [] if in_step(view, now) else [f"{now.label} has not caught up with the leader: {why}"]
+    return [] if has_caught_up(view, now) else [f"{now.label} has not caught up with the leader: {why}"]
 
 
 def _still_leads(view: ClusterView, member: Member) -> list[str]:
     leader = view.leader
     if leader is None or leader.member_id == member.member_id:
-        return [f"no other member leads etcd than {member.label}"]
+        return [f"etcd leadership has not moved from {member.label} to another member"]
     return []

@@ -2,24 +2,24 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The rule that protects etcd's quorum: may this member be added, promoted, removed or restarted now?
 
-One pure function answers: :func:`decide`. It gets what every member reports, and the intended step. Its decision
-contains a sentence for people.
+The pure function :func:`decide` takes the status of every member and the intended step. It returns a decision with a
+message for the user.
 
-``target`` is the number of voters after the step, and ``quorum = target // 2 + 1``. Voters that do not answer or have
-an alarm count as unhealthy. So does a member that joins or restarts, except a member that joins a cluster of one:
-otherwise such a cluster could never grow. A step is allowed if and only if
+``target`` is the number of voting members after the step, and ``quorum = target // 2 + 1``. Voting members that do not
+respond or have an alarm count as unhealthy. So does a member that joins or restarts, unless it joins a single-member
+cluster, which could otherwise never grow. A step is allowed if and only if
 
 * it leaves no other learner behind, and
-* a majority of today's voters answers, because they must commit a change of membership, and
+* a majority of the current voting members responds, because they must commit a membership change, and
 * ``target - unhealthy >= quorum``, and
-* it does not remove the last voter, and
+* it does not remove the last voting member, and
 * at least one other control plane is fully healthy.
 
-There is one exception: the only voter may restart. This interrupts the cluster, but loses neither quorum nor data.
-Otherwise a cluster of one could never be changed.
+There is one exception: the only voting member may restart. This causes downtime, but loses neither quorum nor data.
+Otherwise a single-member cluster could never be reconfigured.
 
-A dead member is removed before its replacement is added. So a step that adds the name or peer URL of an existing member
-is refused.
+A failed member must be removed before its replacement is added, so adding the name or peer URL of an existing member is
+refused.
 """
 
 from __future__ import annotations
@@ -46,16 +46,16 @@ class MemberView:
 
     @property
     def healthy(self) -> bool:
-        """Whether it answers and has no alarm."""
+        """Whether it responds and has no alarm."""
         return self.answers and not self.alarms
 
     @property
     def label(self) -> str:
-        """Its name for people. Before its first start that is its peer URL."""
-        return self.name or "(never started, {})".format(", ".join(self.peer_urls) or self.member_id)
+        """Its name in messages. An unstarted member has no name, so its peer URL is shown."""
+        return self.name or "(unstarted, {})".format(", ".join(self.peer_urls) or self.member_id)
 
 
-Seen = TypeVar("Seen", bound=MemberView)
+MemberT = TypeVar("MemberT", bound=MemberView)
 
 
 @dataclass(frozen=True)
@@ -68,7 +68,7 @@ class ControlPlane:
 
 @dataclass(frozen=True)
 class Step:
-    """An intended step. ``member`` is a member's id, name or peer URL, or the name of the member to add."""
+    """An intended step. ``member`` is a member's ID, name or peer URL, or the name of the member to add."""
 
     action: Action
     member: str
@@ -77,7 +77,7 @@ class Step:
 
 @dataclass(frozen=True)
 class Decision:
-    """The answer. ``voters``, ``quorum`` and ``healthy`` are numbers after the step. ``why`` is one sentence."""
+    """Whether a step is allowed, and why. ``voters``, ``quorum`` and ``healthy`` are counts after the step."""
 
     allowed: bool
     why: str
@@ -88,134 +88,112 @@ class Decision:
 
 
 def majority(voters: int) -> int:
-    """How many of ``voters`` must agree (Raft)."""
+    """The quorum of a cluster with this many voting members."""
     return voters // 2 + 1
 
 
-def find_member(members: Sequence[Seen], wanted: str) -> Seen | None:
-    """Return the member whose id, name or one of whose peer URLs is ``wanted``."""
+def find_member(members: Sequence[MemberT], key: str) -> MemberT | None:
+    """Return the member whose ID, name or peer URL is ``key``."""
     for member in members:
-        if wanted and (wanted in (member.member_id, member.name) or wanted in member.peer_urls):
+        if key and (key in (member.member_id, member.name) or key in member.peer_urls):
             return member
     return None
 
 
 def decide(members: Sequence[MemberView], step: Step, control_planes: Sequence[ControlPlane] | None = None) -> Decision:
-    """Judge ``step`` by the rule above.
-
-    Without ``control_planes`` only etcd counts.
-    """
+    """Apply the quorum rule to ``step``. Without ``control_planes`` only etcd's health is considered."""
     if not members:
-        return Decision(
-            False, "no etcd member is known, so the quorum is unknown.", "Use the endpoint of a running member."
-        )
+        return Decision(False, "the etcd member list is not available.", "Use the endpoint of a running member.")
     subject = find_member(members, step.member)
-    refusal = _settled(members, subject, step)
+    refusal = _check_member_list(members, subject, step)
     if refusal is not None:
         return refusal
     voters = [member for member in members if not member.learner]
     if voters == [subject]:
-        return _only_voter(voters[0], step)
-    refusal = _can_commit(voters, step) or _control_plane_stays(subject, step, control_planes)
-    return refusal or _majority_stays(voters, subject, step)
+        return _decide_for_only_voter(voters[0], step)
+    refusal = _check_current_quorum(voters, step) or _check_control_planes(subject, step, control_planes)
+    return refusal or _check_future_quorum(voters, subject, step)
 
 
-def _settled(members: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision | None:
-    """Refuse a step that does not fit the member, or that leaves another learner behind."""
+def _check_member_list(members: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision | None:
+    """Refuse a step that does not apply to the member, or that leaves another learner behind."""
     if step.action == "add":
         subject = subject or next((m for url in step.peer_urls for m in [find_member(members, url)] if m), None)
         if subject is not None:
-            return Decision(
-                False,
-                "{} is already an etcd member ({}).".format(step.member, ", ".join(subject.peer_urls) or subject.label),
-                "Remove the old member first, then add its replacement.",
-            )
+            why = f"{step.member} is already an etcd member ({', '.join(subject.peer_urls) or subject.label})."
+            return Decision(False, why, "Remove the old member first, then add its replacement.")
     elif subject is None:
-        return Decision(False, f"etcd has no member {step.member}.", "Look at the member list.")
+        return Decision(False, f"etcd has no member {step.member}.", "Check the member list.")
     elif step.action == "promote" and not subject.learner:
         return Decision(False, f"{subject.label} is already a voting member.", "There is nothing to do.")
-    settles = subject.member_id if subject is not None and step.action in ("promote", "remove") else ""
-    aside = [member.label for member in members if member.learner and member.member_id != settles]
-    if aside:
-        return Decision(
-            False,
-            "etcd has a learner that was neither promoted nor removed: {}.".format(", ".join(aside)),
-            "Promote it when it has caught up, or remove it. Then run again.",
-        )
+    resolved_id = subject.member_id if subject is not None and step.action in ("promote", "remove") else ""
+    other_learners = [member.label for member in members if member.learner and member.member_id != resolved_id]
+    if other_learners:
+        why = f"etcd has a learner that was neither promoted nor removed: {', '.join(other_learners)}."
+        return Decision(False, why, "Promote it when it has caught up, or remove it. Then run again.")
     return None
 
 
-def _only_voter(voter: MemberView, step: Step) -> Decision:
-    """Judge restarting or removing the only member that votes."""
+def _decide_for_only_voter(voter: MemberView, step: Step) -> Decision:
+    """The only voting member may be restarted, but not removed."""
     if step.action == "remove":
-        return Decision(
-            False,
-            f"{voter.label} is the last voting member of etcd. Without it the cluster ends.",
-            "Use reset.yml to remove the whole cluster.",
-        )
-    why = f"{voter.label} is the only etcd member: the cluster does not answer while it restarts, but loses no quorum."
+        why = f"{voter.label} is the last voting etcd member. Removing it would destroy the cluster."
+        return Decision(False, why, "Use reset.yml to remove the whole cluster.")
+    why = f"{voter.label} is the only etcd member: etcd is unavailable while it restarts, but no data is lost."
     return Decision(True, why, voters=1, quorum=1, healthy=0)
 
 
-def _can_commit(voters: Sequence[MemberView], step: Step) -> Decision | None:
-    """A majority of today's voters must commit a change of membership."""
+def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision | None:
+    """A majority of the current voting members must commit a membership change."""
     if step.action == "restart":
         return None
-    answering, needed = sum(1 for voter in voters if voter.answers), majority(len(voters))
-    if answering >= needed:
+    responding, needed = sum(1 for voter in voters if voter.answers), majority(len(voters))
+    if responding >= needed:
         return None
     return Decision(
         False,
-        f"etcd has no quorum: {answering} of {len(voters)} voting members answer, {needed} are needed.",
-        f"Start the members that do not answer ({_unhealthy_labels(voters)}), or restore a backup.",
+        f"etcd has no quorum: {responding} of {len(voters)} voting members respond, {needed} are needed.",
+        f"Start the unavailable members ({_unhealthy_labels(voters)}), or restore a backup.",
     )
 
 
-def _control_plane_stays(
+def _check_control_planes(
     subject: MemberView | None, step: Step, control_planes: Sequence[ControlPlane] | None
 ) -> Decision | None:
     """At least one other control plane must be fully healthy."""
     if control_planes is None:
         return None
-    taken = subject.name if subject is not None and step.action in ("remove", "restart") else None
-    if any(host.healthy and host.name != taken for host in control_planes):
+    affected = subject.name if subject is not None and step.action in ("remove", "restart") else None
+    if any(host.healthy and host.name != affected for host in control_planes):
         return None
-    return Decision(
-        False,
-        f"without {taken} no control plane is fully healthy." if taken else "no control plane is fully healthy.",
-        "Repair or add a control plane first.",
-    )
+    why = f"without {affected} no control plane is fully healthy." if affected else "no control plane is fully healthy."
+    return Decision(False, why, "Repair or add a control plane first.")
 
 
-def _majority_stays(voters: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision:
-    """The heart of the rule: ``target - unhealthy >= quorum``."""
+def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision:
+    """Enough voting members must be healthy after the step: ``target - unhealthy >= quorum``."""
     name = subject.label if subject is not None else step.member
-    stays = [voter for voter in voters if not (step.action == "remove" and voter == subject)]
-    target, unhealthy = len(stays), sum(1 for voter in stays if not voter.healthy)
+    remaining = [voter for voter in voters if not (step.action == "remove" and voter == subject)]
+    target, unhealthy = len(remaining), sum(1 for voter in remaining if not voter.healthy)
     if step.action in ("add", "promote"):
         target += 1
         unhealthy += 1 if len(voters) > 1 else 0
     elif step.action == "restart" and subject is not None and subject.healthy:
         unhealthy += 1
     quorum, healthy = majority(target), target - unhealthy
-    counted = f"{healthy} of {target} voting members would be healthy, {quorum} are needed"
+    counts = f"{healthy} of {target} voting members would be healthy, {quorum} are needed"
     verb = {"add": "adding", "promote": "promoting", "remove": "removing", "restart": "restarting"}[step.action]
     if healthy >= quorum:
-        return Decision(True, f"{verb} {name} is safe: {counted}.", "", target, quorum, healthy)
-    sick = _unhealthy_labels([voter for voter in stays if voter != subject])
-    return Decision(
-        False,
-        f"{verb} {name} would endanger etcd's quorum: {counted}" + (f" (unhealthy: {sick})." if sick else "."),
-        "Repair or remove the unhealthy members first." if sick else "Add a member first.",
-        target,
-        quorum,
-        healthy,
-    )
+        return Decision(True, f"{verb} {name} is safe: {counts}.", "", target, quorum, healthy)
+    unhealthy_labels = _unhealthy_labels([voter for voter in remaining if voter != subject])
+    detail = f" (unhealthy: {unhealthy_labels})" if unhealthy_labels else ""
+    fix = "Repair or remove the unhealthy members first." if unhealthy_labels else "Add a member first."
+    return Decision(False, f"{verb} {name} would risk etcd's quorum: {counts}{detail}.", fix, target, quorum, healthy)
 
 
 def _unhealthy_labels(members: Sequence[MemberView]) -> str:
     return ", ".join(
-        "{} ({})".format(m.label, ", ".join(m.alarms) if m.alarms and m.answers else "does not answer")
+        "{} ({})".format(m.label, ", ".join(m.alarms) if m.alarms and m.answers else "not responding")
         for m in members
         if not m.healthy
     )

@@ -9,7 +9,6 @@ import re
 import shutil
 import tarfile
 from collections.abc import Sequence
-from typing import IO
 
 from ..core import versions
 from ..core.errors import QuorumError
@@ -34,9 +33,9 @@ _DIGEST = re.compile(r"^sha256:([0-9a-f]{64})$")
 
 
 def default_version(kubernetes: str) -> str:
-    """The default etcd for this Kubernetes: the minor that kubeadm deploys, in its first patch without known holes.
+    """The etcd version that kubeadm deploys, or the first later patch without known vulnerabilities.
 
-    "" if the table does not have this version of Kubernetes.
+    "" for an unknown Kubernetes version.
     """
     version = versions.parse(kubernetes)
     parts = versions.components(version) if version else None
@@ -47,7 +46,7 @@ def default_version(kubernetes: str) -> str:
 
 
 def architecture(machine: str) -> str:
-    """etcd's name of a machine type (``uname -m``)."""
+    """The architecture in etcd's release names for a machine type (``uname -m``)."""
     if machine not in ARCHITECTURES:
         raise QuorumError("E2310", f"etcd has no release for the architecture {machine}")
     return ARCHITECTURES[machine]
@@ -64,54 +63,41 @@ def expected_digest(checksum: str, version: str, arch: str) -> str:
     if found:
         return found.group(1)
     if checksum:
-        raise QuorumError("E2311", f"the checksum {checksum!r} is not sha256: and 64 hexadecimal digits")
+        raise QuorumError("E2311", f"the checksum {checksum!r} is not sha256: followed by 64 hexadecimal digits")
     if (version, arch) not in KNOWN:
-        raise QuorumError(
-            "E2311",
-            f"there is no known checksum of etcd {version} for {arch}",
-            "Set kube_etcd_archive_checksum to sha256:HEX from a source that you trust.",
-        )
+        fix = "Set kube_etcd_archive_checksum to sha256:HEX from a source that you trust."
+        raise QuorumError("E2311", f"there is no known checksum for etcd {version} on {arch}", fix)
     return KNOWN[version, arch]
 
 
-def reported_version(output: str) -> str:
-    """The version that ``etcd --version``, ``etcdctl version`` or ``etcdutl version`` prints; "" if it is none."""
-    found = _VERSION.search(output)
+def installed_version(runner: Runner, path: str) -> str:
+    """The version of etcd, etcdctl or etcdutl at this path, "" if it is missing or does not run."""
+    argument = "--version" if os.path.basename(path) == "etcd" else "version"
+    found = _VERSION.search(runner.run([path, argument], timeout=30).stdout)
     return found.group(1) if found else ""
 
 
-def installed_version(runner: Runner, path: str) -> str:
-    """The version of etcd, etcdctl or etcdutl at this path, "" if it is not there or does not run."""
-    argument = "--version" if os.path.basename(path) == "etcd" else "version"
-    return reported_version(runner.run([path, argument], timeout=30).stdout)
-
-
-def refuse_bad_step(installed: str, wanted: str) -> None:
-    """Raise QuorumError if etcd cannot be upgraded from ``installed`` to ``wanted``."""
-    before, after = versions.parse(installed), versions.parse(wanted)
+def require_upgradable(installed: str, target: str) -> None:
+    """Raise QuorumError if etcd cannot be upgraded from ``installed`` to ``target``."""
+    before, after = versions.parse(installed), versions.parse(target)
     problem = versions.etcd_upgrade_problem(before, after) if before and after else None
     if problem:
-        raise QuorumError("E2312", f"etcd cannot be upgraded from {installed} to {wanted}: {problem}")
+        raise QuorumError("E2312", f"etcd cannot be upgraded from {installed} to {target}: {problem}")
 
 
 def unpack(archive: str, programs: Sequence[str], directory: str) -> None:
-    """Put ``programs`` from a release archive into ``directory``. Each one appears only when it is complete."""
-    with tarfile.open(archive, "r:gz") as release:
-        wanted = {os.path.basename(m.name): m for m in release.getmembers() if m.isfile()}
-        absent = [name for name in programs if name not in wanted]
-        if absent:
-            raise QuorumError("E2313", f"the archive of etcd has no {', '.join(absent)}")
+    """Extract the binaries ``programs`` from a release archive into ``directory``. Each is replaced atomically."""
+    with tarfile.open(archive, "r:gz") as tar:
+        files = {
+            os.path.basename(m.name): file for m in tar.getmembers() if m.isfile() and (file := tar.extractfile(m))
+        }
+        missing = [name for name in programs if name not in files]
+        if missing:
+            raise QuorumError("E2313", f"the etcd release archive does not contain {', '.join(missing)}")
         for name in programs:
             path, new = os.path.join(directory, name), os.path.join(directory, f".{name}.new")
-            with _open(release, wanted[name]) as source, open(new, "wb") as target:
-                shutil.copyfileobj(source, target)
+            with open(new, "wb") as target:
+                shutil.copyfileobj(files[name], target)
                 os.fchmod(target.fileno(), 0o755)
                 os.fsync(target.fileno())
             os.replace(new, path)
-
-
-def _open(release: tarfile.TarFile, member: tarfile.TarInfo) -> IO[bytes]:
-    content = release.extractfile(member)
-    if content is None:
-        raise QuorumError("E2313", f"{member.name} in the archive of etcd is no file")
-    return content

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Builds the program that saves etcd on a schedule: a zip with modules of this collection, which Python can run.
+"""Build the program that takes scheduled etcd snapshots: a Python zip application with modules of this collection.
 
-So the host runs the same code as etcd_snapshot, and needs nothing but Python.
+The timer thus runs the same code as the module etcd_snapshot, and the host needs only Python.
 """
 
 from __future__ import annotations
@@ -16,17 +16,17 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from ..core import paths
-
-# Import the job, so that Ansible copies it and its imports to the host.
 from ..host import files as host_files
-from . import snapshot_job
+from . import snapshot_job  # imported so that Ansible sends it and its imports to the host
 
 PACKAGE = "ansible_collections.quorum.kubernetes.plugins.module_utils"
 
 # snapshot_job and everything that it imports.
 PARTS = (
+    "core.addresses",
     "core.disk",
     "core.errors",
+    "core.paths",
     "core.releases",
     "core.runner",
     "core.versions",
@@ -41,7 +41,7 @@ PARTS = (
 
 
 class Paths(NamedTuple):
-    """Paths of the program, its units, and the file in which systemd notes the last run."""
+    """Paths of the program, its units, and the file in which systemd records the last run."""
 
     program: str
     service: str
@@ -58,23 +58,23 @@ PATHS = Paths(
 
 MAIN = f"from {snapshot_job.__name__} import main\n\nmain()\n"
 
-# A fixed time, so that the program has the same bytes on every host and in every run.
+# A fixed timestamp, so that the program has the same bytes on every host and in every run.
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 
 
 def build() -> bytes:
-    """The program's file."""
-    # Not from files: Ansible brings modules to a host in its own zip.
+    """The content of the zip application."""
+    # The sources are not files on the host: Ansible sends them in a zip of its own.
     modules = {part: importlib.import_module(f"{PACKAGE}.{part}") for part in PARTS}
-    texts = {
+    sources = {
         f"{PACKAGE}.{part}".replace(".", "/") + ".py": inspect.getsource(module) for part, module in modules.items()
     }
     # Without these, Python finds no packages in a zip.
-    packages = {str(parent) for path in texts for parent in PurePosixPath(path).parents} - {"."}
-    texts.update({f"{package}/__init__.py": "" for package in sorted(packages)})
+    packages = {str(parent) for path in sources for parent in PurePosixPath(path).parents} - {"."}
+    sources.update({f"{package}/__init__.py": "" for package in sorted(packages)})
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as archive:
-        for name, text in {"__main__.py": MAIN, **texts}.items():
+        for name, text in {"__main__.py": MAIN, **sources}.items():
             archive.writestr(zipfile.ZipInfo(name, _EPOCH), text)
     return buffer.getvalue()
 
@@ -89,5 +89,5 @@ def read(path: str) -> bytes:
 
 
 def put(path: str, content: bytes) -> None:
-    """Replace the program in one step."""
+    """Replace the program atomically."""
     host_files.replace(path, content, lambda new: os.chmod(new, 0o644))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Snapshots of etcd: take them from a healthy member, verify them by restoring them, and detect damaged ones.
+"""etcd snapshots: take them from a healthy member, verify them with a test restore, and detect corruption.
 
 A snapshot file is the member's database, followed by its SHA-256 digest (32 bytes). ``etcdutl hashkv`` changes the file
 that it reads, so it only gets a restored copy. ``etcdutl snapshot status`` does not.
@@ -14,9 +14,9 @@ import os
 import re
 import shutil
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import TypedDict
 
 from ..core import versions
 from ..core.disk import private
@@ -29,7 +29,7 @@ from .members import ClusterView, Member, disagreements
 DIGEST_BYTES = 32
 MIB = 1024 * 1024
 
-# Room for the snapshot and the restored copy, and for other files such as etcd's log (64 MiB).
+# Disk space for the snapshot and the restored copy, and for other files such as etcd's WAL (64 MiB).
 COPIES = 2
 SPARE_MIB = 128
 
@@ -37,23 +37,24 @@ SPARE_MIB = 128
 # recovery guide for Kubernetes).
 BUMP_REVISION = 1_000_000_000
 
-# More than etcd can write for long.
-WRITES_A_SECOND = 10_000
+# More than etcd can sustain.
+MAX_WRITES_PER_SECOND = 10_000
 
-# etcd's error for a revision that it does not have any more.
+# etcd's error for a revision before the last compaction.
 COMPACTED = "required revision has been compacted"
 
 # etcdutl before 3.7 cannot hash data in which a key has a lease, as Kubernetes' events do.
 LEASES = "no lessor to attach lease"
 
-# etcdutl has all keys in memory. Go lets it take twice what it needs, unless it tidies up more often.
-FRUGAL = {"GOGC": "20"}
+# etcdutl holds all keys in memory. With the default GOGC, Go's heap grows to twice the live data.
+LOW_MEMORY_ENV = {"GOGC": "20"}
 
-# Prefix of the directory with the restored copy.
-PROOF = ".quorum-proof-"
+TEST_RESTORE_PREFIX = ".quorum-proof-"
 
 # Files in the scratch directories of the first release.
-_EARLIER = re.compile(r"((manifest\.json|kubeadm\.yaml|secrets\.sealed|snapshot\.db|.+Z.*\.tar)(\.part)?|\.proof-.{8})")
+_LEGACY_FILES = re.compile(
+    r"((manifest\.json|kubeadm\.yaml|secrets\.sealed|snapshot\.db|.+Z.*\.tar)(\.part)?|\.proof-.{8})"
+)
 
 # Seconds. etcdutl may have to read some GiB.
 TIMEOUT = 1800
@@ -61,7 +62,7 @@ TIMEOUT = 1800
 
 @dataclass(frozen=True)
 class Status:
-    """What ``etcdutl snapshot status`` says. ``version`` is the storage version, "" before etcd 3.6."""
+    """The output of ``etcdutl snapshot status``. ``version`` is the storage version, "" before etcd 3.6."""
 
     revision: int
     keys: int
@@ -78,66 +79,79 @@ class Hash:
     compacted: int
 
 
-def room_needed(db_size: int, copies: int = COPIES) -> int:
-    """Free bytes needed for so many copies of a database. By default for a snapshot and its restored copy."""
+class HashResponse(TypedDict, total=False):
+    """The response of /v3/maintenance/hashkv (snake case), or the output of ``etcdutl hashkv`` (camel case)."""
+
+    hash: int
+    hash_revision: str
+    compact_revision: str
+    hashRevision: int
+    compactRevision: int
+
+
+class SnapshotInfo(TypedDict):
+    """The metadata of a snapshot, as manifests store it and modules return it."""
+
+    sha256: str
+    size: int
+    revision: int
+    keys: int
+    hash: int
+    compact_revision: int
+    etcd_version: str
+    storage_version: str
+    member: str
+    cluster_id: str
+
+
+def space_needed(db_size: int, copies: int = COPIES) -> int:
+    """Free bytes needed for this many copies of a database. By default for a snapshot and its restored copy."""
     return db_size * copies + SPARE_MIB * MIB
 
 
 def choose_member(cluster: ClusterView) -> Member:
     """The member to take a snapshot of: a healthy voter with the newest data, and preferably not the leader."""
-    able = [member for member in cluster.members if member.healthy and not member.learner and member.view]
-    if not able:
+    candidates = [member for member in cluster.members if member.healthy and not member.learner and member.view]
+    if not candidates:
         why = "; ".join(disagreements(cluster))
-        fix = "Check these members. docs/etcd.md says how to replace one."
-        raise QuorumError("E2340", f"no member of etcd is healthy, so a backup might be bad: {why}", fix)
-    return max(able, key=lambda m: (m.view.revision if m.view else 0, not m.leads, m.name))
+        fix = "Check these members. docs/etcd.md explains how to replace one."
+        raise QuorumError("E2340", f"no etcd member is healthy, so a snapshot could be stale or corrupt: {why}", fix)
+    return max(candidates, key=lambda m: (m.view.revision if m.view else 0, not m.leads, m.name))
 
 
 def find_member(gateway: Gateway, endpoints: Sequence[str]) -> Member:
-    """Ask all members and choose the one to take a snapshot of."""
+    """Query all members and choose the one to take a snapshot of."""
     cluster = etcd_client.look(gateway, endpoints)
     if not cluster.members:
-        raise QuorumError("E2301", cluster.error, "Look at etcd's log on the hosts of its members.")
+        raise QuorumError("E2301", cluster.error, etcd_client.CHECK_LOGS)
     return choose_member(cluster)
 
 
-def parse_status(text: str) -> Status:
-    """Read the JSON of ``etcdutl snapshot status -w json``."""
-    values = json.loads(text)
-    return Status(int(values["revision"]), int(values["totalKey"]), int(values["totalSize"]), values.get("version", ""))
+def parse_hash(response: HashResponse) -> Hash:
+    """Parse either form of a hash. Missing numbers are 0."""
+    revision = response.get("hash_revision") or response.get("hashRevision", 0)
+    compacted = response.get("compact_revision") or response.get("compactRevision", 0)
+    return Hash(int(response.get("hash", 0)), int(revision), int(compacted))
 
 
-def parse_hash(values: Mapping[str, Any]) -> Hash:
-    """Read the answer of /v3/maintenance/hashkv, or the JSON of ``etcdutl hashkv``. Missing numbers are 0."""
-
-    def number(*names: str) -> int:
-        return int(next((values[name] for name in names if name in values), 0))
-
-    return Hash(
-        number("hash"),
-        number("hash_revision", "hashRevision"),
-        number("compact_revision", "compactRevision"),
-    )
-
-
-def refuse_damaged(path: str) -> str:
-    """Raise QuorumError unless the digest at the end of the snapshot is right. Return the digest of the whole file."""
+def verify_digest(path: str) -> str:
+    """Raise QuorumError unless the digest at the end of the snapshot matches. Return the digest of the whole file."""
     size = os.path.getsize(path)
     if size % 512 != DIGEST_BYTES:
         raise QuorumError("E2341", f"the snapshot {path} is truncated, or not a snapshot ({size} bytes)")
-    digest, rest = hashlib.sha256(), size - DIGEST_BYTES
+    digest, remaining = hashlib.sha256(), size - DIGEST_BYTES
     with open(path, "rb") as file:
-        while piece := file.read(min(MIB, rest)):
-            digest.update(piece)
-            rest -= len(piece)
-        expected, claimed = digest.digest(), file.read()
-    if claimed != expected:
-        raise QuorumError("E2342", f"the snapshot {path} is damaged: its content does not match its digest")
-    digest.update(claimed)
+        while chunk := file.read(min(MIB, remaining)):
+            digest.update(chunk)
+            remaining -= len(chunk)
+        expected, stored = digest.digest(), file.read()
+    if stored != expected:
+        raise QuorumError("E2342", f"the snapshot {path} is corrupt: its content does not match its digest")
+    digest.update(stored)
     return digest.hexdigest()
 
 
-def refuse_other_line(storage_version: str, taken_from: str, program_version: str) -> None:
+def require_compatible_version(storage_version: str, taken_from: str, program_version: str) -> None:
     """Raise QuorumError unless etcd ``program_version`` has the same minor as the snapshot, or the next one.
 
     The minor of a snapshot is that of the member it was ``taken_from``. The storage version in it may be older: in its
@@ -155,15 +169,15 @@ def refuse_other_line(storage_version: str, taken_from: str, program_version: st
 
 
 class EtcdUtl:
-    """The program etcdutl."""
+    """Runs etcdutl."""
 
     def __init__(self, runner: Runner, path: str) -> None:
         self._runner = runner
         self._path = path
 
     def run(self, *arguments: str) -> str:
-        """Run it and return what it prints. Raises QuorumError with its last line."""
-        result = self._runner.run([self._path, *arguments], env=FRUGAL, timeout=TIMEOUT)
+        """Run etcdutl and return its output. Raises QuorumError with its error message."""
+        result = self._runner.run([self._path, *arguments], env=LOW_MEMORY_ENV, timeout=TIMEOUT)
         if not result.ok:
             # Standard error contains the log, and the error at the end.
             lines = [line for line in result.stderr.splitlines() if line.startswith(("Error:", "panic:"))]
@@ -173,7 +187,9 @@ class EtcdUtl:
 
     def status(self, path: str) -> Status:
         """Check the structure of the database and count its keys."""
-        return parse_status(self.run("snapshot", "status", path, "--write-out", "json"))
+        output = json.loads(self.run("snapshot", "status", path, "--write-out", "json"))
+        revision, keys, size = (int(output[name]) for name in ("revision", "totalKey", "totalSize"))
+        return Status(revision, keys, size, output.get("version", ""))
 
     def hash(self, path: str) -> Hash | None:
         """Hash a restored database, which changes the file. None if this etcdutl cannot do it."""
@@ -190,15 +206,15 @@ class EtcdUtl:
         return os.path.join(directory, "member", "snap", "db")
 
 
-def prove(utl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | None]:
+def trial_restore(utl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | None]:
     """Verify a snapshot: restore it to a scratch directory and compare. Raises QuorumError for any difference.
 
     ``live`` is the hash of the running member at the revision of the snapshot, or None. The hashes can be compared only
     if nothing was compacted in between.
     """
     status = utl.status(path)
-    remove_leftovers(os.path.dirname(path), PROOF)
-    scratch = tempfile.mkdtemp(prefix=PROOF, dir=os.path.dirname(path))
+    remove_leftovers(os.path.dirname(path), TEST_RESTORE_PREFIX)
+    scratch = tempfile.mkdtemp(prefix=TEST_RESTORE_PREFIX, dir=os.path.dirname(path))
     try:
         database = utl.restore(path, os.path.join(scratch, "data"))
         restored, hashed = utl.status(database), utl.hash(database)
@@ -207,9 +223,11 @@ def prove(utl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | No
     pairs = [("revision", status.revision, restored.revision), ("number of keys", status.keys, restored.keys)]
     if live and hashed and live.compacted == hashed.compacted:
         pairs.append(("hash", live.value, hashed.value))
-    for what, before, after in pairs:
+    for subject, before, after in pairs:
         if before != after:
-            raise QuorumError("E2345", f"the restored copy differs from the snapshot: {what} {before}, then {after}")
+            raise QuorumError(
+                "E2345", f"the restored copy differs from the snapshot: {subject} {after} instead of {before}"
+            )
     return status, hashed
 
 
@@ -226,12 +244,19 @@ def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
         raise
 
 
-def save(pieces: Iterator[bytes], path: str) -> None:
-    """Write the pieces to a file that only root may read, and wait until they are on the disk."""
+def save(chunks: Iterator[bytes], path: str) -> None:
+    """Write the chunks to a file with mode 0600, and fsync it."""
     with open(path, "wb", opener=private) as file:
-        file.writelines(pieces)
+        file.writelines(chunks)
         file.flush()
         os.fsync(file.fileno())
+
+
+def prepare_directory(directory: str, prefix: str, legacy_prefix: str) -> None:
+    """Create the directory for snapshots or backups, and remove the scratch directories of killed runs from it."""
+    os.makedirs(directory, mode=0o700, exist_ok=True)
+    remove_leftovers(directory, prefix)
+    remove_legacy_leftovers(directory, legacy_prefix)
 
 
 def remove_leftovers(directory: str, prefix: str) -> None:
@@ -241,31 +266,31 @@ def remove_leftovers(directory: str, prefix: str) -> None:
             shutil.rmtree(os.path.join(directory, name))
 
 
-def remove_earlier_leftovers(directory: str, prefix: str) -> None:
+def remove_legacy_leftovers(directory: str, prefix: str) -> None:
     """Remove scratch directories that killed runs of the first release left: copies of etcd with all Secrets.
 
-    Others may use such names too. So the name must end as tempfile ends it, not with a date. There must be a snapshot
-    inside, and no files except our own.
+    Other tools may use similar names. So the name must have tempfile's random suffix rather than a date, and the
+    directory must contain a snapshot and only files that the first release wrote.
     """
     for name in os.listdir(directory):
         path = os.path.join(directory, name)
         if re.fullmatch(re.escape(prefix) + r"(?!\d{8})[a-z0-9_]{8}", name) and os.path.isdir(path):
-            inside = [] if os.path.islink(path) else os.listdir(path)
-            if {"snapshot.db", "snapshot.db.part"} & set(inside) and all(map(_EARLIER.fullmatch, inside)):
+            entries = [] if os.path.islink(path) else os.listdir(path)
+            if {"snapshot.db", "snapshot.db.part"} & set(entries) and all(map(_LEGACY_FILES.fullmatch, entries)):
                 shutil.rmtree(path)
 
 
-def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdUtl) -> dict[str, Any]:
-    """Take a snapshot to ``path`` in a scratch directory, prove it, and return its description."""
+def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdUtl) -> SnapshotInfo:
+    """Save a snapshot to ``path`` in a scratch directory, verify it, and return its metadata."""
     if member.view is None:
-        raise QuorumError("E2340", f"{member.label} does not answer")
+        raise QuorumError("E2340", f"the etcd member {member.label} is unreachable")
     size = member.view.db_size
-    refuse_full_disk(f"a backup of {size // MIB} MiB", os.path.dirname(path), room_needed(size))
+    require_free_space(f"a backup of {size // MIB} MiB", os.path.dirname(path), space_needed(size))
     url = member.client_urls[0]
     save(gateway.snapshot(url), path)
-    digest = refuse_damaged(path)
+    digest = verify_digest(path)
     live = live_hash(gateway, url, utl.status(path).revision)
-    status, restored = prove(utl, path, live)
+    status, restored = trial_restore(utl, path, live)
     hashed = restored or live or Hash(0, 0, 0)
     return {
         "sha256": digest,
@@ -281,8 +306,8 @@ def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdU
     }
 
 
-def refuse_full_disk(
-    what: str, directory: str, needed: int, fix: str = "Make room, or choose another directory."
+def require_free_space(
+    subject: str, directory: str, needed: int, fix: str = "Free up disk space, or choose another directory."
 ) -> None:
     """Raise QuorumError if the disk has fewer free bytes. The directory need not exist yet."""
     directory = os.path.abspath(directory)
@@ -290,13 +315,13 @@ def refuse_full_disk(
         directory = os.path.dirname(directory)
     free = shutil.disk_usage(directory).free
     if free < needed:
-        why = f"{what} needs {needed // MIB} MiB, {directory} has {free // MIB} MiB free"
+        why = f"{subject} needs {needed // MIB} MiB, {directory} has {free // MIB} MiB free"
         raise QuorumError("E2346", why, fix)
 
 
 @dataclass(frozen=True)
 class Expected:
-    """What a manifest says about its snapshot. Empty or 0 if it does not say."""
+    """The values that a manifest records for its snapshot. Empty or 0 if they are missing."""
 
     sha256: str = ""
     revision: int = 0
@@ -304,42 +329,42 @@ class Expected:
     etcd_version: str = ""
 
 
-def expected_of(described: Mapping[str, Any]) -> Expected:
-    """Read the part of a manifest about its snapshot."""
+def expected_of(info: SnapshotInfo) -> Expected:
+    """Read the snapshot's metadata. A user may pass only some of its keys."""
     return Expected(
-        str(described.get("sha256") or ""),
-        int(described.get("revision") or 0),
-        int(described.get("keys") or 0),
-        str(described.get("etcd_version") or ""),
+        str(info.get("sha256") or ""),
+        int(info.get("revision") or 0),
+        int(info.get("keys") or 0),
+        str(info.get("etcd_version") or ""),
     )
 
 
 def verify(utl: EtcdUtl, path: str, expected: Expected, program_version: str) -> Status:
-    """Raise QuorumError if the snapshot is damaged or not the expected one, or if etcdutl cannot restore it."""
+    """Raise QuorumError if the snapshot is corrupt or not the expected one, or if etcdutl cannot restore it."""
     if not os.path.isfile(path):
-        raise QuorumError("E2347", f"there is no snapshot {path}")
-    digest = refuse_damaged(path)
+        raise QuorumError("E2347", f"the snapshot {path} does not exist")
+    digest = verify_digest(path)
     if expected.sha256 and digest != expected.sha256:
-        raise QuorumError("E2348", f"the snapshot {path} does not fit its manifest: it has another digest")
+        raise QuorumError("E2348", f"the snapshot {path} does not match its manifest: the digest differs")
     status = utl.status(path)
-    refuse_other_line(status.version, expected.etcd_version, program_version)
-    for what, wanted, found in (
+    require_compatible_version(status.version, expected.etcd_version, program_version)
+    for subject, recorded, found in (
         ("revision", expected.revision, status.revision),
         ("number of keys", expected.keys, status.keys),
     ):
-        if wanted and wanted != found:
-            why = f"the snapshot {path} does not fit its manifest: {what} {found} instead of {wanted}"
+        if recorded and recorded != found:
+            why = f"the snapshot {path} does not match its manifest: {subject} {found} instead of {recorded}"
             raise QuorumError("E2348", why)
     return status
 
 
 def bump(revision: int, now: float) -> int:
-    """By how much to increase the revisions of a snapshot that is restored ``now`` (seconds since 1970).
+    """By how much to increase the revisions of a snapshot that is restored ``now`` (epoch seconds).
 
-    A cluster may be rolled back twice, the second time to an older snapshot. The second restore must still begin at a
+    A cluster may be rolled back twice, the second time to an older snapshot. The second restore must still start at a
     higher revision than the first. So the new revision depends on the time, not on the snapshot.
     """
-    return max(BUMP_REVISION, int(now) * WRITES_A_SECOND - revision)
+    return max(BUMP_REVISION, int(now) * MAX_WRITES_PER_SECOND - revision)
 
 
 def restore_options(name: str, cluster: str, peer_url: str, token: str, bump_revision: int) -> list[str]:

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Back the cluster up on this control plane and fetch the backup
+    short_description: Back up the cluster on this control plane and fetch the backup
     options:
       backup_cluster:
         type: str
@@ -18,21 +18,21 @@ argument_specs:
         description: Passphrase for the private keys in the backup. It needs twelve characters or more.
       backup_fetch_directory:
         type: str
-        description: Directory on the controller to which the backup is copied. Empty copies none.
+        description: Directory on the controller to which the backup is copied. If empty, it is not copied.
       backup_more_secrets:
         type: dict
         default: {}
-        description: Sealed files of hosts of external etcd, by the host's name.
+        description: Encrypted archives from the external etcd hosts, by host name.
       backup_schedule:
         type: str
-        description: When each host of etcd saves a snapshot by itself, as C(OnCalendar) of systemd.timer(5). Empty means never.
+        description: Schedule for snapshots on each etcd host, in the C(OnCalendar) syntax of systemd.timer(5). Empty disables them.
       backup_snapshot_keep:
         type: int
-        description: Number of these snapshots that each host keeps.
+        description: Number of scheduled snapshots that each host keeps.
       backup_external_etcd:
         type: bool
         default: false
-        description: Whether etcd runs on hosts of its own.
+        description: Whether the cluster uses external etcd.
       backup_etcd_version:
         type: str
         description: Version of etcdutl, which verifies the snapshot.
@@ -41,4 +41,4 @@ argument_specs:
         description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
       backup_etcd_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX). The collection knows those of some releases.
+        description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.

@@ -1,6 +1,6 @@
 ---
-# Ansible reads files of root into memory several times over. A copy that the connection's user may read is streamed.
-# So `ansible_become` is off, which counts more than `become` and may be on in the inventory.
+# With become, fetch holds several copies of the file in memory. Without it, the file is streamed, so fetch a copy that
+# the remote user can read. Set `ansible_become`, because an inventory may set it and it overrides the keyword `become`.
 
 - name: Fetch | Create the directory for backups on the controller
   ansible.builtin.file:
@@ -8,44 +8,44 @@
     state: directory
     mode: "0700"
   delegate_to: localhost
-  vars: &as_its_user
+  vars: &unprivileged
     ansible_become: false
-  when: backup_fetch_directory is not ansible.builtin.exists  # an existing one may be readable for others on purpose
+  when: backup_fetch_directory is not ansible.builtin.exists  # an existing one may have a wider mode on purpose
 
-- name: Fetch | Create a file that the connection's user may read
+- name: Fetch | Create a temporary file that the remote user can read
   ansible.builtin.tempfile:
     path: /var/tmp  # /tmp may be in memory
     prefix: quorum-backup.
-  vars: *as_its_user
+  vars: *unprivileged
   register: __backup_copy
-  changed_when: false  # it does not stay
+  changed_when: false  # a temporary file
 
 - name: Fetch | Copy the backup to the controller
   block:
-    - name: Fetch | Fill it
+    - name: Fetch | Copy the backup to the temporary file
       ansible.builtin.copy:
         remote_src: true
         src: "{{ __backup_done.path }}"
         dest: "{{ __backup_copy.path }}"
         owner: "{{ __backup_copy.uid }}"
         mode: "0600"
-      changed_when: false  # it does not stay
+      changed_when: false  # a temporary file
     - name: Fetch | Fetch the backup
       ansible.builtin.fetch:
         src: "{{ __backup_copy.path }}"
         dest: "{{ backup_fetch_directory }}/{{ __backup_done.path | basename }}"
         flat: true
-      vars: *as_its_user
+      vars: *unprivileged
   always:
-    - name: Fetch | Remove the copy
+    - name: Fetch | Remove the temporary file
       ansible.builtin.file:
         path: "{{ __backup_copy.path }}"
         state: absent
-      changed_when: false  # it was made by this run
+      changed_when: false  # a temporary file
 
-- name: Fetch | Make it readable only for its owner
+- name: Fetch | Make the fetched backup readable only by its owner
   ansible.builtin.file:
     path: "{{ backup_fetch_directory }}/{{ __backup_done.path | basename }}"
     mode: "0600"
   delegate_to: localhost
-  vars: *as_its_user
+  vars: *unprivileged

@@ -8,7 +8,7 @@
     proxy: "{{ quorum_proxy }}"
   when: backup_schedule | length > 0
 
-- name: Schedule | Install the timer that saves etcd, or remove it
+- name: Schedule | Install or remove the etcd snapshot timer
   quorum.kubernetes.etcd_snapshot_timer:
     state: "{{ 'present' if backup_schedule | length > 0 else 'absent' }}"
     schedule: "{{ backup_schedule }}"

@@ -1,11 +1,11 @@
 ---
-- name: Seal | Seal the CA of external etcd
+- name: Seal | Encrypt the external etcd CA for the backup
   quorum.kubernetes.sealed_files:
     paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
     passphrase: "{{ backup_passphrase }}"
   register: __backup_sealed
 
-- name: Seal | Make sure that a host had the CA's key
+- name: Seal | Check that a host has the CA key
   ansible.builtin.assert:
     that: __backup_etcd_ca ~ '.key' in __backup_sealed_paths
     fail_msg: >-
@@ -15,8 +15,8 @@
     quiet: true
   run_once: true
 
-# Dead hosts may be left out with --limit.
-- name: Seal | Note the hosts that took part
+# Unreachable hosts may be excluded with --limit.
+- name: Seal | Record the hosts that contributed to the backup
   ansible.builtin.group_by:
     key: quorum_sealed
   changed_when: false  # a group exists in this run only

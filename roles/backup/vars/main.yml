@@ -1,8 +1,8 @@
 ---
-# In systemd units a single % begins a specifier.
+# In systemd units a single % starts a specifier.
 __backup_unit_directory: "{{ backup_directory | replace('%', '%%') }}"
 
-# Only one host of external etcd has the key.
+# Only one external etcd host has the CA key.
 __backup_etcd_ca: /etc/etcd/pki/ca
 __backup_sealed_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_sealed', 'paths']) | flatten }}"
 

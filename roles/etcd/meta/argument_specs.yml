@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: Run a member of etcd on this host, or make a client certificate for it
+    short_description: Run an external etcd member on this host, or issue an etcd client certificate for it
     options:
       etcd_is_member:
         type: bool
         default: true
-        description: Whether a member of etcd runs on this host. Otherwise the host only gets the API server's client certificate.
+        description: Whether an etcd member runs on this host. Otherwise the host only gets the API server's client certificate.
       etcd_start:
         type: bool
         default: true
-        description: Whether the member is started. A restore first puts data in place.
+        description: Whether the member is started. A restore sets this to false, because it restores the data first.
       etcd_leave_cluster:
         type: bool
         default: true
-        description: Whether the other members live on when C(reset) removes this one. Then it must have left etcd before.
+        description: Whether the other members keep running when C(reset) removes this one. If so, remove it from the member list first.
       etcd_name:
         type: str
         description: Name of the member.
@@ -27,48 +27,48 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Inventory names of the members' hosts. The first one makes the CA.
+        description: Inventory names of the members' hosts. The first one creates the CA.
       etcd_in_use:
         type: bool
         default: false
-        description: Whether a Kubernetes cluster already has its data here. Then etcd never starts an empty cluster.
+        description: Whether a Kubernetes cluster already uses this etcd. If so, an empty cluster is never bootstrapped.
       etcd_token:
         type: str
         description: etcd's C(initial-cluster-token).
       etcd_version:
         type: str
-        description: Version of etcd, three numbers.
+        description: The etcd version, as C(MAJOR.MINOR.PATCH).
       etcd_archive_url:
         type: str
         description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
       etcd_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX). The collection knows those of some releases.
+        description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
       etcd_data_directory:
         type: str
         description: Data directory of the member.
       etcd_quota_mib:
         type: int
-        description: Largest size of etcd's data in MiB. Beyond it etcd takes no more writes.
+        description: The storage quota in MiB. Above it, etcd raises a NOSPACE alarm and rejects writes.
       etcd_compaction_retention:
         type: str
-        description: How long etcd keeps old revisions at least.
+        description: Minimum time for which etcd keeps old revisions (C(auto-compaction-retention)).
       etcd_config:
         type: dict
-        description: Further settings of etcd, by the names of its flags without dashes in front.
+        description: Additional etcd flags, named without the leading dashes.
       etcd_certificate_days:
         type: int
         default: 365
-        description: Days for which certificates are valid.
+        description: Validity of new certificates in days.
       etcd_renew_days:
         type: int
         default: 90
-        description: Certificates that are valid for fewer days are renewed.
+        description: Renew certificates that expire within this many days.
       etcd_only_nodes:
         type: list
         elements: str
         default: []
-        description: The role stops if etcd already has Kubernetes nodes other than these. Empty allows any.
+        description: The role fails if etcd already stores Kubernetes nodes other than these. Empty allows any.
       etcd_timeout:
         type: int
         default: 180

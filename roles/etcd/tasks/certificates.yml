@@ -1,5 +1,5 @@
 ---
-- name: Certificates | Make keys and certificate requests
+- name: Certificates | Generate keys and certificate signing requests
   quorum.kubernetes.etcd_certificates:
     state: requested
     directory: "{{ __etcd_pki }}"
@@ -7,7 +7,7 @@
     renew_days: "{{ etcd_renew_days }}"
   register: __etcd_report
 
-# Only one host has the CA's key. Keys never leave their host.
+# Only one host has the CA key. Keys never leave their host.
 - name: Certificates | Sign the requests of all hosts
   quorum.kubernetes.etcd_certificates:
     state: signed

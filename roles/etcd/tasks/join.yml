@@ -1,5 +1,5 @@
 ---
-- name: Join | Join the cluster as a learner, then promote it
+- name: Join | Add the member as a learner, then promote it
   quorum.kubernetes.etcd_service:
     state: joined
     name: "{{ etcd_name }}"

@@ -2,7 +2,7 @@
 - name: Install etcd and openssl
   ansible.builtin.include_tasks: install.yml
 
-- name: Make the certificates
+- name: Issue the certificates
   ansible.builtin.include_tasks: certificates.yml
 
 - name: Configure the host

@@ -15,7 +15,7 @@
     timeout: "{{ etcd_timeout }}"
   register: __etcd_start
 
-- name: Start | Group the hosts by what must be done one by one
+- name: Start | Group the members that must join or restart
   ansible.builtin.group_by:
     key: quorum_etcd_{{ __etcd_start.needs | default('', true) | ternary(__etcd_start.needs, 'settled') }}
   changed_when: false

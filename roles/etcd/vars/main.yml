@@ -6,11 +6,11 @@ __etcd_packages:
 __etcd_pki: /etc/etcd/pki
 __etcd_own: "{{ etcd_members | selectattr('name', 'equalto', etcd_name) | first }}"
 
-# Whether no host has data. A host that was not checked may have some.
+# A host that was not checked counts as having data.
 __etcd_have_data: "{{ etcd_hosts | map('extract', hostvars, ['__etcd_release', 'has_data']) | map('default', true) }}"
 __etcd_nobody_has_data: "{{ __etcd_have_data | select | length == 0 }}"
 
-# Also for clients: a member calls its peers with its peer certificate, and its JSON gateway calls the member itself.
+# Both need client usage: a member connects to its peers, and its gRPC gateway connects to the member itself.
 __etcd_member_certificates:
   - name: server
     common_name: "{{ etcd_name }}"

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Open a backup on this host and verify all of it before anything is touched
+    short_description: Unpack a backup on this host and verify it before anything is changed
     options:
       restore_backup:
         type: str
@@ -9,7 +9,7 @@ argument_specs:
       restore_snapshot:
         type: str
         description: >-
-          Snapshot on the controller that is restored instead of the one in the backup. Hosts of etcd and upgrade.yml save such
+          Snapshot on the controller that is restored instead of the one in the backup. The snapshot timer and upgrade.yml take such
           snapshots.
       restore_keep_etcd:
         type: bool
@@ -17,10 +17,10 @@ argument_specs:
       restore_can_keep_etcd:
         type: bool
         default: false
-        description: Whether etcd runs on hosts of its own and all control planes are lost.
+        description: Whether the cluster uses external etcd and all control planes are lost.
       restore_confirm:
         type: str
-        description: Name of the cluster once more, as a confirmation.
+        description: The cluster name, to confirm the restore.
       restore_cluster:
         type: str
         description: Name of the cluster.
@@ -30,21 +30,21 @@ argument_specs:
         description: Passphrase of the backup.
       restore_directory:
         type: str
-        description: Directory on the host in which the backup is opened.
+        description: Directory on the host in which the backup is unpacked.
       restore_ca_cert_hash:
         type: str
         default: ""
-        description: Hash of the living cluster's CA. A backup with another CA is refused. Empty means that no cluster lives.
+        description: Hash of the running cluster's CA. A backup with another CA is refused. Empty if no cluster is running.
       restore_silent_hosts:
         type: list
         elements: str
         default: []
-        description: Control planes and hosts of etcd that did not answer or were left out. If there are any, the restore is refused.
+        description: Control planes and etcd hosts that are unreachable or excluded by C(--limit). If there are any, the restore is refused.
       restore_secrets:
         type: list
         elements: str
         default: []
-        description: Files and directories that are restored from the sealed part of the backup.
+        description: Files and directories that are restored from the encrypted part of the backup.
       restore_members:
         type: list
         elements: dict
@@ -69,8 +69,8 @@ argument_specs:
         description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
       restore_etcd_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX). The collection knows those of some releases.
+        description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
       restore_timeout:
         type: int
         default: 600
-        description: Seconds to wait until the restored cluster answers.
+        description: Seconds to wait until the restored cluster is ready.

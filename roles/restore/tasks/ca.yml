@@ -1,11 +1,11 @@
 ---
-- name: CA | Check whether the host has the CA's key
+- name: CA | Check whether the host has the CA key
   ansible.builtin.stat:
     path: /etc/etcd/pki/ca.key
   register: __restore_ca_key
 
-# Only on one host, which signs the certificates of all others, as in role etcd.
-- name: CA | Restore the CA of external etcd if no host has it
+# Only on one host, which signs the certificates of all others, as in the etcd role.
+- name: CA | Restore the external etcd CA if no host has it
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"
     cluster: "{{ restore_cluster }}"

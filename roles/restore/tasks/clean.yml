@@ -1,5 +1,5 @@
 ---
-- name: Clean | Remove the opened backup
+- name: Clean | Remove the unpacked backup
   ansible.builtin.file:
     path: "{{ __restore_folder }}"
     state: absent

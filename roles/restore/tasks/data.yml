@@ -14,5 +14,5 @@
         replace: true
         bump_revision: "{{ __restore_bump }}"
   always:
-    - name: Data | Remove the opened backup
+    - name: Data | Remove the unpacked backup
       ansible.builtin.include_tasks: clean.yml

@@ -1,11 +1,11 @@
 ---
-# The first release opened backups in a directory that others may use too. Killed runs left a copy of etcd there.
-- name: Earlier | Check for a backup that the first release opened
+# The first release unpacked backups in a directory that other tools may use too. Killed runs left etcd data there.
+- name: Earlier | Check for a backup that the first release unpacked
   ansible.builtin.stat:
     path: "{{ __restore_earlier_folder }}/opened/secrets.sealed"
   register: __restore_earlier
 
-- name: Earlier | Check for other files beside it
+- name: Earlier | Check for unrelated files in that directory
   ansible.builtin.find:
     paths: "{{ __restore_earlier_folder }}"
     excludes: [opened, .open-*, "*.tar"]
@@ -14,7 +14,7 @@
   register: __restore_others
   when: __restore_earlier.stat.exists
 
-- name: Earlier | Remove it
+- name: Earlier | Remove the leftover directory
   ansible.builtin.file:
     path: "{{ __restore_earlier_folder }}"
     state: absent

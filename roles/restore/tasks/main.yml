@@ -1,43 +1,43 @@
 ---
 # This changes nothing in the cluster. All hosts are checked before the first one changes.
-- name: Ask for the cluster's name
+- name: Require the cluster name as confirmation
   ansible.builtin.assert:
     that: restore_confirm == restore_cluster
     fail_msg: >-
       E2362 this rolls the cluster {{ restore_cluster }} back to a backup. Everything written since then is lost.
-      Fix: if you want that, run again with -e kube_confirm_restore={{ restore_cluster }}
+      Fix: to confirm, run again with -e kube_confirm_restore={{ restore_cluster }}
     quiet: true
   run_once: true
 
-- name: Make sure that the backup is there
+- name: Check that the backup exists
   ansible.builtin.assert:
     that: restore_backup | length > 0 and __restore_missing | length == 0
     fail_msg: >-
-      E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller' if restore_backup else 'no backup was named' }}.
-      Fix: name the backup with -e kube_restore_backup=FILE
+      E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller' if restore_backup else 'no backup was specified' }}.
+      Fix: specify the backup with -e kube_restore_backup=FILE
     quiet: true
   run_once: true
 
-- name: Make sure that all hosts are reachable
+- name: Check that all hosts are reachable
   ansible.builtin.assert:
     that: restore_silent_hosts | length == 0
     fail_msg: >-
-      E2364 {{ restore_silent_hosts | join(', ') }} did not answer, or was left out by --limit, and would keep the old data.
+      E2364 {{ restore_silent_hosts | join(', ') }} is unreachable or excluded by --limit, and would keep the old data.
       Fix: make it reachable, or remove it from the inventory if it is lost
     quiet: true
   run_once: true
 
-- name: Make sure that etcd keeps its data only if all control planes are lost
+- name: Check that etcd keeps its data only if all control planes are lost
   ansible.builtin.assert:
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-
       E2365 -e kube_restore_keep_etcd keeps the data of external etcd. It is only for the loss of all control planes.
-      Fix: leave it out to restore the data from a backup or snapshot
+      Fix: omit it to restore the data from a backup or snapshot
     quiet: true
   run_once: true
   when: restore_keep_etcd | bool
 
-# Check mode cannot copy the backup to the host, so it ends here.
-- name: Open and verify the backup
+# Check mode cannot copy the backup to the host, so it stops here.
+- name: Unpack and verify the backup
   ansible.builtin.include_tasks: open.yml
   when: not ansible_check_mode

@@ -13,17 +13,17 @@
     state: directory
     mode: "0700"
 
-- name: Open | Verify the backup, and remove it if it is refused
+- name: Open | Verify the backup, and remove it if it is rejected
   block:
     - name: Open | Copy the backup to the host
       ansible.builtin.copy:
-        # Relative to the current directory. Ansible would search beside the playbook.
+        # Relative to the current directory. Ansible would search next to the playbook.
         src: "{{ item | expanduser | realpath }}"
         dest: "{{ __restore_folder }}/{{ item | basename }}"
         mode: "0600"
       loop: "{{ [restore_backup, restore_snapshot] | select }}"
 
-    - name: Open | Open and verify it
+    - name: Open | Unpack and verify the backup
       quorum.kubernetes.cluster_restore:
         backup: "{{ __restore_file }}"
         snapshot: "{{ __restore_snapshot_file }}"
@@ -35,9 +35,9 @@
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
       register: __restore_opened_backup
   rescue:
-    - name: Open | Remove it
+    - name: Open | Remove the rejected backup
       ansible.builtin.include_tasks: clean.yml
 
-    - name: Open | Report why it was refused
+    - name: Open | Report why the backup was rejected
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -3,7 +3,7 @@
   quorum.kubernetes.static_pods:
     state: started
 
-- name: Start | Wait until the API servers and etcd answer again
+- name: Start | Wait until the API servers and etcd are ready
   quorum.kubernetes.kube_health:
     api_ready: true
     etcd: true

@@ -13,6 +13,7 @@ from ansible_collections.quorum.kubernetes.plugins.modules import (
     etcd_snapshot_timer,
     load_balancer_server,
 )
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule
 
 
 class Module:
@@ -47,11 +48,11 @@ def test_an_error_fails_it_with_one_line_and_the_code() -> None:
     ("run", "params", "missing"),
     [
         (load_balancer_server.run_all, {"state": "drained", "name": ""}, "name"),
-        (etcd_member.run, {"state": "learner", "name": "a", "peer_urls": []}, "peer_urls"),
-        (etcd_member.run, {"state": "absent", "name": "", "id": "", "peer_urls": []}, "name"),
+        (etcd_member.run, FakeModule({"state": "learner", "name": "a", "peer_urls": []}), "peer_urls"),
+        (etcd_member.run, FakeModule({"state": "absent", "name": "", "id": "", "peer_urls": []}), "name"),
         (
             etcd_snapshot_timer.run,
-            {"state": "present", "schedule": "daily", "service": "", "timer": ""},
+            FakeModule({"state": "present", "schedule": "daily", "service": "", "timer": ""}),
             "service, timer",
         ),
     ],

@@ -19,9 +19,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client impo
     Credentials,
     HttpGateway,
     api_server_connection,
-    decode_piece,
+    decode_chunk,
     describe,
-    refusal,
+    error_message,
     split_endpoint,
 )
 
@@ -56,17 +56,17 @@ def test_what_is_no_tls_endpoint_is_refused(endpoint: str) -> None:
     ],
 )
 def test_a_refusal_is_told_in_etcds_own_words(body: bytes, said: str) -> None:
-    assert refusal(body) == said
+    assert error_message(body) == said
 
 
 def test_a_piece_of_a_snapshot_is_decoded() -> None:
     line = json.dumps({"result": {"remaining_bytes": "0", "blob": base64.b64encode(b"\0data").decode()}}).encode()
-    assert decode_piece(line, "https://h:2379") == b"\0data"
+    assert decode_chunk(line, "https://h:2379") == b"\0data"
 
 
 def test_a_stream_that_breaks_off_is_an_error() -> None:
     with pytest.raises(QuorumError, match=r"E2302 .*aborted the snapshot: closing down"):
-        decode_piece(b'{"error":{"message":"closing down"}}', "https://h:2379")
+        decode_chunk(b'{"error":{"message":"closing down"}}', "https://h:2379")
 
 
 def test_a_missing_client_certificate_is_named(tmp_path: Path) -> None:

@@ -9,11 +9,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import (
     MAX_LAG,
     ClusterView,
-    best_successor,
+    best_transferee,
     decimal_id,
     disagreements,
+    has_caught_up,
     hex_id,
-    in_step,
     missing_members,
     parse_alarms,
 )
@@ -136,11 +136,11 @@ def test_members_that_are_missing_are_named(etcd: FakeEtcd) -> None:
 def test_leadership_goes_to_the_healthy_voter_that_has_applied_most(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True, applied=9000))
     etcd.member("cp3").applied = 5001
-    successor = best_successor(seen(etcd), "1")
+    successor = best_transferee(seen(etcd), "1")
     assert successor is not None
     assert successor.name == "cp3"
     etcd.member("cp3").alarm = etcd.member("cp2").alarm = "NOSPACE"
-    assert best_successor(seen(etcd), "1") is None
+    assert best_transferee(seen(etcd), "1") is None
 
 
 @pytest.mark.parametrize(("applied", "expected"), [(5000, True), (5000 - MAX_LAG, True), (4999 - MAX_LAG, False)])
@@ -151,4 +151,4 @@ def test_a_learner_is_in_step_when_it_has_applied_what_the_leader_has(
     view = seen(etcd)
     learner = view.find("cp4")
     assert learner is not None
-    assert in_step(view, learner) is expected
+    assert has_caught_up(view, learner) is expected

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import release
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
 @pytest.mark.parametrize(
@@ -22,7 +24,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import rele
     ],
 )
 def test_the_version_is_read_from_what_the_programs_print(output: str, version: str) -> None:
-    assert release.reported_version(output) == version
+    assert release.installed_version(FakeRunner().on("version", Result(0, output)), "etcdutl") == version
 
 
 def test_the_digest_is_the_given_one_or_a_known_one() -> None:

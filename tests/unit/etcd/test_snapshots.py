@@ -37,12 +37,14 @@ def test_a_healthy_follower_is_asked_rather_than_the_leader() -> None:
 
 
 def test_etcds_answers_are_read() -> None:
-    assert snapshots.parse_status(STATUS) == Status(22, 6, 20480, "3.7.0")
+    assert EtcdUtl(FakeRunner().on("snapshot status", Result(0, STATUS)), "etcdutl").status("db") == Status(
+        22, 6, 20480, "3.7.0"
+    )
     assert snapshots.parse_hash(json.loads(HASH)) == snapshots.parse_hash(LIVE) == Hash(3768002405, 22, -1)
 
 
 def test_room_is_for_the_snapshot_and_its_proof() -> None:
-    assert snapshots.room_needed(100 * snapshots.MIB) == 328 * snapshots.MIB
+    assert snapshots.space_needed(100 * snapshots.MIB) == 328 * snapshots.MIB
 
 
 @pytest.mark.parametrize("directory", ["not/there", "{}/not/there"])
@@ -51,17 +53,17 @@ def test_the_disk_of_a_directory_that_is_not_there_is_that_of_the_next_above(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     with pytest.raises(QuorumError, match=rf"E2346 a lot needs .* MiB, {tmp_path} has \d+ MiB free"):
-        snapshots.refuse_full_disk("a lot", directory.format(tmp_path), 1 << 70)
-    snapshots.refuse_full_disk("nothing", directory.format(tmp_path), 0)
+        snapshots.require_free_space("a lot", directory.format(tmp_path), 1 << 70)
+    snapshots.require_free_space("nothing", directory.format(tmp_path), 0)
 
 
 def test_the_digest_at_the_end_is_compared(tmp_path: Path) -> None:
     path, content = tmp_path / "snapshot.db", b"database" * 64 * 5000
     path.write_bytes(content + hashlib.sha256(content).digest())
-    assert snapshots.refuse_damaged(str(path)) == hashlib.sha256(path.read_bytes()).hexdigest()
+    assert snapshots.verify_digest(str(path)) == hashlib.sha256(path.read_bytes()).hexdigest()
     path.write_bytes(b"D" + path.read_bytes()[1:])
     with pytest.raises(QuorumError, match="E2342"):
-        snapshots.refuse_damaged(str(path))
+        snapshots.verify_digest(str(path))
 
 
 @pytest.mark.parametrize(
@@ -82,10 +84,10 @@ def test_the_digest_at_the_end_is_compared(tmp_path: Path) -> None:
 )
 def test_the_line_of_etcd_must_fit(storage: str, taken_from: str, program: str, refused: bool) -> None:
     if not refused:
-        snapshots.refuse_other_line(storage, taken_from, program)
+        snapshots.require_compatible_version(storage, taken_from, program)
         return
     with pytest.raises(QuorumError, match="E2343"):
-        snapshots.refuse_other_line(storage, taken_from, program)
+        snapshots.require_compatible_version(storage, taken_from, program)
 
 
 def restored(hashed: str = HASH, status: str = STATUS) -> EtcdUtl:
@@ -97,7 +99,7 @@ def restored(hashed: str = HASH, status: str = STATUS) -> EtcdUtl:
 
 def test_a_snapshot_is_proved_by_what_is_restored_from_it(tmp_path: Path) -> None:
     path = str(tmp_path / "snapshot.db")
-    assert snapshots.prove(restored(), path, snapshots.parse_hash(LIVE))[0].keys == 6
+    assert snapshots.trial_restore(restored(), path, snapshots.parse_hash(LIVE))[0].keys == 6
     assert list(tmp_path.iterdir()) == []
 
 
@@ -108,13 +110,13 @@ def test_data_that_this_etcdutl_cannot_hash_is_proved_by_revision_and_keys(tmp_p
         runner = FakeRunner().on("snapshot status", Result(0, STATUS), Result(0, status))
         utl = EtcdUtl(runner.on("snapshot restore", Result(0)).on("hashkv", panic), "etcdutl")
         with pytest.raises(QuorumError, match=wrong) if wrong else nullcontext():
-            assert snapshots.prove(utl, path, live)[1] is None
+            assert snapshots.trial_restore(utl, path, live)[1] is None
 
 
 def test_the_copy_of_a_proof_that_was_killed_goes(tmp_path: Path) -> None:
-    left = tmp_path / f"{snapshots.PROOF}killed" / "data" / "member"
+    left = tmp_path / f"{snapshots.TEST_RESTORE_PREFIX}killed" / "data" / "member"
     left.mkdir(parents=True)
-    snapshots.prove(restored(), str(tmp_path / "snapshot.db"), None)
+    snapshots.trial_restore(restored(), str(tmp_path / "snapshot.db"), None)
     assert list(tmp_path.iterdir()) == []
 
 
@@ -128,13 +130,13 @@ def test_the_copy_of_a_proof_that_was_killed_goes(tmp_path: Path) -> None:
 )
 def test_any_difference_fails_the_proof(tmp_path: Path, utl: EtcdUtl, what: str) -> None:
     with pytest.raises(QuorumError, match=f"E2345 .*{what}"):
-        snapshots.prove(utl, str(tmp_path / "snapshot.db"), snapshots.parse_hash(LIVE))
+        snapshots.trial_restore(utl, str(tmp_path / "snapshot.db"), snapshots.parse_hash(LIVE))
     assert list(tmp_path.iterdir()) == []
 
 
 def test_hashes_are_not_compared_across_a_compaction(tmp_path: Path) -> None:
     live = Hash(1, 22, 15)
-    assert snapshots.prove(restored(), str(tmp_path / "snapshot.db"), live)[0].revision == 22
+    assert snapshots.trial_restore(restored(), str(tmp_path / "snapshot.db"), live)[0].revision == 22
 
 
 def test_etcdutls_own_words_are_told() -> None:

@@ -69,8 +69,8 @@ def test_etcd_is_asked_for_its_measurements(monkeypatch: pytest.MonkeyPatch) -> 
 
 
 def test_the_part_of_writes_that_took_too_long() -> None:
-    assert round(upkeep.part_of_slow(METRICS), 3) == 0.1
-    assert upkeep.part_of_slow("") == 0.0
+    assert round(upkeep.slow_fsync_ratio(METRICS), 3) == 0.1
+    assert upkeep.slow_fsync_ratio("") == 0.0
 
 
 def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS) -> Path:

@@ -101,3 +101,11 @@ def kubectl_of(runner: FakeRunner) -> Kubectl:
     """kubectl that does not ask again."""
     clock = FakeClock()
     return Kubectl(runner, retry_seconds=0, clock=clock, sleep=clock.sleep)
+
+
+@dataclass
+class FakeModule:
+    """The part of AnsibleModule that a module's functions read."""
+
+    params: Mapping[str, object]
+    check_mode: bool = False

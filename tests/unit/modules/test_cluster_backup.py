@@ -8,6 +8,7 @@ import json
 import os
 import shutil
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -18,7 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import clie
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_backup, cluster_restore
 from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_encryption import FLAG, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SNAPSHOT, SavedEtcd
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PASSPHRASE, make_keys_quickly
 
 
@@ -75,7 +76,7 @@ def restore(made: dict[str, Any], runner: FakeRunner, tmp_path: Path, **given: A
         "data_directory": "",
         "etcdutl": "etcdutl",
     }
-    return cluster_restore.run({**params, **given}, runner, False)
+    return cluster_restore.run(FakeModule({**params, **given}), runner)
 
 
 KEYS = "kind: EncryptionConfiguration\nresources: []\n"
@@ -97,7 +98,7 @@ def test_a_backup_without_the_encryption_key_fails(params: dict[str, Any], tmp_p
     runner = encrypting(params, tmp_path / "srv" / "keys.yml")
     (tmp_path / "srv" / "keys.yml").unlink()
     with pytest.raises(QuorumError, match="E2366"):
-        cluster_backup.run(params, runner, check_mode)
+        cluster_backup.run(FakeModule(params, check_mode), runner)
     assert not os.path.exists(params["directory"])
 
 
@@ -109,9 +110,12 @@ def test_the_encryption_key_is_restored_wherever_it_was(
     key = tmp_path / directory / "keys.yml"
     runner = encrypting(params, key)
     if is_old:
-        make = backups.make_manifest
-        monkeypatch.setattr(backups, "make_manifest", lambda *given, encryption_config, **more: make(*given, **more))
-    made = cluster_backup.run(params, runner, False)
+
+        def dumps_without_the_key(manifest: dict[str, Any], **options: Any) -> str:
+            return json.dumps({key: value for key, value in manifest.items() if key != "encryption_config"}, **options)
+
+        monkeypatch.setattr(cluster_backup, "json", SimpleNamespace(loads=json.loads, dumps=dumps_without_the_key))
+    made = cluster_backup.run(FakeModule(params), runner)
     shutil.rmtree(key.parent)
     opened = restore(made, runner, tmp_path)
     assert (opened["encryption_config"], opened["written"], key.exists()) == ([str(key)], [], False)
@@ -125,7 +129,7 @@ def test_the_encryption_key_is_restored_wherever_it_was(
 def test_a_rotated_key_is_never_lost(params: dict[str, Any], tmp_path: Path, mode: str) -> None:
     key = tmp_path / "pki" / "keys.yml"
     runner = encrypting(params, key)
-    made = cluster_backup.run(params, runner, False)
+    made = cluster_backup.run(FakeModule(params), runner)
     key.write_text("rotated")
     for _run in range(2):
         restore(made, runner, tmp_path, encryption_config=mode, paths=[str(tmp_path)])
@@ -136,14 +140,14 @@ def test_a_rotated_key_is_never_lost(params: dict[str, Any], tmp_path: Path, mod
 
 def test_an_old_backup_that_lacks_the_key_opens_with_a_warning(params: dict[str, Any], tmp_path: Path) -> None:
     stored = "apiServer:\n  extraArgs:\n  - name: encryption-provider-config\n"
-    assert "warnings" not in restore(cluster_backup.run(params, programs(), False), programs(), tmp_path)
-    made = cluster_backup.run(params, programs(configuration=stored), False)
+    assert "warnings" not in restore(cluster_backup.run(FakeModule(params), programs()), programs(), tmp_path)
+    made = cluster_backup.run(FakeModule(params), programs(configuration=stored))
     assert len(restore(made, programs(), tmp_path)["warnings"]) == 1
 
 
 def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -> None:
     runner = programs()
-    made = cluster_backup.run(params, runner, False)
+    made = cluster_backup.run(FakeModule(params), runner)
     assert made["manifest"]["versions"] == {"kubernetes": "v1.37.1", "etcd": "3.7.0"}
     assert (made["manifest"]["snapshot"]["keys"], made["manifest"]["snapshot"]["hash"]) == (3, 5)
     assert os.stat(made["path"]).st_mode & 0o777 == 0o600
@@ -158,7 +162,7 @@ def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -
 
 def test_a_snapshot_that_cannot_be_proved_leaves_nothing(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match=r"E2345 .*hash 5, then 6"):
-        cluster_backup.run(params, programs(restored_hash=6), False)
+        cluster_backup.run(FakeModule(params), programs(restored_hash=6))
     assert os.listdir(params["directory"]) == []
 
 
@@ -166,7 +170,7 @@ def test_older_backups_go_when_a_new_one_is_complete(params: dict[str, Any]) -> 
     os.makedirs(params["directory"])
     for day in (1, 2, 3):
         Path(params["directory"], f"kubernetes-2020010{day}T000000Z.tar").write_text("")
-    made = cluster_backup.run(params, programs(), False)
+    made = cluster_backup.run(FakeModule(params), programs())
     assert made["removed"] == ["kubernetes-20200101T000000Z.tar", "kubernetes-20200102T000000Z.tar"]
     assert sorted(os.listdir(params["directory"])) == [
         "kubernetes-20200103T000000Z.tar",
@@ -178,7 +182,7 @@ def test_what_killed_runs_left_goes(params: dict[str, Any]) -> None:
     left = Path(params["directory"], f"{cluster_backup.SCRATCH}killed")
     left.mkdir(parents=True)
     (left / backups.SNAPSHOT).write_bytes(SNAPSHOT)
-    made = cluster_backup.run(params, programs(), False)
+    made = cluster_backup.run(FakeModule(params), programs())
     assert os.listdir(params["directory"]) == [os.path.basename(made["path"])]
 
 
@@ -202,7 +206,7 @@ def test_what_killed_runs_of_the_first_release_left_goes_and_nothing_of_others(p
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text("")
     (folder / ".backup-linkedto").symlink_to(folder / ".snapshot-abcdefgh")
-    cluster_backup.run(params, programs(), False)
+    cluster_backup.run(FakeModule(params), programs())
     assert {name: (folder / name).exists() for name in left} == left
 
 
@@ -217,21 +221,21 @@ def test_a_run_that_is_killed_leaves_only_what_the_next_one_removes(
     written: list[str] = []
     monkeypatch.setattr(backups, "bundle", killed)
     with pytest.raises(KeyboardInterrupt):
-        cluster_backup.run(params, programs(), False)
+        cluster_backup.run(FakeModule(params), programs())
     assert [name for name in written if not name.startswith(cluster_backup.SCRATCH)] == []
 
 
 def test_check_mode_writes_nothing_but_refuses_what_a_run_would_refuse(params: dict[str, Any], etcd: SavedEtcd) -> None:
-    assert cluster_backup.run(params, programs(), True)["changed"]
+    assert cluster_backup.run(FakeModule(params, True), programs())["changed"]
     assert not os.path.exists(params["directory"])
     for member in etcd.members:
         member.alarm = "NOSPACE"
     with pytest.raises(
         QuorumError, match=r"E2340 no member .*: cp1 has the alarm NOSPACE; cp2 .* Fix: Check these members"
     ):
-        cluster_backup.run(params, programs(), True)
+        cluster_backup.run(FakeModule(params, True), programs())
 
 
 def test_a_missing_passphrase_is_noticed_first(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match="E2350"):
-        cluster_backup.run({**params, "passphrase": ""}, programs(), True)
+        cluster_backup.run(FakeModule({**params, "passphrase": ""}, True), programs())

@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, snapshots
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import sealed, x509
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_restore
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import KEY, PASSPHRASE, make_keys_quickly
 
 
@@ -48,8 +48,13 @@ class Backup:
         described = {"sha256": digest, "revision": 7, "keys": 3, "etcd_version": "3.7.0", **snapshot}
         self.write(backups.CONFIGURATION, "kind: ClusterConfiguration\n")
         files = {backups.CONFIGURATION: backups.text_digest("kind: ClusterConfiguration\n")}
-        manifest = backups.make_manifest(
-            backups.FORMAT, cluster, "20261129T013000Z", described, versions={"kubernetes": "v1.37.1"}, files=files
+        manifest = backups.Manifest(
+            format=backups.FORMAT,
+            cluster=cluster,
+            created="20261129T013000Z",
+            snapshot=described,
+            versions={"kubernetes": "v1.37.1"},
+            files=files,
         )
         self.write(backups.MANIFEST, json.dumps(manifest))
         pki = folder / "pki"
@@ -58,7 +63,7 @@ class Backup:
         (pki / "ca.key").chmod(0o600)
         self.pki = str(pki)
         more = {"etcd1": sealed.pack([], {"certificate": ""}), "etcd2": sealed.pack([self.pki])}
-        texts = {backups.MORE + host: sealed.seal(runner, files, PASSPHRASE) for host, files in more.items()}
+        texts = {backups.OTHER_HOSTS + host: sealed.seal(runner, files, PASSPHRASE) for host, files in more.items()}
         texts[backups.MANIFEST] = json.dumps(manifest)
         texts.update(dict.fromkeys((backups.CA_CERTIFICATE, *backups.ETCD_CA_CERTIFICATES[1:]), ca))
         content = sealed.pack([self.pki], {name: text for name, text in texts.items() if text})
@@ -87,7 +92,7 @@ class Backup:
             "etcdutl": "etcdutl",
             **given,
         }
-        return cluster_restore.run(params, self.runner, check_mode)
+        return cluster_restore.run(FakeModule(params, check_mode), self.runner)
 
 
 def certificate(path: Path) -> str:
@@ -274,8 +279,12 @@ class Later:
         self.content = database + hashlib.sha256(database).digest()
         digest = hashlib.sha256(self.content).hexdigest()
         self.described = {"sha256": digest, "revision": 7, "keys": 3, "etcd_version": "3.7.0", **described}
-        manifest = backups.make_manifest(
-            backups.SNAPSHOT_FORMAT, "kubernetes", "20261130T010000Z", self.described, etcd_ca=etcd_ca
+        manifest = backups.Manifest(
+            format=backups.SNAPSHOT_FORMAT,
+            cluster="kubernetes",
+            created="20261130T010000Z",
+            snapshot=self.described,
+            etcd_ca=etcd_ca,
         )
         self.write({backups.MANIFEST: json.dumps(manifest).encode(), backups.SNAPSHOT: self.content})
 
@@ -330,8 +339,12 @@ def test_a_bad_later_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca:
     elif case == "damaged":
         later.write({backups.SNAPSHOT: b"z" + later.content[1:]})
     elif case == "cluster":
-        manifest = backups.make_manifest(
-            backups.SNAPSHOT_FORMAT, "staging", "20261130T010000Z", later.described, etcd_ca=x509.ca_cert_hash(ca)
+        manifest = backups.Manifest(
+            format=backups.SNAPSHOT_FORMAT,
+            cluster="staging",
+            created="20261130T010000Z",
+            snapshot=later.described,
+            etcd_ca=x509.ca_cert_hash(ca),
         )
         later.write({backups.MANIFEST: json.dumps(manifest).encode()})
     elif case == "backup":

@@ -15,9 +15,9 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import certificates as etcd_certificates
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.certificates import Pki, Wanted
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.certificates import CertificateSpec, Pki
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_certificates import run
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
 HOSTS = ("etcd1", "etcd2", "cp1")
 ME = pwd.getpwuid(os.getuid()).pw_name
@@ -46,14 +46,14 @@ class Site:
             "certificates": self.wanted(host),
             **given,
         }
-        return run(params, self.pki[host], check_mode)
+        return run(FakeModule(params, check_mode), self.pki[host])
 
     def plan(self, **given: Any) -> dict[str, Any]:
         return etcd_certificates.signing_plan({host: self.ask(host, **given) for host in HOSTS}, ["etcd1", "etcd2"])
 
     def sign(self, plan: dict[str, Any], check_mode: bool = False, days: int = 365) -> dict[str, Any]:
         params = {"state": "signed", "plan": plan, "common_name": "etcd-ca", "days": days}
-        return run(params, self.pki[plan["host"]], check_mode)
+        return run(FakeModule(params, check_mode), self.pki[plan["host"]])
 
     def install(self, signed: dict[str, Any]) -> None:
         for host, certificates in signed["certificates"].items():
@@ -166,7 +166,7 @@ def test_a_certificate_is_renewed_before_it_ends(site: Site) -> None:
 
 def test_damage_is_noticed(site: Site, tmp_path: Path) -> None:
     site.settle()
-    server = Wanted("server", "etcd1", ("etcd1",), ("server", "client"))
+    server = CertificateSpec("server", "etcd1", ("etcd1",), ("server", "client"))
     key = tmp_path / "etcd1/server.key"
     key.write_text((tmp_path / "etcd1/client.key").read_text())
     assert site.pki["etcd1"].flaw(server, 90) == "it does not belong to the key"

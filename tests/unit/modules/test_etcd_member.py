@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_member import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule
 
 URL = "https://10.0.0.4:2380"
 
@@ -17,7 +18,7 @@ URL = "https://10.0.0.4:2380"
 def apply(etcd: FakeEtcd, dry_run: bool, state: str, name: str) -> dict[str, Any]:
     peer_urls = [URL] if name == "cp4" else []
     params = {"state": state, "name": name, "id": "", "peer_urls": peer_urls}
-    return run(params, Membership(etcd, etcd.endpoints, 0, dry_run))
+    return run(FakeModule(params), Membership(etcd, etcd.endpoints, 0, dry_run))
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import download
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import disk_facts
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_release
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
 from tools.collection_link import ROOT
 
@@ -66,7 +66,7 @@ def versioned() -> FakeRunner:
 
 
 def apply(params: dict[str, Any], check_mode: bool = False) -> dict[str, Any]:
-    return etcd_release.run(params, etcd_release.Host(SubprocessRunner(), check_mode))
+    return etcd_release.run(FakeModule(params, check_mode), SubprocessRunner())
 
 
 def test_check_then_run_then_check_then_run(params: dict[str, Any]) -> None:
@@ -138,12 +138,12 @@ def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(etcd_release, "USER", me.pw_name)
         patch.setattr(data_directory, "is_others", lambda _path: False)  # as temporary directories are
-        first = etcd_release.run(wanted, etcd_release.Host(runner, False))
+        first = etcd_release.run(FakeModule(wanted, False), runner)
         assert (data.stat().st_mode & 0o777, data.stat().st_uid) == (0o700, me.pw_uid)
         (data / "member/wal").mkdir(parents=True)
-        assert not etcd_release.run(wanted, etcd_release.Host(runner, False))["has_data"], "an empty folder is no data"
+        assert not etcd_release.run(FakeModule(wanted, False), runner)["has_data"], "an empty folder is no data"
         (data / "member/wal/0.wal").touch()
-        second = etcd_release.run(wanted, etcd_release.Host(runner, False))
+        second = etcd_release.run(FakeModule(wanted, False), runner)
     assert (first["changed"], first["has_data"]) == (True, False)
     assert (second["changed"], second["has_data"]) == (False, True)
 
@@ -213,6 +213,6 @@ def test_a_user_that_is_missing_is_made(params: dict[str, Any], tmp_path: Path) 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(etcd_release, "USER", "nobody-has-this-name")
         patch.setattr(data_directory, "is_others", lambda _path: False)
-        result = etcd_release.run({**params, "data_directory": str(tmp_path / "data")}, etcd_release.Host(runner, True))
+        result = etcd_release.run(FakeModule({**params, "data_directory": str(tmp_path / "data")}, True), runner)
     assert result["changes"][0] == "make the user nobody-has-this-name"
     assert not (tmp_path / "data").exists()

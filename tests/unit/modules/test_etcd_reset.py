@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.options import LOCAL_ENDPOINT
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_reset
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
 
 class EtcdHere(FakeEtcd):
@@ -45,7 +45,7 @@ def apply(
     params: dict[str, Any], runner: FakeRunner, check_mode: bool = False, etcd: FakeEtcd | None = None
 ) -> list[str]:
     gateway = etcd or EtcdHere("etcd1", "etcd2", "etcd3")
-    removed: list[str] = etcd_reset.run(params, runner, check_mode, gateway)["removed"]
+    removed: list[str] = etcd_reset.run(FakeModule(params, check_mode), runner, gateway)["removed"]
     return removed
 
 

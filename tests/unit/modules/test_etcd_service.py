@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import endpoints_of_others, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeModule, FakeRunner
 
 NAMES = ("etcd1", "etcd2", "etcd3")
 
@@ -93,9 +93,9 @@ class Host:
             "control_planes": None,
             **given,
         }
-        others = endpoints_of_others(params)
+        others = endpoints_of_others(params["members"], params["name"])
         membership = Membership(self.etcd, others, 5, dry_run, clock=clock, sleep=clock.sleep)
-        return run(params, membership, self.runner)
+        return run(FakeModule(params), membership, self.runner)
 
     def systemctl(self) -> list[str]:
         return [line.split()[2] for line in self.runner.lines() if "--no-block" in line]

@@ -20,6 +20,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import opti
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import x509
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SavedEtcd
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_cluster_backup import programs
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_cluster_restore import certificate
 
@@ -50,7 +51,7 @@ def etcd(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> SavedEtcd:
 
 
 def save(params: dict[str, Any], check_mode: bool = False, restored_hash: int = 5) -> dict[str, Any]:
-    return etcd_snapshot.run(params, programs(restored_hash), check_mode)
+    return etcd_snapshot.run(FakeModule(params, check_mode), programs(restored_hash))
 
 
 def test_check_mode_takes_none_but_refuses_what_a_run_would_refuse(params: dict[str, Any], etcd: SavedEtcd) -> None:

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshot_program import Paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
 
 TIMER = "quorum-etcd-snapshot.timer"
@@ -31,7 +31,7 @@ class Host:
     def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **given: str) -> list[str]:
         params = {"state": state, "schedule": "daily", "directory": str(self.folder / "saved")}
         params.update({"service": "[Service]\n", "timer": "[Timer]\nOnCalendar=daily\n"}, **given)
-        result = etcd_snapshot_timer.run(params, runner, check_mode, self.paths)
+        result = etcd_snapshot_timer.run(FakeModule(params, check_mode), runner, self.paths)
         assert result["changed"] == bool(result["changes"])
         changes: list[str] = result["changes"]
         return changes
