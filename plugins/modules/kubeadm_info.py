@@ -12,11 +12,11 @@ short_description: Gather all facts of a host and of its cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Gathers in one call what a run has to know about a host - system, network, packages, ports, and the files of
-    kubeadm. On control planes it also asks the host's own API server and etcd about the cluster.
-  - The state of a host is C(none), C(partial) or C(complete). It comes from the files of kubeadm and from the cluster,
+  - Gathers the facts of a host in one call - system, network, packages, ports and kubeadm's files. On a control plane
+    it also queries the local API server and etcd.
+  - The state of a host is C(none), C(partial) or C(complete). It is derived from kubeadm's files and the cluster,
     not from a marker file.
-  - Changes nothing. Facts that cannot be gathered are empty, and C(failed) has the reason of each.
+  - Changes nothing. Facts that cannot be gathered are empty, and C(failed) has the reason for each.
 options:
   node_name:
     description: The name of the host's Node object. It is used if the host's own files do not have it.
@@ -24,7 +24,7 @@ options:
     default: ''
   node_ip:
     description: >-
-      The address of the node. It has no effect, because the host's own files have the address of the API server.
+      The node's IP address. It has no effect, because the API server's address is read from the host's files.
     type: str
     default: ''
   resolve:
@@ -33,7 +33,7 @@ options:
     elements: str
     default: []
   resolver_file:
-    description: File with the name servers of pods, if it is not the host's own.
+    description: The resolv.conf file that the kubelet uses for pods, if it is not the host's default.
     type: str
     default: ''
   ports:
@@ -54,14 +54,14 @@ options:
     default: 0
   api_timeout:
     description:
-      - Seconds to wait for the API server of a complete control plane whose kubelet runs. After a reboot of the host it
-        needs some time.
+      - Seconds to wait for the API server of a complete control plane whose kubelet runs. It takes a while to start
+        after a reboot.
     type: int
     default: 45
   running_timeout:
     description:
-      - Seconds to wait for a C(kubeadm) command that an interrupted run has left running on this host. Until it ends,
-        the state of the host is not known.
+      - Seconds to wait for a C(kubeadm) command that an interrupted run has left running on this host. Until it exits,
+        the state of the host is unknown.
     type: int
     default: 900
 attributes:
@@ -71,7 +71,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Look at the host
+- name: Gather the facts of the host
   quorum.kubernetes.kubeadm_info:
     node_name: cp1
     resolve: [api.example.com]
@@ -108,7 +108,7 @@ host:
       description: Release of the kernel.
       type: str
     cpus:
-      description: Number of processors that the host may use.
+      description: Number of available CPUs.
       type: int
     memory_mib:
       description: Memory in MiB.
@@ -137,10 +137,10 @@ host:
       type: list
       elements: str
     resolver_file:
-      description: File from which kubeadm lets the kubelet take the name servers of pods.
+      description: The resolv.conf file that kubeadm would configure for the kubelet on this host.
       type: str
     resolver_files:
-      description: The name servers in each such file on the host.
+      description: The name servers in each resolv.conf file on the host.
       type: dict
     resolved:
       description: The addresses of each name in O(resolve).
@@ -150,8 +150,8 @@ host:
       type: dict
     packet_filter:
       description: >-
-        On a host that is no node yet, the chains of its packet filter for packets to this host and to pods. Each has
-        C(hook), C(policy), and C(rules) as nft writes them.
+        The input and forward chains of the firewall, if the host is not a node yet. Each has C(hook), C(policy), and
+        C(rules) in nft syntax.
       type: dict
     disk:
       description: >-
@@ -163,32 +163,32 @@ host:
       type: list
       elements: str
     packages:
-      description: C(version), C(status) (C(ii) is good) and C(hold) of the packages that belong to a cluster.
+      description: C(version), C(status) (C(ii) if installed) and C(hold) of the packages that a cluster uses.
       type: dict
     versions:
       description: The versions that C(kubeadm), C(kubelet) and C(containerd) print.
       type: dict
     images:
-      description: Tags and digests of the images in containerd; null if it does not answer.
+      description: Tags and digests of the images in containerd; null if it does not respond.
       type: list
       elements: str
     running:
-      description: Long commands of this collection that still run after O(running_timeout).
+      description: Long-running commands of this collection that are still active after O(running_timeout).
       type: list
       elements: str
     waited:
       description: >-
-        Whether the module has waited for a running C(kubeadm). Then these facts are newer than those of other hosts.
+        Whether the module waited for a running C(kubeadm). If so, these facts are newer than those of other hosts.
       type: bool
     kubeadm:
       description: >-
         C(state) (C(none), C(partial), C(complete)), C(role) (C(control_plane), C(worker) or null), C(reasons) why it is
-        not complete, C(leftovers) that only have to be removed after a finished join, C(data_loss), what is wrong with
-        etcd's data on a control plane that was complete, C(ca_sha256), C(node_name), C(server), C(cri_socket) of the
-        kubelet's container runtime, C(manifests) and C(unknown_manifests).
+        not complete, C(leftovers) that only have to be removed after a finished join, C(data_loss) (why the etcd
+        data of a formerly complete control plane is unusable), C(ca_sha256), C(node_name), C(server),
+        C(cri_socket) of the kubelet's container runtime, C(manifests) and C(unknown_manifests).
       type: dict
     kubelet_extra_args:
-      description: The words of C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
+      description: The arguments in C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
       type: list
       elements: str
     snapshot_timer:
@@ -198,23 +198,23 @@ host:
       description: Whether M(quorum.kubernetes.host_tools) has installed something.
       type: bool
     kubelet_certificates:
-      description: Whether this host approves the certificates with which kubelets serve.
+      description: Whether this host approves kubelet serving certificates.
       type: bool
     load_balancer:
       description: >-
-        Where role load_balancer lets haproxy and keepalived serve the API on this host. C(binds) has addresses with
-        port, C(addresses) the virtual ones. C(drained) names the API servers that are taken out of service.
+        The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's
+        virtual IPs, and C(drained) the API servers that are drained.
       type: dict
     theirs:
       description: >-
-        What others set up. C(managed) says whether this collection has prepared the host, C(distribution) names a
-        Kubernetes without kubeadm, C(networks) the files in C(/etc/cni/net.d), C(haproxy) and C(keepalived) what
-        they serve.
+        Existing configuration. C(managed) says whether this collection has prepared the host, C(distribution) names a
+        Kubernetes distribution that does not use kubeadm, C(networks) lists the files in C(/etc/cni/net.d), and
+        C(haproxy) and C(keepalived) describe their configuration.
       type: dict
     configuration:
       description: >-
         The settings that the host runs with, null if kubeadm has not run. C(components) has the arguments and mounts of
-        each static pod, C(sans) the names in the API server's certificate, C(kubelet) the kubelet's configuration,
+        each static pod, C(sans) the SANs of the API server's certificate, C(kubelet) the kubelet's configuration,
         C(kubelet_flags) the flags in C(kubeadm-flags.env), and C(servers) the API servers that kubeconfigs name.
       type: dict
     failed:
@@ -224,37 +224,45 @@ host:
       description: >-
         Null except on control planes. C(api_ready) of the host's own API server, C(nodes), C(cluster_configuration),
         C(kubelet_configuration), C(proxy_configuration), the C(servers) that stored kubeconfigs name, C(addons) of this
-        collection, C(flannel) with
-        its C(namespace), C(arguments), C(selector) and C(backend), C(network) with the version of Cilium and a
-        NetworkPolicy without effect, C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
-        cluster, the public ids of this collection's C(tokens), and C(admin), which identifies the administrator's
+        collection, C(flannel) with its C(namespace), C(arguments), C(selector) and C(backend), C(network) with the
+        Cilium version and an unenforced NetworkPolicy,
+        C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
+        cluster, the public IDs of this collection's C(tokens), and C(admin), which identifies the administrator's
         kubeconfig for M(quorum.kubernetes.admin_kubeconfig). If C(api_ready) is false, C(nodes) is empty, and the
         configurations and C(tokens) are null. C(failed) has the reason for each query that failed or timed out,
-        C(missing) the objects of C(kubeadm init) that do not exist, and C(running_configuration) what the host's
-        manifests tell of the ClusterConfiguration.
+        C(missing) the objects of C(kubeadm init) that do not exist, and C(running_configuration) the part of the
+        ClusterConfiguration that can be derived from the host's manifests.
       type: dict
 """
 
 import contextlib
+from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.kubeadm import host_facts
+from ..module_utils.facts import gather
 
 
-def look(params: Json, runner: Runner, disk: Disk) -> Json:
+class Params(gather.Options):
+    """The options of this module."""
+
+    asked: float
+    running_timeout: int
+
+
+def run(params: Params, runner: Runner, disk: Disk) -> Result:
     """Wait for a running command, then gather the facts."""
     waited = False
-    # If it does not end in time, `running` names it.
+    # If it does not exit in time, `running` reports it.
     with contextlib.suppress(QuorumError):
         waited = LongCommand(runner).wait_for_running(params["running_timeout"])
-    host = {**host_facts.host(runner, disk, params), "asked": params["asked"], "waited": waited}
-    return {"changed": False, "host": host}
+    facts = replace(gather.host(runner, disk, params), asked=params["asked"], waited=waited)
+    return {"changed": False, "host": facts.to_json()}
 
 
 def main() -> None:
@@ -273,7 +281,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: look(module.params, SubprocessRunner(), Disk()))
+    finish(module, lambda: run(module.params, SubprocessRunner(), Disk()))
 
 
 if __name__ == "__main__":

@@ -82,8 +82,9 @@ from ..module_utils.core.long_command import LongCommand, failure
 from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import lost_data
+from ..module_utils.facts import gather
 from ..module_utils.host import network
-from ..module_utils.kubeadm import disk_facts, documents, host_facts, host_state
+from ..module_utils.kubeadm import disk_facts, documents, host_state
 from ..module_utils.kubeadm import init as kubeadm_init
 
 TITLE = "kubeadm init"
@@ -96,7 +97,7 @@ def initialise(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_
         raise QuorumError("E2151", "documents must hold an InitConfiguration and a ClusterConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = host_facts.state_now(runner, disk, on_disk, init["nodeRegistration"]["name"])
+    current = gather.state_now(runner, disk, on_disk, init["nodeRegistration"]["name"])
     ports = network.listening(runner, disk, kubeadm_init.local_ports(init["localAPIEndpoint"]["bindPort"]))
     local_etcd = "external" not in (cluster.get("etcd") or {})
     plan = kubeadm_init.plan(on_disk.seen, current, ports, local_etcd, params["clean"])

@@ -131,7 +131,8 @@ from ..module_utils.core.module import Json, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import data_directory, lost_data
-from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_facts, host_state, kubelet, turns
+from ..module_utils.facts import gather
+from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, kubelet, turns
 from ..module_utils.kubeadm.discovery import explained
 
 TITLE = "kubeadm join"
@@ -150,7 +151,7 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
         raise QuorumError("E2151", "documents must hold a JoinConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = host_facts.state_now(runner, disk, on_disk, document["nodeRegistration"]["name"])
+    current = gather.state_now(runner, disk, on_disk, document["nodeRegistration"]["name"])
     if params["forgotten"] and current.state == host_state.COMPLETE:
         current = replace(current, state=host_state.PARTIAL, reasons=("etcd has no member of this host",))
     result: Json = {

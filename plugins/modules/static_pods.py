@@ -61,8 +61,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils.facts.gather import kubelet_runs
 from ..module_utils.kubeadm import static_pods
-from ..module_utils.kubeadm.host_facts import kubelet_runs
 
 
 def act_on_kubelet(runner: Runner, verb: str) -> None:

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the rules about hosts and the living cluster need: the inventory, and what was found."""
+"""The input of the checks that need facts: the inventory and the facts of each host."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
 
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE
 from ..plan import cluster
-from ..plan.facts import Facts
+from ..plan.model import Plan
 
 BUILD = "build"
 UPGRADE = "upgrade"
@@ -22,14 +22,14 @@ RESTORE = "restore"
 
 @dataclass(frozen=True)
 class Context:
-    """The inventory, the facts of the hosts that answered, the purpose of the playbook, and the controller's clock.
+    """The inventory, the facts of the reachable hosts, the purpose of the playbook, and the controller's clock.
 
-    `unasked` are hosts that the playbook has no question to, such as workers in a backup. `lost` are hosts of the run
-    whose facts could not be gathered, with the reason. `delegates` are left out by --limit, and only gave their facts.
+    `unasked` are hosts that the playbook does not need, such as workers in a backup. `lost` are hosts whose
+    facts could not be gathered, with the reason. `delegates` are excluded by --limit and only provide their facts.
     """
 
     inventory: Inventory
-    facts: Mapping[str, Facts]
+    facts: Mapping[str, HostFacts]
     purpose: str = BUILD
     now: float = 0.0
     unasked: frozenset[str] = frozenset()
@@ -42,34 +42,34 @@ class Context:
         return self.purpose in (MAINTAIN, RESTORE)
 
     @cached_property
-    def plan(self) -> dict[str, Any]:
-        """What cluster.yml would do. Several rules read it, and it takes a look at every host."""
+    def plan(self) -> Plan:
+        """What cluster.yml would do. Several rules read it, and computing it is expensive."""
         return cluster.make(self.inventory, self.facts, delegates=self.delegates)
 
-    def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, Facts]]:
-        """The hosts that answered, with their facts."""
+    def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, HostFacts]]:
+        """Those of `hosts` that have facts, with their facts."""
         return ((host, self.facts[host]) for host in hosts if host in self.facts)
 
-    def joining(self) -> Iterator[tuple[str, Facts]]:
-        """Nodes that join the cluster in this run; none if the playbook only looks after it."""
+    def joining(self) -> Iterator[tuple[str, HostFacts]]:
+        """Nodes that join the cluster in this run; none if the playbook only maintains it."""
         nodes = self.inventory.nodes if self.purpose != MAINTAIN else ()
-        return ((host, own) for host, own in self.found(nodes) if own.state != COMPLETE)
+        return ((host, facts) for host, facts in self.found(nodes) if facts.state != COMPLETE)
 
     def addresses(self, host: str) -> list[str]:
         """The host's node addresses."""
         return cluster.node_addresses(self.inventory, host, self.facts.get(host))
 
     def moved(self) -> dict[str, str]:
-        """Nodes of the cluster that no longer have the address that they were built with, and this address."""
-        nodes = ((host, own) for host, own in self.found(self.inventory.nodes) if own.state == COMPLETE)
-        built = {host: own.built_with for host, own in nodes if own.built_with and own.addresses}
+        """The original IP address of each node that no longer has it."""
+        nodes = ((host, facts) for host, facts in self.found(self.inventory.nodes) if facts.state == COMPLETE)
+        built = {host: facts.built_with for host, facts in nodes if facts.built_with and facts.addresses}
         return {host: address for host, address in built.items() if self.facts[host].interface_of(address) is None}
 
     def existing(self) -> list[str]:
-        """Control planes of an existing cluster. Those whose API server answers come first."""
+        """Control planes of an existing cluster. Those with a ready API server come first."""
         return cluster.existing_control_planes(self.inventory, self.facts)
 
-    def first_control_plane(self) -> Facts | None:
+    def first_control_plane(self) -> HostFacts | None:
         """The facts of the first control plane, None if there is no cluster."""
         existing = self.existing()
         return self.facts[existing[0]] if existing else None

@@ -1,16 +1,16 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The name servers that pods get from their host. CoreDNS needs them too."""
+"""Checks of the name servers that pods, including CoreDNS, inherit from their node."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..facts.model import HostFacts
 from ..host.network import SYSTEMD_RESOLVER_FILE
 from ..inventory.model import parse_address
 from ..inventory.variables import RANGES
 from ..plan import cluster
-from ..plan.facts import Facts, mapping, text
 from .common import Rule, flags, nested
 from .context import Context
 from .findings import Finding
@@ -23,50 +23,50 @@ _FIX = (
 
 
 def in_ranges(context: Context) -> Iterator[Finding]:
-    """No name server is in the pod or service range."""
+    """No name server is in the pod or Service CIDR."""
     ranges = [(name, network) for name in RANGES for network in networks(context.inventory, name)]
-    for host, own in context.joining():
-        for server in own.resolvers:
+    for host, facts in context.joining():
+        for server in facts.resolvers or ():
             address = parse_address(server)
             for name, network in ranges:
                 if address is not None and address in network:
-                    wrong = f"lies in {name} {network}: its DNS would stop"
+                    problem = f"is inside {name} {network}, so DNS would stop working on this host"
                     fix = f"choose another {name}, or another name server"
-                    yield Finding("0306", "", f"resolver {server}", wrong, fix, host)
+                    yield Finding("0306", "", f"resolver {server}", problem, fix, host)
 
 
 def reached_by_pods(context: Context) -> Iterator[Finding]:
-    """The file that the kubelet reads is there, and has a name server that pods can reach."""
+    """The kubelet's resolv.conf exists and lists a name server that pods can reach."""
     if nested(context.inventory.mapping("kube_cluster_configuration"), "dns", "disabled") is True:
         return
-    for host, own in context.joining():
-        path = _file(context, host, own)
-        servers = own.resolver_files.get(path)
-        if not path or not own.resolver_files:
+    for host, facts in context.joining():
+        path = _file(context, host, facts)
+        if not path or not facts.resolver_files:
             continue
+        servers = facts.resolver_files.get(path)
         if servers is None:
-            yield Finding("0848", path, "", "is missing, and the kubelets of this cluster read it", _FIX, host)
+            yield Finding("0848", path, "", "does not exist, but the kubelet is configured to read it", _FIX, host)
         elif not servers:
-            yield Finding("0848", path, "", "names no name server, so CoreDNS would not start", _FIX, host)
+            yield Finding("0848", path, "", "lists no name server, so CoreDNS would not start", _FIX, host)
         for server in servers or ():
             if (address := parse_address(server)) and address.is_loopback:
-                wrong = "is a program on the host, which pods do not reach: CoreDNS would ask itself, and end"
-                yield Finding("0848", path, f"name server {server}", wrong, _FIX, host)
+                problem = "is a loopback address, so CoreDNS would forward queries to itself and crash"
+                yield Finding("0848", path, f"name server {server}", problem, _FIX, host)
 
 
-def _file(context: Context, host: str, own: Facts) -> str:
-    """The file with the name servers of pods on this host, "" if a flag of its own names one.
+def _file(context: Context, host: str, facts: HostFacts) -> str:
+    """The resolv.conf that this host's kubelet reads, "" if its --resolv-conf flag sets one.
 
-    Before 1.36.5 and 1.37.1, kubeadm stores what it chooses on the first control plane, and all kubelets read that.
+    Before 1.36.5 and 1.37.1, kubeadm stores the path that it detects on the first control plane for all kubelets.
     """
     if "resolv-conf" in dict(flags(context.inventory.records("kube_kubelet_extra_args", host))):
         return ""
-    chosen = text(context.inventory.mapping("kube_kubelet_config"), "resolvConf")
-    first = context.facts.get(cluster.first_control_plane(context.inventory, context.facts), own)
-    stored = text(mapping(first.cluster or {}, "kubelet_configuration"), "resolvConf")
+    chosen = context.inventory.mapping("kube_kubelet_config").get("resolvConf")
+    first = context.facts.get(cluster.first_control_plane(context.inventory, context.facts), facts)
+    stored = first.stored_config.kubelet.get("resolvConf")
     if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE and _is_shared(context):
-        stored = first.resolver_file
-    return chosen or stored or own.resolver_file
+        stored = SYSTEMD_RESOLVER_FILE
+    return str(chosen or stored or facts.resolver_file or "")
 
 
 def _is_shared(context: Context) -> bool:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Facts that could not be gathered, and kubeadm's objects that are missing. Neither may pass for "nothing to do"."""
+"""Checks for unknown facts and missing kubeadm objects, which must not be mistaken for "nothing to do"."""
 
 from __future__ import annotations
 
@@ -21,28 +21,28 @@ _RESTORE = "run cluster.yml with the cluster's current kube_version first, which
 def failed_queries(context: Context) -> Iterator[Finding]:
     """The API server from which the plan is made returns the cluster's nodes and stored configuration."""
     for host in context.existing()[:1]:
-        own = context.facts[host]
-        failed = repair.failed_queries(own)
-        if not context.maintains and repair.is_locked_out(own):
+        facts = context.facts[host]
+        failed = facts.cluster.failed if facts.cluster else {}
+        if not context.maintains and repair.is_locked_out(facts):
             continue  # see deleted_objects
         needed = {} if context.maintains else {name: failed[name] for name in _NEEDED if name in failed}
         if needed:
-            wrong = f"is ready, but the cluster's state is unknown: {_listed(needed)}"
-            fix = f"run '{_TRY}' on this host, correct what it reports, and run again; check.yml says more"
-            yield Finding("1080", "API server", "", wrong, fix, host)
+            problem = f"is ready, but the cluster's state is unknown: {_listed(needed)}"
+            fix = f"run '{_TRY}' on this host, correct what it reports, and run again; check.yml gives more detail"
+            yield Finding("1080", "API server", "", problem, fix, host)
         yield from _unknown(host, {name: reason for name, reason in failed.items() if name not in needed})
 
 
 def failed_probes(context: Context) -> Iterator[Finding]:
     """Every fact of a host was gathered."""
-    for host, own in context.found(context.inventory.hosts):
-        yield from _unknown(host, own.failed)
+    for host, facts in context.found(context.inventory.hosts):
+        yield from _unknown(host, facts.failed)
 
 
 def _unknown(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
     if failed:
-        wrong = f"are unknown, so checks and changes that depend on them are skipped: {_listed(failed)}"
-        yield Finding("1082", "facts", "", wrong, "correct the cause, and run again", host)
+        problem = f"are unknown, so checks and changes that depend on them are skipped: {_listed(failed)}"
+        yield Finding("1082", "facts", "", problem, "correct the cause, and run again", host)
 
 
 def _listed(failed: Mapping[str, str]) -> str:
@@ -51,23 +51,24 @@ def _listed(failed: Mapping[str, str]) -> str:
 
 
 def deleted_objects(context: Context) -> Iterator[Finding]:
-    """What kubeadm installed still exists. cluster.yml restores it, and an upgrade cannot be planned without some."""
+    """The objects that kubeadm created still exist. cluster.yml restores them, and an upgrade needs some of them."""
     existing = context.existing()
     found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
     if not found or context.maintains:
         return
-    wrong = f"lacks {', '.join(map(str, found))}"
-    if ADMIN_BINDING in found:
-        reason = repair.failed_queries(context.facts[existing[0]])["nodes"].rstrip(".")
-        wrong = f"refuses admin.conf, as it does without the {ADMIN_BINDING} ({reason})"
-    blind = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
-    if context.purpose == UPGRADE and blind:
-        yield Finding("1081", "cluster", "", wrong, _RESTORE)
+    problem = f"lacks {', '.join(map(str, found))}"
+    cluster = context.facts[existing[0]].cluster
+    if cluster and ADMIN_BINDING in found:
+        reason = cluster.failed["nodes"].rstrip(".")
+        problem = f"denies access to admin.conf, which suggests that the {ADMIN_BINDING} is missing ({reason})"
+    hides_config = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
+    if context.purpose == UPGRADE and hides_config:
+        yield Finding("1081", "cluster", "", problem, _RESTORE)
     elif context.purpose == BUILD:
-        later = "; until then --check cannot show changed settings" if blind else ""
-        yield Finding("1083", "cluster", "", wrong, f"let cluster.yml restore it{later}")
+        later = "; until then --check cannot show changed settings" if hides_config else ""
+        yield Finding("1083", "cluster", "", problem, f"run cluster.yml to restore it{later}")
     else:
-        yield Finding("1083", "cluster", "", wrong, _RESTORE)
+        yield Finding("1083", "cluster", "", problem, _RESTORE)
 
 
 RULES = (

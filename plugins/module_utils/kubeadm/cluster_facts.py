@@ -1,26 +1,24 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What this control plane's API server and etcd say about the cluster."""
+"""Query the API server and etcd of this control plane."""
 
 from __future__ import annotations
 
 import contextlib
 import http.client
-import json
 import re
 import ssl
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
-from ..api import nodes
 from ..api.kubectl import Kubectl
 from ..core import paths
 from ..core.addresses import server_url
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Runner
 from ..etcd import client as etcd_client
+from ..facts.pending import ClusterStatus, MemberStatus
 from . import host_state
 
 REQUEST_SECONDS = 5
@@ -44,14 +42,14 @@ def readyz(
         context = ssl.create_default_context(cafile=ca_path)
         with contextlib.closing(http.client.HTTPSConnection(host, int(port), timeout=timeout, context=context)) as api:
             api.request("GET", path)
-            answer = api.getresponse()
-            text = answer.read(4096).decode(errors="replace")
+            response = api.getresponse()
+            text = response.read(4096).decode(errors="replace")
     except (OSError, ValueError, http.client.HTTPException) as error:
         return str(error) or type(error).__name__
-    if answer.status == 200:
+    if response.status == 200:
         return ""
     failed = [line for line in text.splitlines() if line.startswith("[-]")]
-    return f"status {answer.status}" + (f": {failed[0][3:]}" if failed else "")
+    return f"status {response.status}" + (f": {failed[0][3:]}" if failed else "")
 
 
 def await_api(
@@ -60,7 +58,7 @@ def await_api(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> bool:
-    """Whether the API server becomes ready within `timeout` seconds; it is asked at least once."""
+    """Whether the API server becomes ready within `timeout` seconds; it is probed at least once."""
     deadline = clock() + timeout
     while probe():
         if clock() + POLL_SECONDS > deadline:
@@ -69,45 +67,18 @@ def await_api(
     return True
 
 
-def node_list(kubectl: Kubectl) -> list[Json]:
-    """The summaries of all nodes; QuorumError if the query fails."""
-    return [nodes.summary(node) for node in kubectl.list("nodes")]
-
-
-def flannel(kubectl: Kubectl) -> Json:
-    """The cluster's flannel: its `namespace`, `arguments`, `selector` and `backend`. {} if there is none."""
-    # Until release 0.19.2 its manifest put it into kube-system.
-    found = kubectl.get("daemonset", "kube-flannel-ds", "kube-flannel") or next(
-        iter(kubectl.list("daemonsets", "kube-system", "app=flannel")), None
-    )
-    if found is None:
-        return {}
-    namespace, spec = found["metadata"]["namespace"], found["spec"]
-    settings = kubectl.get("configmap", "kube-flannel-cfg", namespace) or {}
-    try:
-        backend = json.loads(settings["data"]["net-conf.json"])["Backend"]["Type"]
-    except (KeyError, TypeError, ValueError):
-        backend = ""
-    return {
-        "namespace": namespace,
-        "arguments": spec["template"]["spec"]["containers"][0].get("args") or [],
-        "selector": spec["selector"].get("matchLabels") or {},
-        "backend": backend,
-    }
-
-
 def own_node_exists(runner: Runner, name: str) -> bool | None:
-    """Whether a worker's Node object exists, asked with the kubelet's credentials; None if nobody answers."""
+    """Whether a worker's Node object exists, using the kubelet's credentials; None if the query fails."""
     kubectl = Kubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=REQUEST_SECONDS)
     try:
-        return kubectl.get("node", name) is not None
+        return kubectl.node(name) is not None
     except QuorumError:
         return None
 
 
 def stored_configuration(kubectl: Kubectl) -> str:
     """The text of the ClusterConfiguration in the ConfigMap kubeadm-config; "" if there is none."""
-    stored = kubectl.get("configmap", "kubeadm-config", "kube-system") or {}
+    stored = kubectl.config_map("kubeadm-config", "kube-system") or {}
     return str((stored.get("data") or {}).get("ClusterConfiguration") or "")
 
 
@@ -120,20 +91,18 @@ def configured_version(kubectl: Kubectl) -> str:
 def local_kubectl(
     runner: Runner, api: tuple[str, str], timeout: int = REQUEST_SECONDS, kind: type[Kubectl] = Kubectl
 ) -> Kubectl:
-    """kubectl that asks this host's own API server, not the cluster's endpoint."""
+    """A kubectl that connects to this host's API server instead of the control plane endpoint."""
     return kind(runner, server=server_url(*api), request_timeout=timeout, retry_seconds=REQUEST_SECONDS)
 
 
-def etcd(manifest: str) -> Json:
-    """What each member of etcd says. The API server's manifest names their endpoints. Never raises."""
+def etcd(manifest: str) -> ClusterStatus | None:
+    """The status of the etcd cluster that this kube-apiserver manifest names, None if it names none; never raises."""
     connection = etcd_client.api_server_connection(manifest)
-    if connection is None:
-        return {"members": []}
-    return etcd_client.describe(*connection, timeout=3.0)
+    return etcd_client.describe(*connection, timeout=3.0) if connection else None
 
 
 def uid(manifest: str) -> str:
-    """The UID of the cluster of the API server with this manifest, "" if etcd does not answer; never raises."""
+    """The cluster's UID from the etcd in this kube-apiserver manifest, "" if etcd is unreachable; never raises."""
     endpoints, credentials = etcd_client.api_server_connection(manifest) or ([], etcd_client.Credentials())
     gateway = etcd_client.HttpGateway(credentials, timeout=3.0)
     for endpoint in endpoints:
@@ -142,8 +111,8 @@ def uid(manifest: str) -> str:
     return ""
 
 
-def own_member(members: list[Json], node_name: str, address: str) -> str:
-    """What this host's member is in etcd's list: one of the MEMBER_* words of host_state."""
+def own_member(members: Sequence[MemberStatus], node_name: str, address: str) -> str:
+    """The status of this host in etcd's member list, as one of host_state.MEMBER_*."""
     if not members:
         return host_state.MEMBER_UNKNOWN
     own_url = server_url(address, "")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The configuration that is stored in the cluster, and the one that a host runs with."""
+"""Read the configuration that is stored in the cluster, and the configuration that a host runs with."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from collections.abc import Sequence
 
 from ..api import addons
 from ..api.kubectl import Kubectl
+from ..api.schema import ConfigMap
 from ..core import paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..etcd import lost_data
 from ..host import x509
-from . import disk_facts, host_state, kubeconfigs
+from . import host_state, kubeconfigs, pod_manifest
 from .drift import (
     KEPT,
     KUBEADM_MAP,
@@ -45,34 +45,34 @@ _COMMENT = re.compile(r"(?:^|\s)#.*")
 
 
 def kept(kubectl: Kubectl) -> Configuration:
-    """The configuration in the cluster's ConfigMaps; QuorumError if the API server does not answer."""
+    """The configuration in the cluster's ConfigMaps; QuorumError if the query fails."""
     maps = kubectl.get_each("configmap", [*KEPT, addons.RECORD], "kube-system")
     texts = {
         name: maps[name]["data"][key] for name, key in KEPT.items() if (maps.get(name, {}).get("data") or {}).get(key)
     }
-    read = dict(zip(texts, kubectl.yaml_to_json(list(texts.values()))))
+    parsed = dict(zip(texts, kubectl.yaml_to_json(list(texts.values()))))
     info = kubectl.get("configmap", kubeconfigs.CLUSTER_INFO, "kube-public") or {}
     servers = {
         kubeconfigs.CLUSTER_INFO: kubeconfigs.server((info.get("data") or {}).get("kubeconfig") or ""),
         PROXY_MAP: kubeconfigs.server(((maps.get(PROXY_MAP) or {}).get("data") or {}).get(PROXY_KUBECONFIG) or ""),
     }
     return Configuration(
-        read.get(KUBEADM_MAP, {}),
-        read.get(KUBELET_MAP, {}),
-        read.get(PROXY_MAP, {}),
+        parsed.get(KUBEADM_MAP, {}),
+        parsed.get(KUBELET_MAP, {}),
+        parsed.get(PROXY_MAP, {}),
         servers={name: url for name, url in servers.items() if url},
         addons=sorted(addons.read(maps.get(addons.RECORD))),
     )
 
 
-def texts(maps: Sequence[Json]) -> dict[str, str]:
-    """The same from these ConfigMaps, as YAML by their names."""
+def texts(maps: Sequence[ConfigMap]) -> dict[str, str]:
+    """The YAML text of each of kubeadm's ConfigMaps, by name."""
     found = {one["metadata"]["name"]: one.get("data") or {} for one in maps}
     return {name: found.get(name, {}).get(key, "") for name, key in KEPT.items()}
 
 
 def running(kubectl: Kubectl, disk: Disk) -> Running:
-    """What this host runs with; QuorumError if it cannot be read. Asks no API server."""
+    """The settings that this host runs with, from its files only; QuorumError if they cannot be read."""
     pods = host_state.static_pods(disk.filled)
     texts = [disk.read(paths.manifest(name)) for name in pods]
     found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
@@ -93,16 +93,16 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
 
 
 def shutdown_limit(disk: Disk) -> dict[str, int]:
-    """The drop-in of systemd-logind that wins over the kubelet's, with the seconds for which it delays a shutdown."""
-    # The last name wins. Of files with the same name only the one in the last of these directories is read.
-    files = {name: f"{folder}/{name}" for folder in _LOGIND_DIRECTORIES for name in disk.names(folder)}
+    """The systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, with its value in seconds."""
+    # The last name wins. If several directories have a file with that name, the last directory wins.
+    files = {name: f"{directory}/{name}" for directory in _LOGIND_DIRECTORIES for name in disk.names(directory)}
     later = [files[name] for name in sorted(files) if name > KUBELET_LOGIND_FILE and name.endswith(".conf")]
     delays = [(path, delay) for path in later for delay in _INHIBIT_DELAY.findall(disk.read(path))]
     return {path: int(delay) for path, delay in delays[-1:] if delay.isdigit()}
 
 
 def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
-    """The settings that a patch of this component names. kubeadm applies its patches to every new manifest."""
+    """The settings that occur in a patch for this component. kubeadm applies its patches to every new manifest."""
     names = [one for one in disk.names(lost_data.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
     text = _COMMENT.sub("", "\n".join(disk.read(f"{lost_data.PATCHES}/{name}") for name in names))
 
@@ -116,24 +116,24 @@ def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
 
 
 def _servers(disk: Disk) -> dict[str, str]:
-    """The servers in the kubeconfigs of this host, without that of a kubelet which asks the API server beside it."""
+    """The server URL in each kubeconfig of this host, except kubelet.conf if it points to the local API server."""
     found = {name: kubeconfigs.server(disk.read(path)) for name, path in kubeconfigs.FILES.items()}
-    api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST))
+    api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api and found["kubelet.conf"] == server_url(*api):
         del found["kubelet.conf"]
     return {name: url for name, url in found.items() if url}
 
 
-def names_not_shown(api: tuple[str, str], wanted: Configuration) -> list[str]:
-    """Wanted names that are missing in the certificate of this API server; all of them if it does not answer."""
+def names_not_shown(api: tuple[str, str], desired: Configuration) -> list[str]:
+    """The desired SANs that the certificate of this API server lacks; all of them if it is unreachable."""
     try:
-        shown = x509.alternative_names(_shown(*api))
+        served = x509.alternative_names(_served_certificate(*api))
     except (OSError, ValueError, QuorumError):
-        shown = []
-    return [name for name in certificate_names(wanted.cluster) if name not in shown]
+        served = []
+    return [name for name in certificate_names(desired.cluster) if name not in served]
 
 
-def _shown(host: str, port: str) -> str:
+def _served_certificate(host: str, port: str) -> str:
     """The certificate of a server. It is only read, so it need not be trusted."""
     context = ssl.create_default_context()
     context.check_hostname = False

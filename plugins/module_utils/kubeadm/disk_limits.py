@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The room that the kubelet wants on its file systems. With less it evicts pods, and takes no new ones."""
+"""The kubelet's hard eviction thresholds for disk space. Below them it evicts pods and admits no new ones."""
 
 from __future__ import annotations
 
@@ -9,26 +9,25 @@ import re
 from collections.abc import Mapping
 
 from ..core.quantities import mib
+from ..host.runtime import CONTAINERD
+from . import kubelet_config
 
-#: The kubelet's signal for the file system of each path, and its own limit in percent:
+#: The eviction signal for the file system of each path, and its default threshold:
 #: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#hard-eviction-thresholds
-SIGNALS = {"/var/lib/kubelet": "nodefs.available", "/var/lib/containerd": "imagefs.available"}
+SIGNALS = {"/var/lib/kubelet": "nodefs.available", CONTAINERD.data_directory: "imagefs.available"}
 DEFAULTS = {"nodefs.available": "10%", "imagefs.available": "15%"}
-
-_SECTION = re.compile(r"^evictionHard:\n((?: .*\n?)*)", re.MULTILINE)
-_LIMIT = re.compile(r"^ +((?:nodefs|imagefs)\.available): *[\"']?([\w.%]+)", re.MULTILINE)
 
 
 def configured(configuration: str) -> dict[str, str]:
-    """Return the limits in a kubelet's configuration file, which takes all others away when it sets one of them."""
+    """The thresholds in a kubelet configuration file. Setting any threshold disables the defaults of the others."""
     if not configuration:  # a host without a kubelet
         return {}
-    section = _SECTION.search(configuration)
-    return dict(_LIMIT.findall(section[1])) if section else dict(DEFAULTS)
+    hard = kubelet_config.parse(configuration).eviction_hard
+    return dict(DEFAULTS) if hard is None else {signal: hard[signal] for signal in hard if signal in DEFAULTS}
 
 
 def least_mib(limits: Mapping[str, object], path: str, total_mib: float) -> float:
-    """Return how many MiB of a file system must be available, 0 where there is no limit."""
+    """The MiB that must be available on the file system of `path`, 0 if there is no threshold."""
     limit = str(limits.get(SIGNALS.get(path, ""), ""))
     if not limit.endswith("%"):
         return mib(limit)

@@ -26,6 +26,9 @@ from ..core.module import Json
 from ..core.runner import Runner, run_checked
 from ..core.threads import parallel
 from ..etcd import upkeep
+from ..facts import gather as facts_gather
+from ..facts import pod_network as facts_pod_network
+from ..facts.records import to_json
 from ..host import (
     apparmor,
     containerd_edits,
@@ -37,9 +40,9 @@ from ..host import (
     registry_mirrors,
     services,
     system,
-    theirs,
     x509,
 )
+from ..host.runtime import CONTAINERD
 from . import (
     certificates,
     cluster_facts,
@@ -51,10 +54,7 @@ from . import (
     drift,
     host_state,
     kubelet,
-    network_facts,
 )
-from .host_facts import configuration as host_configuration
-from .host_facts import kubeadm_facts
 
 UNITS = ("containerd", "kubelet", "haproxy", "keepalived", "etcd")
 HAPROXY_SOCKET = "/run/haproxy/admin.sock"
@@ -134,7 +134,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         jobs["containers"] = lambda: containers(runner, disk)
         jobs["forwarding"] = lambda: forwarding(disk)
         jobs["apparmor"] = lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))
-        jobs["containerd_edits"] = lambda: containerd_edits.manual(disk.read(theirs.CONTAINERD))
+        jobs["containerd_edits"] = lambda: containerd_edits.manual(disk.read(CONTAINERD.config))
         jobs["kubelet"] = lambda: kubelet.unhealthy(disk)
         jobs["manifests"] = lambda: refused_manifests(runner) if disk.names(paths.MANIFESTS) else []
         jobs["connections"] = lambda: connections(disk)
@@ -148,7 +148,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
         jobs["endpoint"] = lambda: endpoint(on_disk.server, disk)
     if on_disk.api:
         jobs.update(cluster(runner, disk, on_disk.api, asked))
-        jobs["configuration"] = lambda: host_configuration(runner, disk)
+        jobs["configuration"] = lambda: (found := facts_gather.configuration(runner, disk)) and to_json(found)
         jobs["signer"] = lambda: hashlib.sha256(disk.read(f"{paths.PKI}/sa.pub").strip().encode()).hexdigest()
         jobs["backup"] = lambda: upkeep.newest_backup(disk, asked.backups)
     if disk.filled(f"{paths.ETCD_DATA}/member/snap/db"):
@@ -160,7 +160,7 @@ def gather(runner: Runner, disk: Disk, asked: Asked) -> Json:
     return {
         "started": started,
         "epoch": time.time(),
-        "kubeadm": kubeadm_facts(on_disk, current, ""),
+        "kubeadm": to_json(facts_gather.kubeadm_state(on_disk, current, "")),
         "swap_allowed": bool(_FAIL_SWAP_ON.search(configuration)),
         "disk_limits": disk_limits.configured(configuration),
         **found,
@@ -333,9 +333,9 @@ def cluster(runner: Runner, disk: Disk, api: tuple[str, str], asked: Asked) -> J
     if not has_speaker(asked.speaker, api, disk):
         questions["waiting"] = lambda: overview.waiting(kubectl)
         questions["refused"] = lambda: overview.refused(patient)
-        questions["unmanaged_cni"] = lambda: network_facts.unmanaged(kubectl)
+        questions["unmanaged_cni"] = lambda: to_json(cni) if (cni := facts_pod_network.unmanaged(kubectl)) else {}
         if disk.exists(overlay.LEASE):
-            questions["unenforced"] = lambda: network_facts.unenforced(kubectl)
+            questions["unenforced"] = lambda: facts_pod_network.unenforced(kubectl)
     if asked.service:
         server = cluster_dns(disk.read(paths.KUBELET_CONFIG))
         questions["service"] = lambda: service_path.examine(kubectl, asked.service, *server)
@@ -349,7 +349,7 @@ def cluster(runner: Runner, disk: Disk, api: tuple[str, str], asked: Asked) -> J
 
     return {
         "api": ready,
-        "etcd": lambda: cluster_facts.etcd(disk.read(paths.API_SERVER_MANIFEST)),
+        "etcd": lambda: cluster_facts.etcd(disk.read(paths.API_SERVER_MANIFEST)) or {"members": []},
         "static": lambda: static_pods(disk),
         **{name: partial(ask, question) for name, question in questions.items()},
     }

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The settings of ClusterConfiguration that cluster.yml does not change, from the files of a control plane.
+"""Derive the ClusterConfiguration settings that cluster.yml never changes from the files of a control plane.
 
-They stand in for the ConfigMap kubeadm-config while that is deleted or cannot be read.
+They are used when the ConfigMap kubeadm-config is missing or cannot be read.
 """
 
 from __future__ import annotations
@@ -14,34 +14,32 @@ from ..core import paths
 from ..core.disk import Disk
 from ..core.module import Json
 from ..etcd import client as etcd_client
-from . import kubeconfigs
+from . import kubeconfigs, kubelet_config, pod_manifest
 
-_FLAG = re.compile(r"^\s*- [\"']?--([\w-]+)=([^\s\"']+)", re.MULTILINE)
-_IMAGE = re.compile(r"^[ -]*image: [\"']?(\S+)/kube-apiserver:(v[^\s\"'@]+)", re.MULTILINE)
-_DOMAIN = re.compile(r"^clusterDomain: [\"']?([\w.-]+)", re.MULTILINE)
+_IMAGE = re.compile(r"(\S+)/kube-apiserver:(v[^@]+)")
 _MASK = "node-cidr-mask-size"
 
 
 def read(disk: Disk) -> Json:
-    """A partial ClusterConfiguration. What the files do not tell is left out."""
+    """A partial ClusterConfiguration. Settings that are not in the files are omitted."""
     manifest = disk.read(paths.API_SERVER_MANIFEST)
-    api_server = dict(_FLAG.findall(manifest))
-    controller = dict(_FLAG.findall(disk.read(paths.manifest("kube-controller-manager"))))
-    image, domain = _IMAGE.search(manifest), _DOMAIN.search(disk.read(paths.KUBELET_CONFIG))
+    api_server = pod_manifest.flags(manifest)
+    controller = pod_manifest.flags(disk.read(paths.manifest("kube-controller-manager")))
+    image = next(filter(None, map(_IMAGE.match, pod_manifest.images(manifest))), None)
     networking = {
         "podSubnet": controller.get("cluster-cidr"),
         "serviceSubnet": api_server.get("service-cluster-ip-range"),
-        "dnsDomain": domain and domain[1],
+        "dnsDomain": kubelet_config.read(disk).cluster_domain,
     }
     masks = [{"name": name, "value": value} for name, value in controller.items() if name.startswith(_MASK)]
-    return _known(
+    return _without_empty(
         {
             "imageRepository": image and image[1],
             # kubeadm writes the + of a version as _ in the tag.
             "kubernetesVersion": image and image[2].replace("_", "+"),
             "clusterName": controller.get("cluster-name"),
             kubeconfigs.ENDPOINT: kubeconfigs.server(disk.read(paths.ADMIN_CONF)).partition("://")[2],
-            "networking": _known(networking),
+            "networking": _without_empty(networking),
             "controllerManager": masks and {"extraArgs": masks},
             "etcd": None if disk.filled(paths.manifest("etcd")) else _external_etcd(manifest),
         }
@@ -52,10 +50,10 @@ def _external_etcd(manifest: str) -> Json:
     connection = etcd_client.api_server_connection(manifest)
     if connection is None:
         return {}
-    flags = dict(_FLAG.findall(manifest))
+    flags = pod_manifest.flags(manifest)
     files = {f"{name}File": flags.get(f"etcd-{name}file") for name in ("ca", "cert", "key")}
     return {"external": {"endpoints": connection[0], **files}}
 
 
-def _known(settings: Json) -> Json:
+def _without_empty(settings: Json) -> Json:
     return {name: value for name, value in settings.items() if value}

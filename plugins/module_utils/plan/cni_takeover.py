@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ..core import versions
+from ..facts.pod_network import CILIUM_VALUES
 from ..inventory.model import Inventory
 from ..kubeadm.documents import merge
-from ..kubeadm.network_facts import CILIUM_VALUES
 from .facts import mapping, text
 
 _VALUES = "kube_cilium_values"

@@ -15,11 +15,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, Context
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory, RawInventory
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import facts as plan_facts
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
 
 TODAY = date(2026, 11, 29)
@@ -122,7 +122,7 @@ class World:
     @property
     def context(self) -> Context:
         """What the rules about hosts see."""
-        found = {host: plan_facts.read(facts) for host, facts in self.facts.items()}
+        found = {host: HostFacts.from_json(facts) for host, facts in self.facts.items()}
         facts, lost = cluster.correct_states(self.inventory, found), dict.fromkeys(self.unreachable, "is unreachable")
         return Context(self.inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
 

@@ -5,13 +5,11 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, host_state
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC
 
 MEMBERS = (
@@ -50,21 +48,3 @@ def test_nobody_at_the_other_end_is_a_reason(tmp_path: Path) -> None:
     path.write_text(EC)
     assert "refused" in cluster_facts.readyz("127.0.0.1", "1", str(path))
     assert cluster_facts.readyz("127.0.0.1", "1", str(tmp_path / "none"))
-
-
-def test_flannel_is_found_also_where_its_old_manifest_put_it() -> None:
-    args, labels = ["--ip-masq", "--iface=eth1"], {"app": "flannel"}
-    template = {"spec": {"containers": [{"name": "kube-flannel", "args": args}]}}
-    found = {"spec": {"selector": {"matchLabels": labels}, "template": template}}
-    new, old = ({**found, "metadata": {"namespace": name}} for name in ("kube-flannel", "kube-system"))
-    settings = {"data": {"net-conf.json": '{"Backend": {"Type": "host-gw"}}'}}
-    missing = Result(1, "", 'Error from server (NotFound): daemonsets.apps "kube-flannel-ds" not found')
-    lists = [Result(0, json.dumps({"items": items})) for items in ([old], [])]
-    runner = FakeRunner().on("get daemonset kube-flannel-ds", Result(0, json.dumps(new)), missing)
-    runner.on("get daemonsets -n kube-system", *lists).on("get configmap", Result(0, json.dumps(settings)), missing)
-    common = {"arguments": args, "selector": labels}
-    assert [cluster_facts.flannel(kubectl_of(runner)) for _time in range(3)] == [
-        {"namespace": "kube-flannel", "backend": "host-gw", **common},
-        {"namespace": "kube-system", "backend": "", **common},
-        {},
-    ]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A host is looked at when nothing changes it any more."""
+"""Facts are gathered after a running command has finished."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_comman
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import host_state
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_info
+from ansible_collections.quorum.kubernetes.tests.unit.facts.test_gather import PARAMS
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_host_facts import PARAMS
 
 
 def test_a_command_that_still_runs_is_awaited_before_the_host_is_judged(
@@ -31,6 +31,7 @@ def test_a_command_that_still_runs_is_awaited_before_the_host_is_judged(
 
     monkeypatch.setattr(LongCommand, "wait_for_running", wait)
     runner = FakeRunner().on("systemctl show", lambda _argv, _stdin: Result(0, state[0]))
-    facts = kubeadm_info.look(dict(PARAMS, running_timeout=9, asked=1.5), runner, host.disk)["host"]
+    facts = kubeadm_info.run({**PARAMS, "running_timeout": 9, "asked": 1.5}, runner, host.disk)["host"]
+    assert isinstance(facts, dict)
     assert facts["asked"] == 1.5
     assert (facts["kubeadm"]["state"], facts["running"], facts["waited"]) == (host_state.COMPLETE, [], True)

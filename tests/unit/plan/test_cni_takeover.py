@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import FIELD_MANAGER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import network_facts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cni_takeover
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
@@ -27,7 +27,7 @@ def fact(plugin: str, data: dict[str, str], manager: str = "helm", **container: 
     metadata = {"name": NAMES[plugin], "namespace": "x", "managedFields": [{"manager": manager}]}
     daemon_set = {"metadata": metadata, "spec": {"template": {"spec": {"containers": [container]}}}}
     runner = FakeRunner().on("get configmap", Result(0, json.dumps({"data": data})))
-    return network_facts.unmanaged(kubectl_of(runner), [daemon_set])
+    return pod_network.unmanaged(kubectl_of(runner), [daemon_set])
 
 
 def flannel(*arguments: str, **backend: object) -> dict[str, Any]:
@@ -110,7 +110,7 @@ def test_the_comparison_knows_the_values_of_the_role(variables: dict[str, object
     rendered = world().set("kube_cilium_values", json.loads(json.dumps(values))).inventory
     settings = {
         key: cni_takeover.as_text(cni_takeover.cilium_value(rendered, path, default))
-        for key, (path, default) in network_facts.CILIUM_VALUES.items()
+        for key, (path, default) in pod_network.CILIUM_VALUES.items()
     }
     made = world().set("kube_network_plugin", "cilium")
     for name, value in variables.items():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The pod network of a living cluster, and whether it enforces what it should."""
+"""The pod network of a running cluster, and whether it enforces what it should."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ import json
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import network_facts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import Flannel
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import to_json
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 NOTHING = {"cilium": "", "calico": "", "vxlan": "", "autodetection": "", "unenforced": "", "unmanaged": {}}
@@ -38,12 +40,12 @@ def test_a_policy_without_effect_is_named(sets: list[str], policies: list[dict[s
     daemons: list[dict[str, object]] = [{"metadata": {"name": name, **MANAGED}, "spec": spec} for name in sets]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items(policies))
-    assert network_facts.read(kubectl_of(runner)) == expected
+    assert to_json(pod_network.read(kubectl_of(runner))) == expected
 
 
 def test_a_query_that_fails_is_not_an_empty_list() -> None:
     with pytest.raises(QuorumError, match="E2012"):
-        network_facts.read(kubectl_of(FakeRunner()))
+        pod_network.read(kubectl_of(FakeRunner()))
 
 
 @pytest.mark.parametrize(
@@ -56,9 +58,26 @@ def test_calico_is_found_with_the_encapsulation_of_its_pool(spec: dict[str, str]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/crd.projectcalico.org/v1/ippools", items([{"spec": spec}]))
     runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items([]))
-    assert network_facts.read(kubectl_of(runner)) == {
+    assert to_json(pod_network.read(kubectl_of(runner))) == {
         **NOTHING,
         "calico": "calico-system",
         "vxlan": mode,
         "autodetection": "interface=eth1",
     }
+
+
+def test_flannel_is_found_also_where_its_old_manifest_put_it() -> None:
+    args, labels = ["--ip-masq", "--iface=eth1"], {"app": "flannel"}
+    template = {"spec": {"containers": [{"name": "kube-flannel", "args": args}]}}
+    found = {"spec": {"selector": {"matchLabels": labels}, "template": template}}
+    new, old = ({**found, "metadata": {"namespace": name}} for name in ("kube-flannel", "kube-system"))
+    settings = {"data": {"net-conf.json": '{"Backend": {"Type": "host-gw"}}'}}
+    missing = Result(1, "", 'Error from server (NotFound): daemonsets.apps "kube-flannel-ds" not found')
+    lists = [Result(0, json.dumps({"items": items})) for items in ([old], [])]
+    runner = FakeRunner().on("get daemonset kube-flannel-ds", Result(0, json.dumps(new)), missing)
+    runner.on("get daemonsets -n kube-system", *lists).on("get configmap", Result(0, json.dumps(settings)), missing)
+    assert [pod_network.flannel(kubectl_of(runner)) for _time in range(3)] == [
+        Flannel("kube-flannel", args, labels, "host-gw"),
+        Flannel("kube-system", args, labels, ""),
+        None,
+    ]

@@ -1,14 +1,17 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What others set up is read without the passwords that are in its files."""
+"""Existing configuration is read without its passwords."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt, theirs
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import existing_setup
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import to_json
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt, balancer_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 HAPROXY = """\
@@ -56,17 +59,17 @@ virtual_server 10.0.0.100 443 {
 
 def test_nothing_is_found_on_a_new_host(tmp_path: Path) -> None:
     empty = {"managed": False, "distribution": "", "networks": [], "haproxy": {}, "keepalived": {}, "containerd": []}
-    assert theirs.read(Host(tmp_path).disk) == {**empty, "containerd_edits": {}}
+    assert to_json(existing_setup.read(Host(tmp_path).disk)) == {**empty, "containerd_edits": {}}
 
 
 def test_proxies_instances_and_networks_are_listed(tmp_path: Path) -> None:
-    host = Host(tmp_path).write(theirs.HAPROXY, HAPROXY).write(theirs.KEEPALIVED, KEEPALIVED)
+    host = Host(tmp_path).write(balancer_files.HAPROXY, HAPROXY).write(balancer_files.KEEPALIVED, KEEPALIVED)
     host.write("/etc/cni/net.d/05-cilium.conflist.bak").write("/etc/cni/net.d/10-calico.conflist").write(
         apt.sources_path("kubernetes"), f"{apt.HEADER}\n"
     )
-    host.write(theirs.CONTAINERD, "[plugins.'io.containerd.cri'.containerd.runtimes.nvidia]\n")
+    host.write(CONTAINERD.config, "[plugins.'io.containerd.cri'.containerd.runtimes.nvidia]\n")
     host.write("/etc/containerd/conf.d/99-kept.toml", "[plugins.'io.containerd.cri'.containerd.runtimes.kata]\n")
-    found = theirs.read(host.disk)
+    found = to_json(existing_setup.read(host.disk))
     assert found["containerd"] == ["runtimes.nvidia"]
     assert found["haproxy"] == {
         "frontend k8s": {"servers": [], "uses": ["masters"], "stats": False},
@@ -91,7 +94,7 @@ def test_runtimes_and_registries_of_containerd_are_listed_without_their_logins()
   [plugins."io.containerd.grpc.v1.cri".registry.configs."r.example.com:5000".auth]
     password = "secret"
 """
-    assert theirs.containerd(text) == ["runtimes.nvidia", "configs.r.example.com:5000"]
+    assert existing_setup.containerd(text) == ["runtimes.nvidia", "configs.r.example.com:5000"]
 
 
 @pytest.mark.parametrize(
@@ -104,4 +107,4 @@ def test_runtimes_and_registries_of_containerd_are_listed_without_their_logins()
     ],
 )
 def test_other_distributions_are_known_by_their_units(tmp_path: Path, unit: str, name: str) -> None:
-    assert theirs.distribution(Host(tmp_path).write(unit).disk) == name
+    assert existing_setup.distribution(Host(tmp_path).write(unit).disk) == name

@@ -1,32 +1,34 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The pod network of the living cluster."""
+"""Gather the facts of the cluster's pod network."""
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import cast
 
 from ..api.kubectl import Kubectl, is_not_found, kubectl_error
 from ..api.objects import is_unmanaged
+from ..api.schema import Container, Workload
 from ..core.module import Json
+from .model import Flannel, PodNetwork, UnmanagedCni
 
-# DaemonSets that enforce NetworkPolicies, by what their names have in them.
+# Matches the names of DaemonSets that enforce NetworkPolicies.
 _ENFORCERS = re.compile(r"calico|canal|cilium|kube-router|weave|antrea|ovn|network-polic")
 _AUTODETECTION = "IP_AUTODETECTION_METHOD"
-_SETS = "/apis/apps/v1/daemonsets"
 _CILIUM = re.compile(r"/cilium\S*:v(\d+\.\d+\.\d+)")
 _CALICO = re.compile(r"/node:v(\d+\.\d+\.\d+)")
-#: The CNIs of the role network by the names of their DaemonSets, with their ConfigMaps.
+#: The CNI plugin and the ConfigMap for each DaemonSet that the network role can install.
 _PLUGINS = {
     "cilium": ("cilium", "cilium-config"),
     "calico-node": ("calico", "calico-config"),
     "kube-flannel-ds": ("flannel", "kube-flannel-cfg"),
 }
-#: Keys of cilium-config that decide on addresses, routes and security, with the chart's value and its default.
-#: kube_chart compares all other keys, but only when the run has reached it.
+#: Keys of cilium-config that affect addressing, routing and security, with the Helm value and its default.
+#: kube_chart compares all other keys, but only later in the run.
 CILIUM_VALUES: dict[str, tuple[str, object]] = {
     "ipam": ("ipam.mode", "cluster-pool"),
     "cluster-pool-ipv4-cidr": ("ipam.operator.clusterPoolIPv4PodCIDRList", ["10.0.0.0/8"]),
@@ -59,70 +61,81 @@ CILIUM_VALUES: dict[str, tuple[str, object]] = {
     "cluster-id": ("cluster.id", 0),
 }
 _CALICO_KEYS = ("veth_mtu", "calico_backend", "typha_service_name")
-#: What the role writes itself or other checks compare, and settings at flannel's own defaults.
+#: Settings that the role writes, that other checks compare, or that have flannel's default value.
 _FLANNEL_COVERED = re.compile(
     r"(Network|IPv6Network|EnableIPv[46]|Backend\.Type)=.*|.*=false|Backend\.(VNI=1|Port=8472)|SubnetLen=.*"
 )
 _FLANNEL_INTERFACE = re.compile(r"--?((?:iface|public-ip)[\w-]*)(?:=(.*))?")
 
 
-def read(kubectl: Kubectl) -> Json:
-    """What the checks need to know of the pod network; each may be "".
-
-    `cilium` is its version, `calico` the namespace of its pods, `vxlan` the mode of Calico's first pool of addresses,
-    `autodetection` Calico's IP_AUTODETECTION_METHOD, and `unenforced` a NetworkPolicy without effect as namespace/name.
-    `unmanaged` is as the function of that name returns it.
-    """
-    sets = {item["metadata"]["name"]: item for item in _items(kubectl, _SETS)}
-    agent = _CILIUM.search(json.dumps(sets.get("cilium", {}).get("spec", {})))
-    calico = str(sets.get("calico-node", {}).get("metadata", {}).get("namespace", ""))
-    pools = _items(kubectl, "/apis/crd.projectcalico.org/v1/ippools") if calico else []
-    environment = _container(sets.get("calico-node", {})).get("env") or []
-    return {
-        "cilium": agent[1] if agent else "",
-        "calico": calico,
-        "vxlan": str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
-        "autodetection": next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
-        "unenforced": unenforced(kubectl, list(sets)),
-        "unmanaged": unmanaged(kubectl, list(sets.values())),
-    }
+def read(kubectl: Kubectl) -> PodNetwork:
+    """The facts of the pod network; QuorumError if a query fails."""
+    daemon_sets = {item["metadata"]["name"]: item for item in _daemon_sets(kubectl)}
+    agent = _CILIUM.search(json.dumps(daemon_sets.get("cilium", {}).get("spec", {})))
+    calico = daemon_sets.get("calico-node", {})
+    namespace = calico.get("metadata", {}).get("namespace", "")
+    pools = _items(kubectl, "/apis/crd.projectcalico.org/v1/ippools") if namespace else []
+    environment = _container(calico).get("env") or []
+    return PodNetwork(
+        cilium=agent[1] if agent else "",
+        calico=namespace,
+        vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
+        autodetection=next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
+        unenforced=unenforced(kubectl, list(daemon_sets)),
+        unmanaged=unmanaged(kubectl, list(daemon_sets.values())),
+    )
 
 
-def unmanaged(kubectl: Kubectl, sets: Sequence[Json] | None = None) -> Json:
-    """A CNI whose DaemonSet this collection has never applied, {} if there is none. `sets` are all DaemonSets.
+def flannel(kubectl: Kubectl) -> Flannel | None:
+    """The cluster's flannel, None if it is not installed."""
+    # Until release 0.19.2 its manifest used the namespace kube-system.
+    found = kubectl.workload("daemonset", "kube-flannel-ds", "kube-flannel") or next(
+        iter(kubectl.workloads("daemonsets", "kube-system", "app=flannel")), None
+    )
+    if found is None:
+        return None
+    namespace = found["metadata"]["namespace"]
+    settings = kubectl.config_map("kube-flannel-cfg", namespace) or {}
+    try:
+        backend = json.loads(settings["data"]["net-conf.json"])["Backend"]["Type"]
+    except (KeyError, TypeError, ValueError):
+        backend = ""
+    selector = found["spec"]["selector"].get("matchLabels") or {}
+    return Flannel(namespace, _container(found).get("args") or [], selector, backend)
 
-    It has its `plugin`, whether `helm` installed it, its `version` if known, and those `settings` that are compared.
-    """
-    for item in _items(kubectl, _SETS) if sets is None else sets:
+
+def unmanaged(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:
+    """A CNI plugin whose DaemonSet this collection has never applied. DaemonSets are queried unless they are given."""
+    for item in _daemon_sets(kubectl) if daemon_sets is None else daemon_sets:
         metadata = item["metadata"]
         if metadata["name"] in _PLUGINS and is_unmanaged(item):
             plugin, config_map = _PLUGINS[metadata["name"]]
-            data = (kubectl.get("configmap", config_map, metadata["namespace"]) or {}).get("data") or {}
+            data = (kubectl.config_map(config_map, metadata["namespace"]) or {}).get("data") or {}
             image = _container(item).get("image", "")
             version = _CILIUM.search(image) or _CALICO.search(image)
-            return {
-                "plugin": plugin,
-                "helm": "meta.helm.sh/release-name" in (metadata.get("annotations") or {}),
-                "version": version[1] if version else "",
-                "settings": _flannel(data, _container(item)) if plugin == "flannel" else _selected(data),
-            }
-    return {}
+            return UnmanagedCni(
+                plugin=plugin,
+                helm="meta.helm.sh/release-name" in (metadata.get("annotations") or {}),
+                version=version[1] if version else "",
+                settings=_flannel_settings(data, _container(item)) if plugin == "flannel" else _compared_settings(data),
+            )
+    return None
 
 
-def _container(daemon_set: Json) -> Json:
-    pod = daemon_set.get("spec", {}).get("template", {}).get("spec", {})
-    return dict(next(iter(pod.get("containers") or []), {}))
+def _container(daemon_set: Workload) -> Container:
+    containers = daemon_set.get("spec", {}).get("template", {}).get("spec", {}).get("containers")
+    return containers[0] if containers else {}
 
 
-def _selected(data: Json) -> Json:
-    """The compared keys of Cilium's or Calico's ConfigMap. Others may hold credentials, and are no facts."""
+def _compared_settings(data: Mapping[str, str]) -> dict[str, str]:
+    """The keys of Cilium's or Calico's ConfigMap that a takeover compares. Other keys may hold credentials."""
     encrypted = [kind for kind in ("ipsec", "wireguard") if data.get(f"enable-{kind}") == "true"]
     derived = {"encryption": "true", "encryption-type": encrypted[0]} if encrypted else {}
     return {key: value for key, value in {**data, **derived}.items() if key in CILIUM_VALUES or key in _CALICO_KEYS}
 
 
-def _flannel(data: Json, container: Json) -> Json:
-    """The keys of net-conf.json that the role does not write, and the flags that choose the interface."""
+def _flannel_settings(data: Mapping[str, str], container: Container) -> dict[str, str]:
+    """The keys of net-conf.json that the role does not write, and the flags that select the interface."""
     try:
         config = json.loads(data.get("net-conf.json", "{}"))
     except ValueError:  # flannel cannot read it either
@@ -140,17 +153,22 @@ def _flannel(data: Json, container: Json) -> Json:
     return settings
 
 
-def unenforced(kubectl: Kubectl, sets: Sequence[str] | None = None) -> str:
-    """A NetworkPolicy without effect, as namespace/name, because no DaemonSet (`sets` are their names) enforces it."""
+def unenforced(kubectl: Kubectl, names: Sequence[str] | None = None) -> str:
+    """The namespace/name of a NetworkPolicy if none of the DaemonSets (`names`) enforces policies, else ""."""
     policies = _items(kubectl, "/apis/networking.k8s.io/v1/networkpolicies?limit=1")
     if not policies:
         return ""
-    names = [item["metadata"]["name"] for item in _items(kubectl, _SETS)] if sets is None else sets
+    if names is None:
+        names = [item["metadata"]["name"] for item in _daemon_sets(kubectl)]
     return "" if any(map(_ENFORCERS.search, names)) else "{namespace}/{name}".format(**policies[0]["metadata"])
 
 
+def _daemon_sets(kubectl: Kubectl) -> list[Workload]:
+    return cast("list[Workload]", _items(kubectl, "/apis/apps/v1/daemonsets"))
+
+
 def _items(kubectl: Kubectl, path: str) -> list[Json]:
-    answer = kubectl.raw(path)
-    if not (answer.ok or is_not_found(answer)):
-        raise kubectl_error(["get", path], answer)
-    return list(json.loads(answer.stdout).get("items") or []) if answer.ok and answer.stdout else []
+    response = kubectl.raw(path)
+    if not (response.ok or is_not_found(response)):
+        raise kubectl_error(["get", path], response)
+    return list(json.loads(response.stdout).get("items") or []) if response.ok and response.stdout else []

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+import socket
 import threading
 import time
 from dataclasses import replace
@@ -16,10 +18,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import path
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import RC_TIMEOUT, Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import gather
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import ClusterFacts, HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import Unknown, from_json, to_json
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     cluster_facts,
     disk_facts,
-    host_facts,
     host_state,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, Host
@@ -27,7 +31,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import WITH_NAMES
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_cluster_facts import MEMBERS
 
-PARAMS: dict[str, Any] = {
+API = ("10.0.0.11", "6443")
+PARAMS: gather.Options = {
     "node_name": "cp1",
     "resolve": [],
     "resolver_file": "",
@@ -37,21 +42,31 @@ PARAMS: dict[str, Any] = {
 }
 
 
+@pytest.fixture(autouse=True)
+def _no_connections(monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_arguments: object, **_options: object) -> None:
+        raise ConnectionRefusedError
+
+    monkeypatch.setattr(socket, "create_connection", refuse)
+
+
 def test_what_a_control_plane_runs_with(tmp_path: Path) -> None:
     host = Host(tmp_path).write(f"{paths.MANIFESTS}/kube-apiserver.yaml", API_SERVER)
     host.write(paths.KUBELET_CONFIG, "maxPods: 50\n").write(f"{paths.PKI}/apiserver.crt", WITH_NAMES)
-    found = host_facts.configuration(FakeRunner().on("patch --local", read_yaml), host.disk)
+    found = gather.configuration(FakeRunner().on("patch --local", read_yaml), host.disk)
     assert found is not None
-    assert found["components"]["kube-apiserver"][-1] == "--secure-port=6443"
-    assert (found["sans"][0], found["kubelet"]) == ("cp1", {"maxPods": 50})
+    assert found.components["kube-apiserver"][-1] == "--secure-port=6443"
+    assert (found.sans[0], found.kubelet) == ("cp1", {"maxPods": 50})
 
 
 def test_a_bare_host_runs_with_nothing(tmp_path: Path) -> None:
-    assert host_facts.configuration(FakeRunner(), Host(tmp_path).disk) is None
+    assert gather.configuration(FakeRunner(), Host(tmp_path).disk) is None
 
 
 def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
-    facts = host_facts.host(FakeRunner(), Host(tmp_path).disk, dict(PARAMS, resolve=["localhost"]))
+    gathered = gather.host(FakeRunner(), Host(tmp_path).disk, {**PARAMS, "resolve": ["localhost"]})
+    facts = json.loads(json.dumps(gathered.to_json()))
+    assert HostFacts.from_json(facts).to_json() == facts
     assert facts["kubeadm"]["state"] == host_state.NONE
     assert facts["cluster"] is None
     assert facts["versions"] == {"kubeadm": "", "kubelet": "", "containerd": ""}
@@ -63,15 +78,17 @@ def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
 def test_a_host_that_cannot_be_judged_is_never_taken_for_a_fresh_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(host_facts, "kubernetes", lambda *_unused: 1 / 0)
+    monkeypatch.setattr(gather, "kubernetes", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2103 the state of kubeadm on this host could not be determined"):
-        host_facts.host(FakeRunner(), Host(tmp_path).disk, PARAMS)
+        gather.host(FakeRunner(), Host(tmp_path).disk, PARAMS)
 
 
 def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> None:
-    found = host_facts.kubernetes(FakeRunner(), Host(tmp_path).control_plane().disk, PARAMS)
-    assert found["kubeadm"]["state"] == host_state.COMPLETE
-    assert found["cluster"] == {
+    state, cluster = gather.kubernetes(FakeRunner(), Host(tmp_path).control_plane().disk, PARAMS)
+    assert cluster is not None
+    assert state.state == host_state.COMPLETE
+    found = to_json(cluster)
+    assert found == {
         "api_ready": False,
         "failed": {},
         "missing": None,
@@ -84,12 +101,12 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
         "servers": {},
         "addons": [],
         "flannel": {},
-        "etcd": found["cluster"]["etcd"],
+        "etcd": found["etcd"],
         "uid": "",
         "tokens": None,
-        "admin": found["cluster"]["admin"],
+        "admin": found["admin"],
     }
-    assert found["cluster"]["etcd"]["members"] == []
+    assert not cluster.etcd_members
 
 
 @pytest.mark.parametrize(("patience", "together"), [(0.0, True), (0.1, False)])
@@ -106,40 +123,42 @@ def test_etcd_is_asked_beside_a_silent_api_server_unless_both_may_be_starting(
     monkeypatch.setattr(cluster_facts, "readyz", silent)
     monkeypatch.setattr(cluster_facts, "uid", lambda _manifest: asked.set() or "6f")
     disk = Host(tmp_path).control_plane().disk
-    found = host_facts.ask_cluster(FakeRunner(), disk, disk_facts.read(disk), patience)
-    assert (met, found["api_ready"], found["uid"]) == ([together], False, "6f")
+    found = gather.query_cluster(FakeRunner(), disk, API, patience)
+    assert (met, found.api_ready, found.uid) == ([together], False, "6f")
 
 
-def test_a_running_long_command_is_named() -> None:
+def test_a_running_long_command_is_named(tmp_path: Path) -> None:
     runner = FakeRunner().on("systemctl show quorum-kubeadm.service", Result(0, "active\n"))
-    assert host_facts.running(runner) == ["quorum-kubeadm.service"]
+    assert gather.host(runner, Host(tmp_path).disk, PARAMS).running_commands == ["quorum-kubeadm.service"]
 
 
-def test_a_systemd_that_does_not_answer_in_time_may_still_run_it() -> None:
+def test_a_systemd_that_does_not_answer_in_time_may_still_run_it(tmp_path: Path) -> None:
     runner = FakeRunner().on("systemctl show quorum-kubeadm.service", Result(RC_TIMEOUT, "", "no answer"))
-    assert host_facts.running(runner) == ["quorum-kubeadm.service"]
+    assert gather.host(runner, Host(tmp_path).disk, PARAMS).running_commands == ["quorum-kubeadm.service"]
 
 
 def test_a_member_that_serves_is_not_outdated_any_more(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
-    cluster: dict[str, Any] = {"nodes": [], "etcd": {"members": []}}
     for loss, uid, left in (
         (lost_data.OUTDATED, "", lost_data.OUTDATED),
         (lost_data.OUTDATED, "6f", ""),
         ("has no data", "6f", "has no data"),
     ):
         seen = replace(on_disk, seen=replace(on_disk.seen, data_loss=loss))
-        assert host_facts.with_cluster(seen, {**cluster, "uid": uid}, "cp1").data_loss == left
+        assert gather.with_cluster(seen, ClusterFacts(uid=uid), "cp1").data_loss == left
 
 
 def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
     cluster: dict[str, Any] = {"nodes": [{"name": "cp2"}], "etcd": {"members": list(MEMBERS)}}
-    assert host_state.classify(host_facts.with_cluster(on_disk, cluster, "cp1")).reasons == (
+    assert host_state.classify(gather.with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).reasons == (
         "the cluster has no Node object of this host",
     )
     cluster["nodes"].append({"name": "cp1"})
-    assert host_state.classify(host_facts.with_cluster(on_disk, cluster, "cp1")).state == host_state.COMPLETE
+    assert (
+        host_state.classify(gather.with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).state
+        == host_state.COMPLETE
+    )
 
 
 def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
@@ -148,11 +167,14 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
     monkeypatch.setattr(cluster_facts, "readyz", lambda *_unused: "")
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     disk = Host(tmp_path).control_plane().disk
-    failed = host_facts.ask_cluster(runner, disk, disk_facts.read(disk), 0)["failed"]
+    failed = gather.query_cluster(runner, disk, API, 0).failed
     assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "tokens"}
     assert all("Unauthorized" in reason for reason in failed.values())
 
 
 def test_a_probe_of_the_host_that_fails_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(host_facts, "configuration", lambda *_unused: 1 / 0)
-    assert list(host_facts.host(FakeRunner(), Host(tmp_path).disk, PARAMS)["failed"]) == ["configuration"]
+    monkeypatch.setattr(gather, "configuration", lambda *_unused: 1 / 0)
+    facts = gather.host(FakeRunner(), Host(tmp_path).disk, PARAMS)
+    assert list(facts.failed) == ["configuration"]
+    assert facts.to_json()["configuration"] is None
+    assert HostFacts.from_json(facts.to_json()).configuration == Unknown(facts.failed["configuration"])

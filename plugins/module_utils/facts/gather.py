@@ -1,0 +1,257 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Gather the facts of one host. Independent probes run in parallel."""
+
+from __future__ import annotations
+
+import socket
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import asdict, replace
+from functools import partial
+from typing import TypedDict, TypeVar, cast
+
+from ..api import nodes
+from ..api.direct import DirectKubectl
+from ..api.kubectl import Kubectl
+from ..core import long_command, paths
+from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..core.runner import Runner
+from ..core.threads import parallel
+from ..etcd import data_directory, lost_data
+from ..host import balancer_files, haproxy, images, network, packet_filter, system
+from ..host.runtime import CONTAINERD
+from ..kubeadm import (
+    cluster_facts,
+    cluster_objects,
+    config_facts,
+    disk_facts,
+    host_state,
+    kubeconfigs,
+    kubelet_certificates,
+    kubelet_environment,
+    running_cluster,
+    tokens,
+)
+from ..kubeadm.disk_facts import OnDisk
+from ..kubeadm.drift import Running
+from . import existing_setup, pod_network
+from .model import Address, ClusterFacts, HostFacts, KubeadmState, LoadBalancer
+from .records import NOT_REPORTED, Unknown
+
+# Short, so that an unreachable name server does not delay the other facts.
+RESOLVE_SECONDS = 6.0
+COMMAND_SECONDS = 60.0
+# Shorter, so that a query that hangs is reported by name before the facts as a whole time out.
+QUERY_SECONDS = 50.0
+
+T = TypeVar("T")
+
+
+class Options(TypedDict):
+    """The options of kubeadm_info that the probes use."""
+
+    node_name: str
+    resolve: list[str]
+    resolver_file: str
+    ports: list[int]
+    paths: list[str]
+    api_timeout: float
+
+
+class Probes:
+    """Runs named probes in parallel, each only once, and preserves the types of their results."""
+
+    def __init__(self) -> None:
+        self.failed: dict[str, str] = {}
+        self._results: dict[str, object] = {}
+        self._pending: dict[str, Callable[[], object]] = {}
+
+    def __call__(self, name: str, job: Callable[[], T]) -> T | Unknown:
+        """The result of a probe. If it has not run yet, it is queued for `run`."""
+        if name not in self._results:
+            self._pending[name] = job
+            return NOT_REPORTED
+        return Unknown(self.failed[name]) if name in self.failed else cast("T", self._results[name])
+
+    def run(self, build: Callable[[], T], timeout: float) -> T:
+        """Call `build` to queue its probes, run them, and call it again to get its value with their results."""
+        build()
+        results, failed, _late = parallel(self._pending, timeout)
+        self._pending = {}
+        self._results.update(results)
+        self.failed.update(failed)
+        return build()
+
+
+def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
+    """The facts that kubeadm_info returns; QuorumError if the state of kubeadm cannot be determined."""
+    probe = Probes()
+
+    def build() -> HostFacts:
+        facts = HostFacts(
+            hostname=socket.gethostname(),
+            epoch=time.time(),
+            failed=probe.failed,
+            machine=probe("machine", lambda: system.machine(disk)),
+            os=probe("os", lambda: system.operating_system(disk)),
+            addresses=probe("addresses", lambda: [Address(**one) for one in network.addresses(runner)]),
+            router_interfaces=probe("router_interfaces", lambda: network.router_interfaces(disk)),
+            resolvers=probe("resolvers", lambda: network.resolvers(disk)),
+            resolver_file=probe("resolver_file", lambda: network.resolver_file(runner)),
+            resolver_files=probe("resolver_files", lambda: network.resolver_files(disk, options["resolver_file"])),
+            resolved=probe("resolved", lambda: _resolve(options["resolve"])),
+            ports=probe("ports", lambda: network.listening(runner, disk, options["ports"])),
+            packet_filter=probe(
+                "packet_filter", lambda: {} if disk.filled(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
+            ),
+            disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
+            unmounted=probe("unmounted", lambda: system.unmounted(disk)),
+            package_states=probe("packages", lambda: system.packages(runner)),
+            images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
+            versions=probe("versions", lambda: system.versions(runner)),
+            running_commands=probe("running", lambda: [long_command.UNIT] if long_command.unit_runs(runner) else []),
+            configuration=probe("configuration", lambda: configuration(runner, disk)),
+            etcd_data=probe("etcd_data", lambda: data_directory.facts(disk)),
+            kubelet_extra_args=probe(
+                "kubelet_extra_args", lambda: kubelet_environment.words(disk.read(kubelet_environment.PATH))
+            ),
+            snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
+            tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
+            kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
+            load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
+            existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
+        )
+        found = probe("kubernetes", lambda: kubernetes(runner, disk, options))
+        return facts if isinstance(found, Unknown) else replace(facts, cluster=found[1], **vars(found[0]))
+
+    facts = probe.run(build, COMMAND_SECONDS + options["api_timeout"])
+    if "kubernetes" in facts.failed:  # it must not be mistaken for a new host
+        raise QuorumError(
+            "E2103",
+            f"the state of kubeadm on this host could not be determined: {facts.failed['kubernetes']}",
+            "check that the host's disk and systemd are working, then run again",
+        )
+    return facts
+
+
+def _resolve(names: Sequence[str]) -> dict[str, list[str]]:
+    found = parallel({name: partial(network.resolve, name) for name in names}, RESOLVE_SECONDS).results
+    return {name: found.get(name) or [] for name in names}
+
+
+def _images(runner: Runner) -> list[str] | Unknown:
+    found = images.present(runner)
+    return Unknown("containerd does not respond") if found is None else found
+
+
+def _load_balancer(disk: Disk) -> LoadBalancer:
+    return {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(haproxy.SOCKET))}
+
+
+def kubernetes(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:
+    """The state of kubeadm on this host and, on a control plane, the facts of the cluster."""
+    on_disk = disk_facts.read(disk)
+    current = host_state.classify(on_disk.seen)
+    cluster = None
+    if on_disk.api and paths.ADMIN_CONF in on_disk.seen.files:
+        may_be_starting = current.state == host_state.COMPLETE and kubelet_runs(runner)
+        cluster = query_cluster(runner, disk, on_disk.api, options["api_timeout"] if may_be_starting else 0)
+        current = host_state.classify(with_cluster(on_disk, cluster, options["node_name"]))
+    return kubeadm_state(on_disk, current, options["node_name"]), cluster
+
+
+def configuration(runner: Runner, disk: Disk) -> Running | None:
+    """The settings that this host runs with; None if the kubelet is not configured."""
+    if not disk.filled(paths.KUBELET_CONFIG):
+        return None
+    return config_facts.running(Kubectl(runner, paths.KUBELET_CONF), disk)
+
+
+def state_now(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> host_state.State:
+    """The current state of this host. The cluster is queried only if no file is missing."""
+    current = host_state.classify(on_disk.seen)
+    if current.state != host_state.COMPLETE and not current.leftovers:
+        return current
+    if on_disk.api:
+        return host_state.classify(with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
+    exists = cluster_facts.own_node_exists(runner, on_disk.node_name or node)
+    return host_state.classify(replace(on_disk.seen, node_exists=exists))
+
+
+def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> KubeadmState:
+    """The state of a host with the details from its files. `node` is the node name if the files have none."""
+    return KubeadmState(
+        **asdict(current),
+        ca_sha256=on_disk.ca_sha256,
+        node_name=on_disk.node_name or node,
+        server=on_disk.server,
+        cri_socket=on_disk.cri_socket,
+        manifests=on_disk.seen.manifests,
+        unknown_manifests=host_state.unknown_manifests(on_disk.seen.manifests),
+    )
+
+
+def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds: float) -> ClusterFacts:
+    """Query this host's API server and etcd. Wait up to `wait_seconds` for an API server that is starting."""
+    probe = Probes()
+    kubectl = cluster_facts.local_kubectl(runner, api, kind=DirectKubectl)
+    manifest = disk.read(paths.API_SERVER_MANIFEST)
+    readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
+
+    def is_ready() -> bool:
+        return bool(probe("ready", lambda: cluster_facts.await_api(readyz, wait_seconds)))
+
+    def without_api() -> ClusterFacts:
+        return ClusterFacts(
+            api_ready=is_ready(),
+            failed=probe.failed,
+            etcd=probe("etcd", lambda: cluster_facts.etcd(manifest)),
+            uid=probe("uid", lambda: cluster_facts.uid(manifest)),
+            admin=kubeconfigs.identity(disk.read(paths.ADMIN_CONF)),
+        )
+
+    def with_api() -> ClusterFacts:
+        facts = without_api()
+        summaries = probe("nodes", lambda: [nodes.summary(node) for node in kubectl.nodes()])
+        stored = probe("configuration", lambda: config_facts.kept(kubectl))
+        return replace(
+            facts,
+            nodes=summaries,
+            cluster_configuration=stored and (stored.cluster or None),
+            kubelet_configuration=stored and (stored.kubelet or None),
+            proxy_configuration=stored and (stored.proxy or None),
+            servers=stored and stored.servers,
+            addons=stored and stored.addons,
+            running_configuration=running_cluster.read(disk),
+            missing=probe("objects", lambda: cluster_objects.missing(kubectl)),
+            network=probe("network", lambda: pod_network.read(kubectl)),
+            flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
+            tokens=probe("tokens", lambda: tokens.ours(kubectl)),
+        )
+
+    # etcd may be starting together with the API server, so it is queried after the wait, if there is one.
+    probe.run(is_ready if wait_seconds else without_api, COMMAND_SECONDS + wait_seconds)
+    return probe.run(with_api if is_ready() else without_api, QUERY_SECONDS)
+
+
+def kubelet_runs(runner: Runner) -> bool:
+    """Whether kubelet.service is active."""
+    return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
+
+
+def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Seen:
+    """The findings from the disk, completed by what the cluster reports about this host."""
+    name = on_disk.node_name or node
+    names = {found["name"] for found in cluster.nodes or ()}
+    address = on_disk.api[0] if on_disk.api else ""
+    loss = on_disk.seen.data_loss
+    return replace(
+        on_disk.seen,
+        # etcd returns the UID only if this member agrees with the others, which means that its data is current again.
+        data_loss="" if loss == lost_data.OUTDATED and cluster.uid else loss,
+        node_exists=name in names if names and name else None,
+        member=cluster_facts.own_member(cluster.etcd_members, name, address),
+    )
