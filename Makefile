@@ -1,4 +1,4 @@
-# `make help` lists the commands. Everything runs from .venv, which `make venv` makes.
+# `make help` lists the commands. Everything runs from .venv, which `make venv` creates.
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
@@ -17,61 +17,61 @@ help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
 	  printf '  make %-16s %s\n' "$$name" "$$text"; done
 
-venv:  ## Make .venv with every tool, and link this clone as the collection
+venv:  ## Create .venv with all tools, and link this clone as the collection
 	@$(PYTHON) tools/venv.py
 
 lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium)
 	@$(LAB) up --topology $(TOPOLOGY) --os $(OS) --network $(NETWORK)
 	ansible-playbook -i "$$($(LAB) inventory --topology $(TOPOLOGY) | tail -n 1)" playbooks/cluster.yml
-	@printf '\nLook at it:       %s\nTake it apart:    make lab-down TOPOLOGY=%s\n' \
+	@printf '\nInspect it:  %s\nDelete it:   make lab-down TOPOLOGY=%s\n' \
 	  '.venv/bin/python -m lab kubectl --topology $(TOPOLOGY) -- get nodes -o wide' '$(TOPOLOGY)'
 
-lab-down: venv  ## Remove that cluster's machines again (TOPOLOGY=...)
+lab-down: venv  ## Delete that cluster's nodes (TOPOLOGY=...)
 	@$(LAB) down --topology $(TOPOLOGY)
 
-test: venv  ## Run lint, sanity, unit tests, artefact and clusters (within 70 minutes)
+test: venv  ## Run lint, sanity, unit, packaging and cluster tests (within 70 minutes)
 	@$(GATES)
 
-test-long: venv  ## Run what takes longer: recoveries, upgrades, runs that are killed, the newest Ansible (some hours)
+test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)
 	@$(GATES) long
 
 test-unit: venv  ## Run the unit tests
 	@$(GATES) unit
 
-test-newest: venv  ## Try the newest version of every tool, and say what will break with it
+test-newest: venv  ## Try the newest version of every tool, and report what breaks
 	@$(GATES) newest
 
-test-vm: venv  ## Build clusters on one and on two virtual machines, which are emulated where there is no KVM
+test-vm: venv  ## Test clusters on one and two virtual machines (emulated without KVM)
 	@$(GATES) vm
 
 test-%: venv
 	@$(GATES) $*
 
-test-resume-all: venv  ## Kill a run at every point there is, not only those of make test-long
+test-resume-all: venv  ## Interrupt cluster.yml at every known point, not only those of make test-long
 	@QUORUM_RESUME_POINTS=all molecule test --scenario-name resume
 
 lint: venv  ## Run ruff, mypy, yamllint and ansible-lint
 	@$(GATES) lint
 
-sanity: venv  ## Run ansible-test sanity on what the artefact ships
+sanity: venv  ## Run ansible-test sanity on the built collection
 	@$(GATES) sanity
 
-bench: venv  ## Compare cluster.yml with a hand-written parallel script, on equal fresh nodes; measure later runs
+bench: venv  ## Compare cluster.yml with a hand-written parallel script, on identical fresh nodes; measure later runs
 	@.venv/bin/python -m bench
 
-bench-upgrade: venv  ## Compare what clients see of upgrade.yml, and of kubeadm's documented procedure
+bench-upgrade: venv  ## Compare API availability during upgrade.yml and during kubeadm's documented procedure
 	@.venv/bin/python -m bench.upgrade
 
-bench-validator: venv  ## Measure the check of inventories with 50 and with 1,000 hosts: seconds and memory
+bench-validator: venv  ## Measure time and memory of inventory validation with 50 and 1,000 hosts
 	@.venv/bin/python -m bench.validator
 
-bench-backup: venv  ## Measure the memory that a backup and a restore of 300 MiB take
+bench-backup: venv  ## Measure the memory use of a 300 MiB backup and restore
 	@.venv/bin/python -m bench.backup
 
 bench-scale: venv bench-validator bench-backup  ## Run bench-validator and bench-backup, and measure cluster.yml on 50, 200 and 1,000 simulated hosts
 	@.venv/bin/python -m bench.scale
 
-docs: venv  ## Write the pages that are made from the code again (variables, errors)
+docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.decisions
 	@.venv/bin/python -m tools.variables
 	@.venv/bin/python -m tools.errors
@@ -84,11 +84,11 @@ site: venv  ## Build the manual as a static site in build/site; a broken link fa
 	sphinx-build --quiet --fail-on-warning --fresh-env --conf-dir tools/manual --doctree-dir build/doctrees . build/site
 	@echo 'Open build/site/index.html'
 
-lock: venv  ## Choose the newest versions of all tools that the requirements allow, for each Python (locks/)
+lock: venv  ## Pin the newest allowed version of every tool, for each Python version (locks/)
 	@.venv/bin/python -m tools.lock
 
-release: venv  ## Add a release of Kubernetes, as its own Go code describes it (VERSION=1.37.1)
+release: venv  ## Add a Kubernetes release, read from its Go source (VERSION=1.37.1)
 	@.venv/bin/python -m tools.release $(VERSION)
 
-clean:  ## Remove what was made here, but not the lab's cache
+clean:  ## Remove generated files, but not the lab's cache
 	@rm -rf .venv .ansible build .mypy_cache .pytest_cache .ruff_cache .hypothesis

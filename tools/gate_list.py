@@ -12,51 +12,54 @@ PYTHON = sys.executable
 #: Molecule scenarios of `make test`, in the order in which they run; each builds, checks and removes its own cluster.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
-    "single_node": ("one machine becomes a cluster, and works again after all of its certificates have ended", 15),
-    "check_mode": ("a check run predicts what the real run changes, and changes nothing itself", 20),
+    "single_node": ("one machine becomes a cluster, and works again after all of its certificates have expired", 15),
+    "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
     "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
-    "external_etcd": ("a cluster whose etcd has hosts of its own is built, backed up and rolled back", 20),
-    "reset": ("a cluster is taken apart, leaves nothing behind, and is built again; its worker joins by hand", 15),
+    "external_etcd": ("a cluster with external etcd is built, backed up and restored", 20),
+    "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
 }
 
 #: Those of `make test-long`.
 LONG = {
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 45),
-    "debian13": ("Debian 13 and 12 make a cluster with IPv4 and IPv6, and leave nothing of it, not even packages", 15),
-    "addons": ("each add-on does its work after an upgrade of Kubernetes, and goes without the data of users", 45),
+    "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
+    "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
-        "etcd on hosts of its own is upgraded, loses and replaces members, and comes back from a backup",
+        "external etcd is upgraded, loses and replaces members, and is restored from a backup",
         30,
     ),
     "control_plane_recovery": (
-        "a lost control plane is replaced, and a backup brings a cluster back that lost all of them",
+        "a lost control plane is replaced, and a backup restores a cluster that lost all of them",
         30,
     ),
     "life": (
-        "a cluster is upgraded, grows, loses a control plane, has it replaced, shrinks and ends, while it serves",
+        "a cluster is upgraded, grows, loses a control plane, has it replaced, shrinks and is reset, under load",
         90,
     ),
-    "check": ("check.yml names the cause of each of forty faults in its first line, and is silent between them", 60),
+    "check": (
+        "check.yml names the cause of each of forty faults in its first line, and reports nothing between them",
+        60,
+    ),
     "grow": (
-        "one control plane becomes three behind load balancers, and their address moves, while clients read and write",
+        "one control plane becomes three behind load balancers, and the virtual IP changes, while clients read and write",
         40,
     ),
-    "lost_data": ("control planes lose etcd's data, nobody notices, and cluster.yml brings them back", 40),
-    "lost_data_external": ("members of external etcd lose their data, and never vote without them", 30),
-    "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot brings it back", 40),
+    "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
+    "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
+    "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),
     "released": ("a cluster and a backup of the first release work with today's playbooks", 40),
-    "take_over": ("a cluster made as the official instructions say is taken over, upgraded and made smaller", 40),
-    "take_over_ha": ("three control planes that an administrator's script built are taken over while they serve", 30),
-    "take_over_external": ("a control plane with etcd of kubeadm's phases on other hosts is taken over", 30),
+    "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
+    "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),
+    "take_over_external": ("a control plane with external etcd from kubeadm's phases is adopted", 30),
     "resume": ("a run that was killed is finished by the next one", 30),
 }
 
 #: Those on virtual machines, which begin with their group.
 MACHINES = {
-    "vagrant_single": ("vm", "a virtual machine becomes a cluster, and is one again after it was restarted", 75),
-    "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after it was restarted", 90),
-    "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, and are one again afterwards", 60),
+    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
+    "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after a reboot", 90),
+    "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }
 
 #: Groups that `make test` leaves out: they run when they are named.
@@ -97,18 +100,18 @@ _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/suppor
 _UNIT = (PYTHON, "-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 
 GATES: tuple[Gate, ...] = (
-    Gate("ruff-format", "lint", "Python is laid out alike", ("ruff", "format", "--check", "--diff", "."), 2),
-    Gate("ruff-check", "lint", "Python has no known bad habits", ("ruff", "check", "."), 2),
-    Gate("yamllint", "lint", "YAML is laid out alike", ("yamllint", "--strict", "."), 2),
-    Gate("mypy", "lint", "types hold, strictly", ("mypy", "--no-incremental", *_TYPED), 5),
+    Gate("ruff-format", "lint", "Python is formatted", ("ruff", "format", "--check", "--diff", "."), 2),
+    Gate("ruff-check", "lint", "Python passes the linter", ("ruff", "check", "."), 2),
+    Gate("yamllint", "lint", "YAML passes the linter", ("yamllint", "--strict", "."), 2),
+    Gate("mypy", "lint", "Python passes strict type checking", ("mypy", "--no-incremental", *_TYPED), 5),
     Gate("ansible-lint", "lint", "Ansible content meets the production profile", ("ansible-lint", "--nocolor"), 8),
-    Gate("unit", "unit", "everything pure gives known answers", _UNIT, 20),
+    Gate("unit", "unit", "the unit tests pass", _UNIT, 20),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
     Gate("sanity", "sanity", "plugins meet Ansible's own conventions", (PYTHON, "-m", "tools.sanity"), 12),
     Gate(
         "lab-mirror",
         "lab",
-        "Kubernetes and all it needs is built and served like a site's mirror",
+        "Kubernetes and its dependencies are built and served from a local mirror",
         (PYTHON, "-m", "lab", "mirror"),
         45,
         expensive=True,
@@ -116,7 +119,7 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "etcd",
         "integration",
-        "the quorum rule and the change of members hold on real etcd",
+        "the quorum rule and membership changes work on real etcd",
         (PYTHON, "-m", "pytest", "tests/etcd", "-q", "-s"),
         8,
         expensive=True,
@@ -125,7 +128,7 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "controller",
         "long",
-        "the newest Ansible that is supported runs the collection, announces no end, and builds a cluster",
+        "the newest supported Ansible builds a cluster without deprecation warnings",
         (PYTHON, "-m", "pytest", "tests/controller", "-q", "-s"),
         20,
         expensive=True,
@@ -135,7 +138,7 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "releases",
         "long",
-        "the inventory is checked against what Kubernetes' own code takes",
+        "the tables of settings match Kubernetes' source",
         (PYTHON, "-m", "tools.release"),
         60,
         expensive=True,

@@ -10,6 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, files
 
 from tools.collection_link import ROOT
+from tools.gate_list import GATES
 from tools.manual.navigation import sections
 
 README = ROOT / "README.md"
@@ -81,6 +82,7 @@ def test_codes_that_are_named_exist() -> None:
 def test_make_commands_that_are_named_exist() -> None:
     targets = set(re.findall(r"^([a-z-]+):", text(ROOT / "Makefile"), re.MULTILINE))
     # Commands stand in a code block or between backquotes; other words follow "make" in sentences.
-    commands = named(r"(?:^    |^|`)make ([a-z]+(?:-[a-z]+)*)")
+    commands = named(r"(?:^    |^|`)make ([a-z]+(?:-[a-z0-9_]+)*)")
     assert "lab" in commands
-    assert {name for name in commands if name not in targets and not name.startswith("test-")} == set()
+    targets |= {f"test-{name}" for gate in GATES for name in (gate.name, gate.group)}
+    assert commands - targets == set()
