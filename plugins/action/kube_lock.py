@@ -1,35 +1,32 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Action plugin of quorum.kubernetes.kube_lock: names the run and looks whether the lock's holder is gone."""
+"""Action plugin of quorum.kubernetes.kube_lock: identifies the run and detects a stale lock."""
 
 from __future__ import annotations
 
 import os
-from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ..module_utils.core.module import Result
 from ..plugin_utils import run_identity
+from ..plugin_utils.ansible_types import TaskVars
+
+MODULE = "quorum.kubernetes.kube_lock"
 
 
 class ActionModule(ActionBase):
     """Runs the module, and a second time if the run that holds the lock has ended."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         """See ActionBase.run."""
         super().run(tmp, task_vars)
-        # The parent of this worker is the process of the run.
-        own = {"run_id": run_identity.run_id(os.getppid()), "who": run_identity.who()}
-        arguments = {**own, **self._task.args}
-        result = self._lock(arguments, task_vars)
+        # The parent of this worker is the ansible-playbook process.
+        arguments = {"run_id": run_identity.run_id(os.getppid()), "who": run_identity.who(), **self._task.args}
+        result = self._execute_module(module_name=MODULE, module_args=arguments, task_vars=task_vars)
         holder = (result.get("holder") or {}).get("run_id", "")
         if result.get("failed") and holder and run_identity.is_gone(holder):
-            result = self._lock({**arguments, "dead_run": holder}, task_vars)
-        return result
-
-    def _lock(self, arguments: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        result: dict[str, Any] = self._execute_module(
-            module_name="quorum.kubernetes.kube_lock", module_args=arguments, task_vars=task_vars
-        )
-        return result
+            arguments = {**arguments, "dead_run": holder}
+            result = self._execute_module(module_name=MODULE, module_args=arguments, task_vars=task_vars)
+        return dict(result)

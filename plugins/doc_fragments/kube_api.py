@@ -6,12 +6,12 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How to reach the API, and which pods may be evicted."""
+    """Options for API access and for pod eviction."""
 
     DOCUMENTATION = r"""
 options:
   kubeconfig:
-    description: The administrator's kubeconfig on the host.
+    description: Path of the admin kubeconfig on the host.
     type: path
     default: /etc/kubernetes/admin.conf
 """
@@ -19,11 +19,11 @@ options:
     EVICTION = r"""
 options:
   empty_dir:
-    description: Evict pods although the data in their emptyDir volumes is lost.
+    description: Whether to evict pods with emptyDir volumes, whose data is then lost.
     type: bool
     default: true
   unmanaged:
-    description: Evict pods although no controller brings them back.
+    description: Whether to evict pods that have no controller to recreate them.
     type: bool
     default: false
 """

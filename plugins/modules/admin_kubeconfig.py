@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: admin_kubeconfig
-short_description: Bring the administrator's kubeconfig to the controller
+short_description: Fetch the admin kubeconfig to the controller
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Copies C(/etc/kubernetes/admin.conf) of a control plane to a file on the controller that only its user can read.
-  - The result contains nothing of it.
+  - Copies C(/etc/kubernetes/admin.conf) from a control plane to a file on the controller, with mode 0600.
+  - The task result never contains the file's content.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
@@ -21,19 +21,19 @@ options:
     type: path
     required: true
   server:
-    description: The endpoint that the copy names, as C(host:port).
+    description: The API endpoint to write into the copy, as C(host:port).
     type: str
     required: true
   identity:
     description:
-      - What M(quorum.kubernetes.kubeadm_info) returns as C(admin) of the host's cluster.
-      - If the copy is right, the host is not asked, and the task is skipped.
+      - The C(cluster.admin) value that M(quorum.kubernetes.kubeadm_info) returns for the host.
+      - If the local copy is up to date, the task is skipped without connecting to the host.
     type: str
     default: ''
 """
 
 EXAMPLES = r"""
-- name: Put the administrator's kubeconfig beside the inventory
+- name: Save the admin kubeconfig next to the inventory
   quorum.kubernetes.admin_kubeconfig:
     path: "{{ inventory_dir }}/kubernetes.kubeconfig"
     server: 10.0.0.100:6443
@@ -41,7 +41,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 exists:
-  description: Whether the host has the file. Only in check mode it may be missing.
+  description: Whether the host has the file. It can be missing only in check mode.
   returned: success
   type: bool
 """

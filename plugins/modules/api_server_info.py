@@ -13,7 +13,8 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane before its API server is restarted. Changes nothing.
-  - Returns as soon as another API server is ready, and at once if this one is not, because no request is lost then.
+  - Returns as soon as another API server is ready. Returns immediately if this one is not ready, because restarting
+    it then loses no requests.
 options:
   others:
     description: Addresses of the other control planes. Their API servers have the same port as this one.
@@ -30,7 +31,7 @@ attributes:
     description: Checks once, and fails as a real run would.
   diff_mode:
     support: none
-    description: There is nothing to show.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
@@ -45,7 +46,7 @@ ready:
   returned: success
   type: bool
 etcd_endpoints:
-  description: The client URLs of stacked etcd on this host and on the others, for use while the local member is down.
+  description: The client URLs of the stacked etcd members on all these hosts, for use while the local member is down.
   returned: success
   type: list
   elements: str
@@ -61,44 +62,41 @@ from ..module_utils.core import paths
 from ..module_utils.core.addresses import etcd_client_url
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.threads import parallel
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.kubeadm import cluster_facts, disk_facts
 
 PROBE_SECONDS = 15.0
-FIX = "repair another control plane first; check.yml shows what is wrong with them"
+FIX = "repair another control plane first; run check.yml to find the cause"
 
 
 def run(
-    params: Json,
-    check_mode: bool,
+    module: AnsibleModule,
     disk: Disk,
     sleep: Callable[[float], None] = time.sleep,
     clock: Callable[[], float] = time.monotonic,
-) -> Json:
-    """The module's result. Raises QuorumError if this stays the last ready API server."""
+) -> Result:
+    """Return the module's result. Raises QuorumError if this remains the last ready API server."""
     api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
     own, port = api
-    others = [one for one in params["others"] if one != own]
+    others = [one for one in module.params["others"] if one != own]
     ca_path = disk.path(paths.CA_CERTIFICATE)
     probes = {one: partial(cluster_facts.readyz, one, port, ca_path) for one in (own, *others)}
 
-    def lacks(reasons: Json) -> list[str]:
+    def missing(reasons: dict[str, str]) -> list[str]:
         if reasons[own] or not others or not all(reasons[one] for one in others):
             return []
-        return [
-            "this is the last ready API server, and is not restarted",
-            *(f"{one}: {reasons[one]}" for one in others),
-        ]
+        return ["refusing to restart the last ready API server", *(f"{one}: {reasons[one]}" for one in others)]
 
-    def observe() -> Json:
+    def observe() -> dict[str, str]:
         probed = parallel(probes, PROBE_SECONDS)
         return {**probed.results, **probed.failed}
 
-    reasons = wait_until(observe, lacks, 0 if check_mode else params["timeout"], "E2580", FIX, 1.0, clock, sleep)
+    timeout = 0 if module.check_mode else module.params["timeout"]
+    reasons = wait_until(observe, missing, timeout, "E2580", FIX, 1.0, clock, sleep)
     return {"changed": False, "ready": not reasons[own], "etcd_endpoints": list(map(etcd_client_url, probes))}
 
 
@@ -111,7 +109,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module.params, module.check_mode, Disk()))
+    finish(module, lambda: run(module, Disk()))
 
 
 if __name__ == "__main__":

@@ -8,16 +8,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_addons
-short_description: Install the chosen add-ons, and remove those that are no longer chosen
+short_description: Install the selected add-ons and remove all others
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they work.
-  - With O(wait), a change after which a running add-on no longer works is rolled back.
-  - Notes their objects in the ConfigMap C(kube-system/quorum-addons). So it deletes those that an add-on no longer has,
-    and all of an add-on that is not in O(addons) any more.
-  - Custom resource definitions, namespaces and volumes stay, because objects and data of users would go with them.
-  - Leaves an add-on alone that somebody else has installed, and says so.
+  - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they are ready.
+  - With O(wait), a change that breaks a running add-on is rolled back.
+  - Records the objects in the ConfigMap C(kube-system/quorum-addons), and deletes those that are no longer in O(addons).
+  - Never deletes CustomResourceDefinitions, namespaces or volumes, because they hold users' objects and data.
+  - Skips an add-on that another tool installed, with a warning.
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
@@ -26,16 +25,16 @@ options:
     description:
       - The add-ons by name. Each has C(objects).
       - >-
-        C(manifest) is the address of a manifest without C(https://). It has this C(checksum), as C(sha256:HEX), and is
-        applied first. C(patches) are parts of its objects that are merged into them.
-      - C(shared) says that other programs use the objects of the manifest too. Those that somebody else has made stay.
-      - C(signs) are objects, as kind and name, that a cluster has only once and only with this add-on.
-      - C(measures) is a path of the API that lists every Ready node when the add-on works.
-      - C(webhook) is an object that the API takes only when the add-on's webhook answers. It is tried, and not made.
+        C(manifest) is the URL of a manifest without C(https://). It is verified against C(checksum) (C(sha256:HEX)),
+        patched with the strategic merge C(patches), and applied first.
+      - C(shared) means that other software also installs the manifest's objects. Those that it manages stay unchanged.
+      - C(signs) lists objects, as kind/name, that exist only if this add-on is installed, by whatever tool.
+      - C(measures) is an API path that lists every Ready node once the add-on works.
+      - C(webhook) is an object that is created in a server-side dry run to test the add-on's admission webhook.
     type: dict
     default: {}
   mirror:
-    description: What stands before the address of a manifest.
+    description: URL prefix for manifest downloads.
     type: str
     default: "https:/"
   proxy:
@@ -43,25 +42,25 @@ options:
     type: dict
     default: {}
   measured:
-    description: The nodes that C(measures) must list, if the add-on cannot measure every Ready one.
+    description: The nodes that C(measures) must list, if the add-on cannot collect metrics from every Ready node.
     type: list
     elements: str
     default: []
   wait:
-    description: Whether to wait until the add-ons work.
+    description: Whether to wait until the add-ons are ready.
     type: bool
     default: true
   timeout:
-    description: Seconds after which an add-on that does not work is an error.
+    description: Seconds to wait for each add-on to become ready.
     type: int
     default: 600
 attributes:
   check_mode:
     support: full
-    description: Asks the API server what would change. Without a cluster, everything would.
+    description: Uses a server-side dry run. Without a cluster, every add-on is reported as changed.
   diff_mode:
     support: full
-    description: Shows the API server's answer, and a line for each object that goes.
+    description: Shows the server-side diff and the objects to delete.
 """
 
 EXAMPLES = r"""
@@ -84,12 +83,12 @@ removed:
   elements: str
   sample: [apps/v1 Deployment kube-system/metrics-server]
 others:
-  description: Add-ons that somebody else has installed, and the object that shows it.
+  description: Add-ons that another tool installed, each with the object that proves it.
   returned: success
   type: dict
   sample: {"metrics-server": "apiservices/v1beta1.metrics.k8s.io"}
 shared:
-  description: Objects that an add-on shares with other programs, and that somebody else has made.
+  description: Objects of a shared manifest that were skipped because another tool manages them.
   returned: success
   type: list
   elements: str
@@ -98,94 +97,101 @@ shared:
 
 import os
 from collections.abc import Sequence
+from functools import partial
 from itertools import chain
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import addons, apply, charts
+from ..module_utils.api.addons import Addon
 from ..module_utils.api.direct import DirectKubectl
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.api.objects import Reference, delete, obsolete, reference
 from ..module_utils.api.transaction import Transaction, exclusive
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.host import proxy
 
 REQUEST_SECONDS = 30
 INTERVAL_SECONDS = 2.0
-FIX = "look at its pods (kubectl get pods -A), and run again"
+FIX = "check the add-on's pods (kubectl get pods -A), then run again"
 
 
-def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
-    """Apply what differs and delete what is no longer wanted. In check mode nothing changes."""
+def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
+    """Apply the objects that differ, and delete those that are no longer desired."""
+    params, check_mode = module.params, module.check_mode
+    selected: dict[str, Addon] = params["addons"]
     if check_mode and not os.path.exists(params["kubeconfig"]):
-        lines = "".join(f"+ {name}\n" for name in params["addons"])
+        lines = "".join(f"+ {name}\n" for name in selected)
         return {"changed": bool(lines), "diff": {"prepared": lines}, "removed": [], "others": {}, "shared": []}
-    there = addons.read(kubectl.get("configmap", addons.RECORD, addons.NAMESPACE))
-    found = {
-        name: addons.owner(kubectl, one.get("signs", ())) for name, one in params["addons"].items() if name not in there
-    }
-    others = {name: sign for name, sign in found.items() if sign}
-    ours = {name: one for name, one in params["addons"].items() if name not in others}
-    read = {name: _objects(one, params["mirror"], check_mode, kubectl) for name, one in ours.items()}
-    objects = {name: own for name, (own, _theirs) in read.items()}
-    shared = [one for _own, theirs in read.values() for one in theirs]
-    wanted = {name: list(map(reference, own)) for name, own in objects.items()}
-    gone = obsolete(chain(*there.values()), chain(*wanted.values()))
-    applied = addons.with_one_default(kubectl, [item for own in objects.values() for item in own])
-    # Noted before they are made, so that the next run knows them if this one is killed.
-    noted = {**there, **{name: list(dict.fromkeys([*there.get(name, []), *new])) for name, new in wanted.items()}}
-    # The previous pods of an add-on that stays need their objects until its rollout is verified.
-    superseded = [one for one in gone if any(one in there.get(name, ()) for name in wanted)]
+    installed = addons.read(kubectl.config_map(addons.RECORD, addons.NAMESPACE))
+    markers = {name: addons.unmanaged_marker(kubectl, one) for name, one in selected.items() if name not in installed}
+    unmanaged = {name: marker for name, marker in markers.items() if marker}
+    loaded = {name: _load(module, kubectl, one) for name, one in selected.items() if name not in unmanaged}
+    desired = {name: list(map(reference, objects)) for name, (objects, _skipped) in loaded.items()}
+    removed = obsolete(chain(*installed.values()), chain(*desired.values()))
+    manifests = [addons.with_one_default(kubectl, item) for objects, _skipped in loaded.values() for item in objects]
+    # Record objects before creating them, so that the next run knows them if this one is killed.
+    recorded = installed | {name: list(dict.fromkeys(installed.get(name, []) + new)) for name, new in desired.items()}
+    # The old pods of an updated add-on need their objects until its rollout is verified.
+    superseded = [one for one in removed if any(one in installed.get(name, ()) for name in desired)]
     if not check_mode:
-        # First, because an API that no longer works can keep kubectl from applying anything.
-        delete(kubectl, [one for one in gone if one not in superseded])
-    text = apply.stream([addons.record_of(noted), *applied], [])
+        # Delete first, because a broken aggregated API can prevent kubectl from applying anything.
+        delete(kubectl, [one for one in removed if one not in superseded])
+    text = apply.stream([addons.record_of(recorded), *manifests], [])
 
     def verify(workloads: Sequence[Reference]) -> None:
-        _await(kubectl, params, {name: one for name, one in ours.items() if {*workloads} & {*wanted[name]}}, wanted)
+        _wait(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
 
     timeout, patience = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
-    result = Transaction(kubectl, "addons", timeout, patience, verify).settle(text, check_mode) if noted else {}
+    result = Transaction(kubectl, "addons", timeout, patience, verify).settle(text, check_mode) if recorded else {}
     if not check_mode:
         delete(kubectl, superseded)
-        if noted != wanted:
-            _note(kubectl, wanted)
+        if recorded != desired:
+            _record(kubectl, desired)
         if params["wait"]:
-            _await(kubectl, params, ours, wanted)
-    removed = [str(one) for one in gone]
-    shown = (result.get("diff") or {}).get("prepared", "") + "".join(f"- {one}\n" for one in removed)
-    changed = bool(result.get("changed") or noted != wanted)
-    diff = {"prepared": shown}
-    return {"changed": changed, "diff": diff, "removed": removed, "others": others, "shared": shared}
+            _wait(module, kubectl, desired)
+    shared = [name for _objects, skipped in loaded.values() for name in skipped]
+    for name, marker in unmanaged.items():
+        module.warn(f"skipped the add-on {name}: {marker} exists and is not managed by this collection")
+    if shared:
+        module.warn(f"skipped objects that exist and are not managed by this collection: {', '.join(shared)}")
+    diff = (result.get("diff") or {}).get("prepared", "") + "".join(f"- {one}\n" for one in removed)
+    return {
+        "changed": bool(result.get("changed") or recorded != desired),
+        "diff": {"prepared": diff},
+        "removed": list(map(str, removed)),
+        "others": unmanaged,
+        "shared": shared,
+    }
 
 
-def _objects(addon: Json, mirror: str, check_mode: bool, kubectl: Kubectl) -> tuple[list[Json], list[str]]:
-    """The objects of an add-on, and the names of those that stay as somebody else has made them."""
+def _load(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tuple[list[Json], list[str]]:
+    """An add-on's objects to apply, and the names of shared objects that another tool manages."""
     if "manifest" not in addon:
         return list(addon["objects"]), []
-    archive = charts.Archive(f"{mirror}/{addon['manifest']}", addon["checksum"])
-    text = charts.manifest(kubectl, archive, addon.get("patches", ()), check_mode)
+    archive = charts.Archive(f"{module.params['mirror']}/{addon['manifest']}", addon["checksum"])
+    text = charts.manifest(kubectl, archive, addon.get("patches", ()), module.check_mode)
     objects = kubectl.yaml_to_json(text.split("\n---\n"))
-    own, theirs = addons.without_theirs(kubectl, objects) if addon.get("shared") else (objects, [])
-    return [*own, *addon["objects"]], theirs
+    managed, skipped = addons.skip_unmanaged(kubectl, objects) if addon.get("shared") else (objects, [])
+    return [*managed, *addon["objects"]], skipped
 
 
-def _note(kubectl: Kubectl, wanted: dict[str, list[Reference]]) -> None:
-    if wanted:
-        apply.apply(kubectl, apply.stream([addons.record_of(wanted)], []))
+def _record(kubectl: Kubectl, desired: dict[str, list[Reference]]) -> None:
+    if desired:
+        apply.apply(kubectl, apply.stream([addons.record_of(desired)], []))
     else:
         kubectl.delete("configmap", [addons.RECORD], addons.NAMESPACE)
 
 
-def _await(kubectl: Kubectl, params: Json, ours: Json, wanted: dict[str, list[Reference]]) -> None:
-    for name, one in ours.items():
+def _wait(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list[Reference]]) -> None:
+    def missing(name: str) -> list[str]:
+        unmet = addons.missing(kubectl, objects[name], module.params["addons"][name], module.params["measured"])
+        return [f"{name}: {reason}" for reason in unmet]
 
-        def look(name: str = name, one: Json = one) -> list[str]:
-            return [f"{name}: {reason}" for reason in addons.missing(kubectl, wanted[name], one, params["measured"])]
-
-        wait_until(look, list, params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+    for name in objects:
+        wait_until(partial(missing, name), list, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
 
 
 def main() -> None:
@@ -204,17 +210,8 @@ def main() -> None:
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["mirror"]]))
     kubectl = DirectKubectl(SubprocessRunner(), module.params["kubeconfig"], request_timeout=REQUEST_SECONDS)
-
-    def work() -> Json:
-        result = converge(module.params, module.check_mode, kubectl)
-        for name, sign in result["others"].items():
-            module.warn(f"{name} stays as it is, because somebody else has installed it: {sign} is theirs")
-        if result["shared"]:
-            module.warn(f"these stay as they are, because somebody else has made them: {', '.join(result['shared'])}")
-        return result
-
     with exclusive(module.params["kubeconfig"]):
-        finish(module, work)
+        finish(module, lambda: converge(module, kubectl))
 
 
 if __name__ == "__main__":

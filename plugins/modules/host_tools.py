@@ -8,27 +8,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_tools
-short_description: Install programs for the administrators of a cluster
+short_description: Install command-line tools for cluster administrators
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Downloads helm, verifies its SHA-256 digest, and makes C(/usr/local/bin/helm) a link to it.
-  - Lets bash complete the commands of helm and kubectl, if the package C(bash-completion) is installed.
-  - Removes both if no tool is wanted.
-  - Leaves a C(/usr/local/bin/helm) alone that somebody else has put there.
+  - Downloads Helm, verifies its SHA-256 digest, and links C(/usr/local/bin/helm) to it.
+  - Sets up bash completion for helm and kubectl, which requires the package C(bash-completion).
+  - Removes both if O(tools) is empty.
+  - Changes nothing if C(/usr/local/bin/helm) exists and was not installed by this module.
 options:
   tools:
-    description: The programs.
+    description: The tools to install.
     type: list
     elements: str
     choices: [helm]
     default: []
   helm_url:
-    description: Address of the archive with helm. C({arch}) is filled in.
+    description: URL of the Helm release archive. C({arch}) is replaced with the host's architecture.
     type: str
     default: ""
   helm_checksum:
-    description: Checksum of this archive as C(sha256:HEX). The collection knows those of some releases.
+    description: Checksum of this archive as C(sha256:HEX). Optional for releases that the collection knows.
     type: str
     default: ""
   proxy:
@@ -38,7 +38,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would change.
+    description: Reports what would change.
   diff_mode:
     support: full
     description: Shows a line for each change.
@@ -53,7 +53,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 theirs:
-  description: Whether the helm of somebody else is there, which stays as it is.
+  description: Whether an unmanaged Helm installation was found and left unchanged.
   returned: success
   type: bool
 """
@@ -64,20 +64,20 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import charts, tools
 from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Json, changed, finish, require
+from ..module_utils.core.module import Result, changed, finish, require
 from ..module_utils.host import proxy
 
 
-def converge(params: Json, check_mode: bool, disk: Disk) -> Json:
-    """Install or remove, and return the module's result."""
-    if tools.is_theirs(disk):
+def converge(module: AnsibleModule, disk: Disk) -> Result:
+    """Install or remove the tools."""
+    if tools.is_unmanaged(disk):
         return {"changed": False, "theirs": True}
-    if params["tools"]:
-        require(params, "helm_url")
-        archive = charts.helm(params["helm_url"], params["helm_checksum"])
-        steps = tools.install(disk, archive, check_mode)
+    if module.params["tools"]:
+        require(module.params, "helm_url")
+        archive = charts.helm(module.params["helm_url"], module.params["helm_checksum"])
+        steps = tools.install(disk, archive, module.check_mode)
     else:
-        steps = tools.remove(disk, check_mode)
+        steps = tools.remove(disk, module.check_mode)
     return {**changed(steps), "theirs": False}
 
 
@@ -93,7 +93,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["helm_url"]]))
-    finish(module, lambda: converge(module.params, module.check_mode, Disk()))
+    finish(module, lambda: converge(module, Disk()))
 
 
 if __name__ == "__main__":

@@ -12,12 +12,12 @@ short_description: Cordon, drain or uncordon a node, or delete its Node object
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs on a control plane. Pods leave through the eviction API, which respects disruption budgets. A refused eviction
-    is tried again until O(timeout). Then the error names the budget, how many disruptions it allows, and the pods.
-  - Pods of a DaemonSet and static pods stay. After a successful drain, all other pods are gone.
+  - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused
+    eviction is retried until O(timeout). The error then names the pods, the budget and its allowed disruptions.
+  - DaemonSet pods and static pods stay. After a successful drain, all other pods are gone.
   - If a drain fails, the node is uncordoned, unless it was cordoned for another purpose.
-  - The annotation C(quorum.kubernetes/cordoned) marks a cordon of this module, so a later run can tell it from that of
-    an administrator. A drain stops if another drain takes over, or if somebody uncordons the node.
+  - The annotation C(quorum.kubernetes/cordoned) lets later runs distinguish this module's cordon from a manual one.
+    A drain is aborted if another drain takes over or the node is uncordoned.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
@@ -28,10 +28,10 @@ options:
     required: true
   state:
     description:
-      - With V(cordoned) the node takes no more pods.
-      - With V(drained) it is cordoned, and its pods are evicted.
-      - With V(schedulable) it takes pods again.
-      - With V(absent) its Node object is deleted. The control plane then removes the pods of the node.
+      - V(cordoned) marks the node as unschedulable.
+      - V(drained) cordons it and evicts its pods.
+      - V(schedulable) uncordons it.
+      - V(absent) deletes its Node object. The control plane then deletes the node's pods.
     type: str
     choices: [cordoned, drained, schedulable, absent]
     required: true
@@ -48,27 +48,27 @@ options:
     type: bool
     default: false
   timeout:
-    description: Seconds that draining may take.
+    description: Timeout for the drain, in seconds.
     type: int
     default: 300
 attributes:
   check_mode:
     support: full
-    description: Says which pods would leave, and fails where the policy forbids it.
+    description: Lists the pods that would be evicted, and fails if O(empty_dir) or O(unmanaged) forbids an eviction.
   diff_mode:
     support: full
     description: Shows the steps.
 """
 
 EXAMPLES = r"""
-- name: Drain a worker before it is restarted
+- name: Drain a worker before a reboot
   quorum.kubernetes.kube_drain:
     node: w1
     state: drained
     timeout: 600
   delegate_to: cp1
 
-- name: Let the worker take pods again
+- name: Uncordon the worker
   quorum.kubernetes.kube_drain:
     node: w1
     state: schedulable
@@ -77,18 +77,18 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: The steps that were done, or would be.
+  description: The steps that were taken, or would be in check mode.
   returned: success
   type: list
   elements: str
   sample: [cordon w1, evict default/web-7c9-abcde]
 pods:
-  description: The pods that left, or would leave, as namespace/name.
+  description: The pods that were evicted, or would be, as namespace/name.
   returned: success
   type: list
   elements: str
 blockers:
-  description: In check mode, what would keep pods from leaving now.
+  description: In check mode, the evictions that PodDisruptionBudgets currently block.
   returned: success
   type: list
   elements: str
@@ -99,28 +99,25 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api.drainer import Drainer
 from ..module_utils.api.eviction import Policy
 from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import SubprocessRunner
 
 
-def run(params: Json, drainer: Drainer) -> Json:
-    """Bring the node into the wanted state and return the module's result."""
+def run(drainer: Drainer, state: str, own_only: bool) -> Result:
+    """Bring the node into the desired state and return the module's result."""
     pods: list[str] = []
     blockers: list[str] = []
-    if params["state"] == "schedulable":
-        drainer.uncordon(params["own_only"])
-    elif params["state"] == "cordoned":
+    if state == "schedulable":
+        drainer.uncordon(own_only)
+    elif state == "cordoned":
         drainer.cordon()
-    elif params["state"] == "absent":
-        drainer.forget()
+    elif state == "absent":
+        drainer.delete_node()
     else:
         pods = drainer.drain()
         if drainer.check_mode:
             blockers = [str(blocker) for blocker in drainer.outlook()[2]]
-    result: Json = {"changed": bool(drainer.steps), "steps": drainer.steps, "pods": pods, "blockers": blockers}
-    if drainer.steps:
-        result["diff"] = {"prepared": "".join(f"+ {step}\n" for step in drainer.steps)}
-    return result
+    return {**changed(drainer.steps), "steps": drainer.steps, "pods": pods, "blockers": blockers}
 
 
 def main() -> None:
@@ -147,7 +144,7 @@ def main() -> None:
         check_mode=module.check_mode,
         purpose=params["purpose"],
     )
-    finish(module, lambda: run(params, drainer))
+    finish(module, lambda: run(drainer, params["state"], params["own_only"]))
 
 
 if __name__ == "__main__":

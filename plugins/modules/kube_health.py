@@ -12,69 +12,69 @@ short_description: Wait until a cluster is healthy
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Checks the cluster from a control plane until all wanted conditions hold. Fails after O(timeout) and says what is
-    missing, such as C(w2 is NotReady; container network is not ready).
+  - Checks the cluster from a control plane until all requested conditions are met. Fails after O(timeout) with the
+    unmet conditions, such as C(w2 is NotReady; container network is not ready).
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
   api_ready:
-    description: Whether this host's own API server has to be ready.
+    description: Whether this host's own API server must be ready.
     type: bool
     default: false
   api_servers:
-    description: Further API servers that have to be ready, as C(host:port).
+    description: Additional API servers that must be ready, as C(host:port).
     type: list
     elements: str
     default: []
   nodes_ready:
     description:
-      - Names of the nodes that have to be Ready, with a recent heartbeat (15 seconds with the kubelet's defaults).
+      - Names of the nodes that must be Ready, with a recent heartbeat (15 seconds with the kubelet's defaults).
       - If given, pods on other nodes are not waited for.
     type: list
     elements: str
     default: []
   nodes_changed:
     description:
-      - Names of the nodes that have to send a heartbeat after the module has started. That takes up to 10 seconds.
+      - Names of the nodes that must send a heartbeat after the module has started. That takes up to 10 seconds.
     type: list
     elements: str
     default: []
   node_versions:
-    description: The wanted version of each node's kubelet.
+    description: The required kubelet version, by node name.
     type: dict
     default: {}
   coredns:
     description:
-      - Whether CoreDNS has to be available with all its replicas. The module fails at once without its Deployment.
+      - Whether all CoreDNS replicas must be available. The module fails immediately if the Deployment is missing.
       - It is not waited for while all nodes wait for an external cloud provider.
     type: bool
     default: false
   spread_coredns:
     description:
-      - Whether to move a replica of CoreDNS if all of them are on one node and another node takes pods. The module
+      - Whether to move a CoreDNS replica if all replicas run on one node and another node is schedulable. The module
         deletes one pod, and never the last one that is ready. With O(coredns) it waits for the new pod.
     type: bool
     default: false
   daemon_set:
     description:
-      - DaemonSet of the pod network as C(namespace/name). If it was changed, its new pods have to run on all nodes. One
-        that does not exist is not awaited. One that has no pods although the cluster has nodes is not healthy.
+      - The CNI DaemonSet as C(namespace/name). Its rollout must be complete, and it must have pods if the cluster has
+        nodes. It is ignored if it does not exist.
     type: str
     default: ""
   kube_proxy:
-    description: Whether the pods of kube-proxy have to be ready, as for O(daemon_set). It may have no pods.
+    description: Whether the rollout of kube-proxy must be complete. Unlike O(daemon_set), it may have no pods.
     type: bool
     default: false
   etcd:
-    description: Whether all members of etcd have to be healthy and in agreement.
+    description: Whether all etcd members must be healthy and consistent with each other.
     type: bool
     default: false
   static_pods:
     description:
       - Whether to wait until the kubelet has restarted this host's static pods. After an upgrade to another minor
         version it restarts all of them, some seconds after its own start.
-      - An old API server that the kubelet replaces is ended after five seconds, and not after thirty.
-      - A scheduler or controller manager that has ended starts again as soon as the API server is ready, once.
+      - An API server container that the kubelet is replacing is stopped after 5 seconds instead of 30.
+      - A scheduler or controller manager in CrashLoopBackOff is restarted once, as soon as the API server is ready.
     type: bool
     default: false
   timeout:
@@ -84,7 +84,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Checks once, returns what is missing, and never fails.
+    description: Checks once, returns the unmet conditions, and never fails.
 """
 
 EXAMPLES = r"""
@@ -104,21 +104,21 @@ nodes:
   type: list
   elements: dict
 missing:
-  description: What is missing. Empty except in check mode.
+  description: The unmet conditions. Empty except in check mode.
   returned: always
   type: list
   elements: str
 next:
-  description: What the administrator has to do for the things that were not waited for.
+  description: Next steps for the administrator about conditions that were skipped.
   returned: when a condition needed the API
   type: list
   elements: str
 moved:
-  description: The pod of CoreDNS that was deleted to spread its replicas, or would be.
-  returned: when there was one
+  description: The CoreDNS pod that was deleted to spread the replicas, or would be.
+  returned: when a pod was moved
   type: str
 elapsed:
-  description: Seconds that it took.
+  description: Duration in seconds.
   returned: always
   type: float
 """
@@ -129,18 +129,20 @@ import os
 import time
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
+from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import health, heartbeats, nodes
+from ..module_utils.api import health, heartbeats, nodes, pods
 from ..module_utils.api.direct import DirectKubectl
+from ..module_utils.api.health import Observation, Requirements
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.schema import Pod, Workload
 from ..module_utils.core import paths
 from ..module_utils.core.addresses import join_host_port
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.core.threads import parallel
 from ..module_utils.core.waiter import wait_until
@@ -148,46 +150,47 @@ from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import members as etcd_members
 from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, kubelet, static_pods
 
-DNS_SECONDS = 1.0  # for a pod that may not be reached from this host
+DNS_SECONDS = 1.0  # short, because the pod may be unreachable from this host
 INTERVAL_SECONDS = 1.0
-LOOK_SECONDS = 60.0
+OBSERVE_SECONDS = 60.0
 PROBE_ANNOTATION = "quorum.kubernetes/probe-requested"
-FIX = "look at what is missing (kubectl describe, journalctl -u kubelet on that host) and run again"
+FIX = "inspect the named objects (kubectl describe, or journalctl -u kubelet on the node), then run again"
 
 
-def wanted_conditions(params: Json, disk: Disk) -> health.Wanted:
-    """The wanted conditions. The manifest names the address of this host's API server."""
+def requirements(module: AnsibleModule, disk: Disk) -> Requirements:
+    """The conditions that the options request. The local API server's address is read from its manifest."""
+    params = module.params
     apis = list(params["api_servers"])
     if params["api_ready"]:
-        own = disk_facts.read(disk).api
-        if own is None:
+        local = disk_facts.read(disk).api
+        if local is None:
             raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
-        apis.insert(0, join_host_port(*own))
-    return health.Wanted(
+        apis.insert(0, join_host_port(*local))
+    return Requirements(
         apis=tuple(dict.fromkeys(apis)),
         nodes_ready=tuple(params["nodes_ready"]),
+        nodes_changed=() if module.check_mode else tuple(params["nodes_changed"]),  # check mode changed no node
         versions=tuple(params["node_versions"].items()),
         coredns=params["coredns"],
         spread=params["spread_coredns"],
         daemon_sets=tuple(filter(None, (params["daemon_set"], params["kube_proxy"] and health.KUBE_PROXY))),
         pod_network=params["daemon_set"],
-        nodes_changed=tuple(params["nodes_changed"]),
         etcd=params["etcd"],
         static_pods=params["static_pods"],
     )
 
 
 def api_reason(name: str, ca_path: str) -> str:
-    """Why the API server at ``host:port`` is not ready, "" if it is."""
+    """Why the API server at ``host:port`` is not ready, or "" if it is."""
     host, _separator, port = name.rpartition(":")
     return cluster_facts.readyz(host.strip("[]"), port, ca_path)
 
 
 def etcd_reasons(disk: Disk) -> list[str]:
-    """What etcd's members do not agree on. The API server's manifest names their endpoints."""
+    """Why etcd is not healthy. Its endpoints are read from the API server's manifest."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
     if connection is None:
-        return ["the API server's manifest does not say where etcd is"]
+        return ["the kube-apiserver manifest has no etcd connection settings"]
     endpoints, credentials = connection
     try:
         return etcd_members.disagreements(etcd_client.look(etcd_client.HttpGateway(credentials), endpoints))
@@ -196,105 +199,103 @@ def etcd_reasons(disk: Disk) -> list[str]:
 
 
 def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
-    """Static pods of this host that do not run as its kubelet wants them. Cuts the kubelet's waits short."""
+    """The local static pods that do not match their manifests yet. Shortens the kubelet's grace period and back-off."""
     manifests = host_state.static_pods(disk.filled)
     try:
-        wanted, running = kubelet.pods(disk), containers.running()
+        desired, running = kubelet.pods(disk), containers.running()
         if not check_mode:
-            old = static_pods.of_component(kubelet.replaced(wanted, running), paths.API_SERVER)
+            old = static_pods.of_component(kubelet.replaced(desired, running), paths.API_SERVER)
             containers.end([str(one.get("id")) for one in old], static_pods.API_SERVER_SECONDS)
-            containers.hurry(kubelet.paused(wanted, running))
-        return kubelet.unsettled(wanted, running, manifests)
+            containers.hurry(kubelet.paused(desired, running))
+        return kubelet.unsettled(desired, running, manifests)
     except QuorumError as error:
         return [error.seen]
     except (OSError, ValueError, http.client.HTTPException) as error:
-        return [f"the kubelet does not say which pods it runs: {error}"]
+        return [f"cannot list the kubelet's pods: {error}"]
 
 
-def objects(kubectl: Kubectl, monitor: heartbeats.Monitor, wanted: health.Wanted) -> health.Observed:
-    """Nodes with their heartbeats, the DaemonSets, and for CoreDNS also Deployments and Pods."""
-    kinds = "nodes,deployments.apps,pods" if wanted.coredns or wanted.spread else "nodes"
-    places = (one.partition("/") for one in wanted.daemon_sets)
-    sets = [found for namespace, _slash, name in places if (found := kubectl.get("daemonset", name, namespace))]
-    seen = health.Observed({}, (*kubectl.list(kinds, "kube-system"), *sets))
-    stale, renewed = monitor.observe(seen.of_kind("Node"))
-    seen = replace(seen, stale=stale, renewed=renewed)
-    # The status of a DaemonSet does not say on which nodes its pods are not ready.
-    unfinished = [one for one in sets if health.rollout_missing(one, 0)] if health.ignored(wanted, seen) else []
-    return replace(seen, daemon_pods={one["metadata"]["name"]: pods_of(kubectl, one) for one in unfinished})
+def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requirements) -> Observation:
+    """Read the Nodes with their heartbeats, the DaemonSets, and for CoreDNS also Deployments and Pods."""
+    resources = "nodes,deployments.apps,pods" if required.coredns or required.spread else "nodes"
+    names = (one.partition("/") for one in required.daemon_sets)
+    daemon_sets = [one for namespace, _slash, name in names if (one := kubectl.workload("daemonset", name, namespace))]
+    state = Observation({}, (*kubectl.list(resources, "kube-system"), *daemon_sets))
+    stale, renewed = monitor.observe(state.nodes.values())
+    state = replace(state, stale=stale, renewed=renewed)
+    if not health.ignored_nodes(required, state):
+        return state
+    # A DaemonSet's status does not say on which nodes its pods are not ready.
+    unfinished = [one for one in daemon_sets if health.rollout_missing(one, 0)]
+    return replace(state, daemon_pods={one["metadata"]["name"]: _pods_of(kubectl, one) for one in unfinished})
 
 
-def pods_of(kubectl: Kubectl, daemon_set: Json) -> list[Json]:
-    """The pods of a DaemonSet."""
+def _pods_of(kubectl: Kubectl, daemon_set: Workload) -> list[Pod]:
     labels = daemon_set["spec"]["selector"].get("matchLabels") or {}
     selector = ",".join(f"{key}={value}" for key, value in labels.items())
-    return kubectl.list("pods", daemon_set["metadata"]["namespace"], selector)
+    return kubectl.pods(daemon_set["metadata"]["namespace"], selector)
 
 
-def look(
+def observe(
     kubectl: Kubectl,
     monitor: heartbeats.Monitor,
     disk: Disk,
     containers: static_pods.Containers,
-    wanted: health.Wanted,
+    required: Requirements,
     check_mode: bool,
-) -> health.Observed:
-    """Observe the cluster once. Independent questions are asked at the same time.
+) -> Observation:
+    """Observe the cluster once, running independent queries in parallel.
 
-    Static pods come first: once no old one runs, only the new ones can answer the other questions.
+    Static pods are checked first: once no old container runs, only the new ones can respond to the other queries.
     """
-    static = static_pod_reasons(disk, containers, check_mode) if wanted.static_pods else []
-    ca_path = disk.path(paths.CA_CERTIFICATE)
-
-    def asking(name: str) -> Callable[[], str]:
-        return lambda: api_reason(name, ca_path)
-
-    jobs: dict[str, Callable[[], Any]] = {f"api {name}": asking(name) for name in wanted.apis}
-    if wanted.etcd:
-        jobs["etcd"] = lambda: etcd_reasons(disk)
-    if wanted.asks_api:
-        jobs["objects"] = lambda: objects(kubectl, monitor, wanted)
-    answers, failed, _late = parallel(jobs, LOOK_SECONDS)
-    seen: health.Observed = answers.get("objects") or health.Observed({}, reason=failed.get("objects", ""))
+    static = static_pod_reasons(disk, containers, check_mode) if required.static_pods else []
+    jobs: dict[str, Callable[[], object]] = {
+        f"api {name}": partial(api_reason, name, disk.path(paths.CA_CERTIFICATE)) for name in required.apis
+    }
+    if required.etcd:
+        jobs["etcd"] = partial(etcd_reasons, disk)
+    if required.needs_objects:
+        jobs["objects"] = partial(read_objects, kubectl, monitor, required)
+    results, failed, _late = parallel(jobs, OBSERVE_SECONDS)
+    state: Observation = results.get("objects") or Observation({}, reason=failed.get("objects", ""))
     return replace(
-        seen,
-        apis={name: failed.get(f"api {name}") or answers[f"api {name}"] for name in wanted.apis},
-        etcd=tuple([f"etcd: {failed['etcd']}"] if "etcd" in failed else answers.get("etcd", ())),
+        state,
+        apis={name: failed.get(f"api {name}") or results[f"api {name}"] for name in required.apis},
+        etcd=tuple([f"etcd: {failed['etcd']}"] if "etcd" in failed else results.get("etcd", ())),
         static_pods=tuple(static),
     )
 
 
-class Gate:
-    """Observes the cluster for `wait_until`, and moves one pod of CoreDNS on the way if needed."""
+class Poller:
+    """Observes the cluster for `wait_until`, and moves at most one CoreDNS pod to spread the replicas."""
 
-    def __init__(self, kubectl: Kubectl, wanted: health.Wanted, observe: Callable[[], health.Observed]) -> None:
+    def __init__(self, kubectl: Kubectl, required: Requirements, observe: Callable[[], Observation]) -> None:
         self._kubectl = kubectl
-        self._wanted = wanted
+        self._required = required
         self._observe = observe
         self._probed: set[str] = set()
         self.moved: str | None = None
 
-    def look(self) -> health.Observed:
-        """Observe once; delete a pod of CoreDNS if this spreads its replicas, but only once."""
-        seen = self._observe()
-        if self._wanted.coredns and seen.objects is not None and not health.coredns(seen.of_kind("Deployment")):
+    def poll(self) -> Observation:
+        """Observe once, and move or probe CoreDNS pods as needed."""
+        state = self._observe()
+        if self._required.coredns and state.objects is not None and not health.coredns(state.workloads("Deployment")):
             fix = "run cluster.yml, which restores it, or set dns.disabled in kube_cluster_configuration"
             raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
-        starting = {pod["metadata"]["name"]: pod for pod in health.dns_pods(seen) if not health.pod_ready(pod)}
-        name = health.pod_to_move(seen) if self._wanted.spread and not self.moved else None
+        starting = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
+        name = health.pod_to_move(state) if self._required.spread and not self.moved else None
         if name:
-            # A pod that is not ready has no clients to wait for.
+            # An unready pod has no clients, so it needs no grace period.
             self._kubectl.delete("pod", [name], "kube-system", now=starting.pop(name, None) is not None)
             self.moved = name
-        for pod in starting.values() if self._wanted.coredns else ():
-            if pod["spec"].get("nodeName") not in seen.down:
+        for pod in starting.values() if self._required.coredns else ():
+            if pods.node_name(pod) not in state.down:
                 self._request_probe(pod)
-        return seen
+        return state
 
-    def _request_probe(self, pod: Json) -> None:
-        """Save up to 10 s until the next readiness probe: the kubelet runs it at once when an unready pod is updated.
+    def _request_probe(self, pod: Pod) -> None:
+        """Annotate a responding pod: the kubelet runs the readiness probe immediately when an unready pod is updated.
 
-        A pod that responds is not an endpoint of kube-dns before that. If this fails, the wait is only longer.
+        This saves up to 10 s until the pod becomes a kube-dns endpoint. A failure only makes the wait longer.
         """
         name, address = pod["metadata"]["name"], pod["status"].get("podIP")
         if address and name not in self._probed and kubelet.answers(pod, health.COREDNS, address, DNS_SECONDS):
@@ -303,46 +304,35 @@ class Gate:
             with contextlib.suppress(QuorumError):
                 self._kubectl.patch("pod", name, patch, "kube-system", "merge")
 
-    def missing(self, seen: health.Observed) -> list[str]:
-        """What is missing. Right after a pod was deleted, the observation is out of date."""
-        lacking = health.missing(self._wanted, seen)
-        if self._wanted.coredns and self.moved and any(map(self._still_there, seen.of_kind("Pod"))):
-            lacking.append("a replica of CoreDNS is moving to another node")
-        return lacking
-
-    def _still_there(self, pod: Json) -> bool:
-        """Whether this is the deleted pod, seen before its deletion."""
-        return pod["metadata"]["name"] == self.moved and not pod["metadata"].get("deletionTimestamp")
+    def missing(self, state: Observation) -> list[str]:
+        """The unmet conditions. An observation from before the moved pod's deletion is out of date."""
+        unmet = health.missing(self._required, state)
+        outdated = any(pod["metadata"]["name"] == self.moved and not pods.is_terminating(pod) for pod in state.pods)
+        return [*unmet, "a CoreDNS replica is moving to another node"] if self._required.coredns and outdated else unmet
 
 
-def check(params: Json, check_mode: bool, kubectl: Kubectl, disk: Disk, containers: static_pods.Containers) -> Json:
-    """Wait for the conditions, or look once in check mode."""
-    begun = time.monotonic()
-    if check_mode and not os.path.exists(params["kubeconfig"]):
+def check(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers: static_pods.Containers) -> Result:
+    """Wait for the conditions. In check mode, observe only once."""
+    started = time.monotonic()
+    if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
-    wanted = wanted_conditions(params, disk)
-    if check_mode:  # nothing was changed
-        wanted = replace(wanted, nodes_changed=())
-    monitor = heartbeats.Monitor(kubectl)
-
-    def observe() -> health.Observed:
-        return look(kubectl, monitor, disk, containers, wanted, check_mode)
-
-    gate = Gate(kubectl, wanted, observe)
-    result: Json = {"missing": []}
-    if check_mode:
-        seen = observe()
-        result["missing"] = health.missing(wanted, seen)
-        moved = health.pod_to_move(seen) if params["spread_coredns"] else None
+    required = requirements(module, disk)
+    observe_once = partial(observe, kubectl, heartbeats.Monitor(kubectl), disk, containers, required, module.check_mode)
+    result: Result = {"missing": []}
+    if module.check_mode:
+        state = observe_once()
+        result["missing"] = health.missing(required, state)
+        moved = health.pod_to_move(state) if required.spread else None
     else:
-        seen = wait_until(gate.look, gate.missing, params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
-        moved = gate.moved
+        poller = Poller(kubectl, required, observe_once)
+        state = wait_until(poller.poll, poller.missing, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+        moved = poller.moved
     if moved:
         result["moved"] = moved
-    if wanted.asks_api:
-        result["nodes"] = [nodes.summary(node) for node in seen.of_kind("Node")]
-        result["next"] = health.next_steps(wanted, seen)
-    return dict(result, changed=bool(moved), elapsed=round(time.monotonic() - begun, 1))
+    if required.needs_objects:
+        result["nodes"] = [nodes.summary(node) for node in state.nodes.values()]
+        result["next"] = health.next_steps(required, state)
+    return dict(result, changed=bool(moved), elapsed=round(time.monotonic() - started, 1))
 
 
 def main() -> None:
@@ -369,7 +359,7 @@ def main() -> None:
     runner = SubprocessRunner()
     kubectl = DirectKubectl(runner, module.params["kubeconfig"], retry_seconds=0)
     containers = static_pods.Containers(runner)
-    finish(module, lambda: check(module.params, module.check_mode, kubectl, Disk(), containers))
+    finish(module, lambda: check(module, kubectl, Disk(), containers))
 
 
 if __name__ == "__main__":

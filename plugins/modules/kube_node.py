@@ -8,17 +8,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_node
-short_description: Set labels and taints of nodes, and cordon them
+short_description: Label, taint and cordon nodes
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes many nodes in one call. Runs on a control plane.
-  - Other labels and taints of a node stay as they are.
+  - Labels and taints that are not listed stay unchanged.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
   nodes:
-    description: The wanted settings of each node.
+    description: The desired settings of each node.
     type: list
     elements: dict
     required: true
@@ -41,8 +41,8 @@ options:
         type: bool
       control_plane_taint:
         description:
-          - For control planes. V(true) sets the taint that keeps ordinary pods away, V(false) removes it. Both also set
-            the labels that C(kubeadm) gives to control planes.
+          - For control planes. V(true) sets the C(node-role.kubernetes.io/control-plane) taint, and V(false) removes it.
+            Both also set the labels that kubeadm puts on control planes.
         type: bool
 attributes:
   check_mode:
@@ -54,7 +54,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Let the control plane take pods and label a worker
+- name: Allow workloads on the control plane, and label a worker
   quorum.kubernetes.kube_node:
     nodes:
       - name: cp1
@@ -79,63 +79,53 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import node_changes
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.node_changes import NodePatch, NodeSettings
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 
-# The node controller also writes taints. A patch for an older version of the Node is refused and has to be made again.
-CONFLICT = "Conflict"
-TRIES = 5
+# The node controller also writes taints, so a patch may conflict and must then be recomputed.
+ATTEMPTS = 5
 
 
-def existing(kubectl: Kubectl) -> dict[str, Json]:
-    """All Node objects by name."""
-    return {node["metadata"]["name"]: node for node in kubectl.list("nodes")}
-
-
-def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Json:
-    """Change all nodes that differ."""
-    wanted = {node["name"]: node for node in params["nodes"]}
-    if check_mode and not os.path.exists(params["kubeconfig"]):
-        return {"changed": bool(wanted), "changed_nodes": list(wanted)}
-    found = existing(kubectl)
-    absent = [name for name in wanted if name not in found]
-    if absent and not check_mode:
-        raise QuorumError("E2222", f"the cluster has no node {', '.join(absent)}", "join it first")
-    before: list[str] = []
-    after: list[str] = []
-    changed = list(absent)
-    for name in (name for name in wanted if name in found):
-        change = node_changes.patch(found[name], wanted[name])
-        if change:
+def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
+    """Patch every node that differs from its desired settings."""
+    desired: dict[str, NodeSettings] = {node["name"]: node for node in module.params["nodes"]}
+    if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
+        return {"changed": bool(desired), "changed_nodes": list(desired)}
+    live = {node["metadata"]["name"]: node for node in kubectl.nodes()}
+    absent = [name for name in desired if name not in live]
+    if absent and not module.check_mode:
+        raise QuorumError("E2222", f"the cluster has no node {', '.join(absent)}", "join it to the cluster first")
+    changed, diff = list(absent), {"before": "", "after": ""}
+    for name, settings in desired.items():
+        if name in live and (change := node_changes.patch(live[name], settings)):
             changed.append(name)
-            lines = node_changes.describe(found[name], change)
-            before += lines[0]
-            after += lines[1]
-            if not check_mode:
-                apply(kubectl, wanted[name], change)
-    diff = {"before": "".join(f"{line}\n" for line in before), "after": "".join(f"{line}\n" for line in after)}
+            for side, lines in zip(diff, node_changes.describe(live[name], change)):
+                diff[side] += "".join(f"{line}\n" for line in lines)
+            if not module.check_mode:
+                apply(kubectl, settings, change)
     return {"changed": bool(changed), "changed_nodes": changed, "diff": diff}
 
 
-def apply(kubectl: Kubectl, wanted: Json, change: Json) -> None:
-    """Patch one node. After a conflict make the patch again for the new version of the Node."""
-    for attempt in range(1, TRIES + 1):
+def apply(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
+    """Patch one node. After a conflict, recompute the patch for the current Node."""
+    for attempt in range(1, ATTEMPTS + 1):
         try:
-            kubectl.patch("node", wanted["name"], change, kind="merge")
+            kubectl.patch("node", desired["name"], change, kind="merge")
             return
         except QuorumError as error:
-            if CONFLICT not in error.seen or attempt == TRIES:
+            if "Conflict" not in error.seen or attempt == ATTEMPTS:
                 raise
-        node = kubectl.get("node", wanted["name"])
-        change = node_changes.patch(node, wanted) if node else {}
+        node = kubectl.node(desired["name"])
+        change = node_changes.patch(node, desired) if node else {}
         if not change:
             return
 
 
 def main() -> None:
     """Entry point."""
-    node: Json = {
+    node = {
         "name": {"type": "str", "required": True},
         "labels": {"type": "dict", "default": {}},
         "taints": {"type": "list", "elements": "dict", "default": []},
@@ -150,7 +140,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
-    finish(module, lambda: converge(module.params, module.check_mode, kubectl))
+    finish(module, lambda: converge(module, kubectl))
 
 
 if __name__ == "__main__":

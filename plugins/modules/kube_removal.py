@@ -8,15 +8,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_removal
-short_description: Plan the removal of hosts from a living cluster
+short_description: Plan the removal of hosts from a running cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs on a control plane that stays. Says in which order the hosts can be removed, and which steps each of them
-    needs. Changes nothing.
-  - A host that does not answer counts as dead if its node is not Ready, or if its kubelet does not renew its lease. To
-    find that out takes up to 40 seconds, as long as a lease lasts. A host that is not dead is drained.
-  - Fails if no healthy control plane would stay, or if a step would endanger etcd's quorum.
+  - Runs on a control plane that is not being removed. Returns the order of removal and the steps that each host needs.
+  - An unreachable host counts as failed if its node is NotReady or its Lease expires, which takes up to 40 seconds to
+    detect. All other hosts are drained.
+  - Fails if no healthy control plane would remain, or if a step would endanger etcd's quorum.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -39,11 +38,11 @@ attributes:
     description: Changes nothing in any mode.
   diff_mode:
     support: none
-    description: There is nothing to show.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
-- name: Ask whether w3 and cp2 may leave
+- name: Plan the removal of w3 and cp2
   quorum.kubernetes.kube_removal:
     hosts: [w3, cp2]
     found: "{{ result.plan.hosts }}"
@@ -54,17 +53,20 @@ removals:
   description:
     - By host, in the order of removal. C(kind) is V(worker), V(dead_control_plane), V(control_plane) or V(nothing).
       C(drain), C(member), C(reset) and C(node) say whether that step is needed.
-    - C(name) is the name of the node, C(peer_urls) has the URL of its etcd member, and C(balancers) are the hosts with
-      haproxy at that time.
+    - C(name) is the name of the node, C(peer_urls) has the peer URL of its etcd member, and C(balancers) lists the
+      hosts that still run HAProxy at that step.
   returned: success
   type: dict
   sample: {w3: {host: w3, kind: worker, drain: true, member: false, reset: true, node: true}}
 next:
-  description: What an administrator has to do after the removal.
+  description: Next steps for the administrator after the removal.
   returned: success
   type: list
   elements: str
 """
+
+from dataclasses import asdict
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -73,91 +75,96 @@ from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd.quorum import ControlPlane, MemberView
 from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, removal_plan
 
-# The state of a host that did not answer.
+# The state of an unreachable host.
 UNKNOWN = "unknown"
 
 
-def members(disk: Disk) -> list[MemberView]:
-    """The members of etcd for the quorum rule. The API server's manifest names their endpoints."""
+class PlannedHost(TypedDict):
+    """The keys of a host's plan that this module reads."""
+
+    state: str
+    roles: list[str]
+    node_name: str
+    node_ip: str
+
+
+def etcd_members(disk: Disk) -> list[MemberView]:
+    """The etcd members, queried at the endpoints in the API server's manifest."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
     if connection is None:
         raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
     endpoints, credentials = connection
     view = etcd_client.look(etcd_client.HttpGateway(credentials), endpoints)
     if not view.members:
-        raise QuorumError("E2301", view.error, "look at etcd's log on the hosts of its members")
+        raise QuorumError("E2301", view.error, "check the etcd log on each member's host")
     return view.for_quorum()
 
 
-def leaving(host: str, found: Json) -> removal_plan.Leaving:
-    """A host to remove, by its entry in the plan."""
+def leaving(host: str, entry: PlannedHost) -> removal_plan.Leaving:
+    """Describe a host to remove."""
     return removal_plan.Leaving(
         host=host,
-        name=found["node_name"],
-        address=found["node_ip"],
-        answers=found["state"] != UNKNOWN,
-        installed=found["state"] not in (UNKNOWN, host_state.NONE),
-        control_plane="control_plane" in found["roles"],
+        name=entry["node_name"],
+        address=entry["node_ip"],
+        reachable=entry["state"] != UNKNOWN,
+        installed=entry["state"] not in (UNKNOWN, host_state.NONE),
+        control_plane="control_plane" in entry["roles"],
     )
 
 
-def control_planes(nodes_found: list[Json], port: str) -> list[ControlPlane]:
-    """All control planes. One is healthy if its node and its API server are ready."""
-    found = [node for node in nodes_found if nodes.CONTROL_PLANE_ROLE in node["roles"]]
-    return [
-        ControlPlane(node["name"], node["ready"] and not cluster_facts.readyz(node["internal_ip"], port))
-        for node in found
-    ]
+def balancers(host: str, removed: list[str], planned: dict[str, PlannedHost]) -> list[str]:
+    """The hosts that may run HAProxy when `host` is removed: load balancers and joined nodes.
 
-
-def balancers(host: str, hosts: list[str], found: Json) -> list[str]:
-    """The hosts that have haproxy when this one is removed.
-
-    These are load balancers, and nodes that are part of the cluster, because each node may have its own. Hosts that
-    leave in the same run may have none any more.
+    Other hosts that are removed in the same run are excluded, because they may already have been reset.
     """
     return [
         name
-        for name, own in found.items()
-        if own["state"] == host_state.COMPLETE or ("load_balancer" in own["roles"] and own["state"] != UNKNOWN)
-        if name == host or name not in hosts
+        for name, entry in planned.items()
+        if entry["state"] == host_state.COMPLETE or ("load_balancer" in entry["roles"] and entry["state"] != UNKNOWN)
+        if name == host or name not in removed
     ]
 
 
-def next_steps(hosts: list[str], found: Json) -> list[str]:
-    """What is left to do for the administrator."""
-    steps = [f"take {', '.join(hosts)} out of the inventory, then run cluster.yml"]
-    dead = [host for host in hosts if found[host]["state"] == UNKNOWN]
-    if dead:
-        steps.append(f"wipe {', '.join(dead)} before it is switched on again: it still has keys of this cluster")
+def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]:
+    """Instructions for the administrator."""
+    steps = [f"remove {', '.join(removed)} from the inventory, then run cluster.yml"]
+    if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNKNOWN):
+        steps.append(f"wipe {unreachable} before it is powered on again: it still has this cluster's keys")
     return steps
 
 
-def plan(params: Json, kubectl: Kubectl, etcd: list[MemberView], port: str) -> Json:
-    """Plan the removal of all hosts."""
-    nodes_found = [nodes.summary(node) for node in kubectl.list("nodes")]
-    hosts = {host: leaving(host, params["found"][host]) for host in params["hosts"]}
-    quiet = {host.name for host in hosts.values() if not host.answers}
-    # The node of a host that died a moment ago is still Ready, but a drain would wait for its pods for ever.
-    silent = heartbeats.silent(kubectl, {node["name"] for node in nodes_found if node["ready"]} & quiet)
-    nodes_found = [dict(node, ready=node["ready"] and node["name"] not in silent) for node in nodes_found]
-    planned = removal_plan.plan(list(hosts.values()), nodes_found, etcd, control_planes(nodes_found, port))
+def plan(
+    removed: list[str], planned: dict[str, PlannedHost], kubectl: Kubectl, etcd: list[MemberView], port: str
+) -> Result:
+    """Plan the removal of all hosts. `port` is the API servers' port."""
+    summaries = [nodes.summary(node) for node in kubectl.nodes()]
+    hosts = {host: leaving(host, planned[host]) for host in removed}
+    unreachable = {host.name for host in hosts.values() if not host.reachable}
+    # The node of a host that has just failed is still Ready, but its pods would never terminate in a drain.
+    expired = heartbeats.expired(kubectl, {node["name"] for node in summaries if node["ready"]} & unreachable)
+    for node in summaries:
+        node["ready"] = node["ready"] and node["name"] not in expired
+    control_planes = [
+        ControlPlane(node["name"], node["ready"] and not cluster_facts.readyz(node["internal_ip"], port))
+        for node in summaries
+        if nodes.CONTROL_PLANE_ROLE in node["roles"]
+    ]
     removals = {
         one.host: {
-            **one.as_dict(),
+            **asdict(one),
             "name": hosts[one.host].name,
             "peer_urls": [hosts[one.host].peer_url] if hosts[one.host].address else [],
-            "balancers": balancers(one.host, params["hosts"], params["found"]),
+            "balancers": balancers(one.host, removed, planned),
         }
-        for one in planned
+        for one in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes)
     }
-    return {"changed": False, "removals": removals, "next": next_steps(params["hosts"], params["found"])}
+    return {"changed": False, "removals": removals, "next": next_steps(removed, planned)}
 
 
 def main() -> None:
@@ -173,11 +180,12 @@ def main() -> None:
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
 
-    def work() -> Json:
+    def work() -> Result:
         on_disk = disk_facts.read(Disk())
         if on_disk.api is None:
             raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
-        return plan(module.params, kubectl, members(Disk()) if module.params["local_etcd"] else [], on_disk.api[1])
+        members = etcd_members(Disk()) if module.params["local_etcd"] else []
+        return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1])
 
     finish(module, work)
 

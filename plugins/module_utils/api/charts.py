@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Helm charts and downloaded manifests as text for kubectl. All that is downloaded has a known checksum."""
+"""Renders Helm charts and downloaded manifests for kubectl. Every download is verified by its checksum."""
 
 from __future__ import annotations
 
@@ -25,22 +25,22 @@ from . import objects
 from .kubectl import Kubectl
 
 STORE = "/var/cache/quorum.kubernetes"
-"""Where archives stay, so that the next run can compare without a download."""
+"""The download cache, which lets later runs compute a diff without downloading again."""
 
-# SHA-256 of released files by the end of their address. Read in December 2026.
+# SHA-256 digests of upstream releases by URL suffix, recorded in December 2026.
 KNOWN: dict[str, str] = {
     "v3.32.1/manifests/calico-vxlan.yaml": "c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
     "cilium-1.20.5.tgz": "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
 }
-#: The label of Secrets that Cilium's chart generates anew, with a new CA, unless `lookup` finds them.
+#: The label of Secrets that Cilium's chart regenerates, with a new CA, unless `lookup` finds them.
 _GENERATED = "cilium.io/helm-template-non-idempotent"
 _DIGEST = re.compile(r"sha256:([0-9a-f]{64})")
 
 
 class Archive(NamedTuple):
-    """A file, and the program that is needed of it; "" for the file itself. `checksum` is sha256:HEX or ""."""
+    """A download. `program` is the binary to extract, or "" for the file itself. `checksum` is sha256:HEX or ""."""
 
     url: str
     checksum: str
@@ -48,63 +48,63 @@ class Archive(NamedTuple):
 
 
 def helm(url: str, checksum: str) -> Archive:
-    """The archive with helm for this machine."""
+    """The Helm release archive for this host's architecture."""
     machine = platform.machine()
     return Archive(url.replace("{arch}", ARCHITECTURES.get(machine, machine)), checksum, "helm")
 
 
 def digest(archive: Archive) -> str:
-    """The SHA-256 that the archive must have: the given one, or that of a known release."""
+    """The expected SHA-256 digest: the configured one, or that of a known release."""
     name = os.path.basename(archive.url)
     found = _DIGEST.fullmatch(archive.checksum.lower())
     known = next((digits for end, digits in KNOWN.items() if archive.url.endswith(f"/{end}")), "")
     expected = found.group(1) if found else "" if archive.checksum else known
     if not expected:
-        wrong = f"the checksum {archive.checksum!r} is not sha256: and 64 hexadecimal digits"
+        malformed = f"the checksum {archive.checksum!r} is not sha256: followed by 64 hexadecimal digits"
         raise QuorumError(
             "E2750",
-            wrong if archive.checksum else f"there is no known checksum of {name}",
-            "set it in the inventory, as sha256:HEX from a source that you trust",
+            malformed if archive.checksum else f"no checksum is known for {name}",
+            "get the checksum from a trusted source, and set it in the inventory as sha256:HEX",
         )
     return expected
 
 
 def stored_name(archive: Archive) -> str:
-    """The name under which the archive, or its program, is kept: it begins with the digest."""
+    """The file name of the archive or its binary in the cache. It starts with the digest."""
     return f"{digest(archive)[:16]}-{archive.program or os.path.basename(archive.url)}"
 
 
-def obtain(archive: Archive, places: Sequence[str]) -> str:
-    """The path of the archive, or of its program. It is downloaded into the last place if it is in none of them.
+def obtain(archive: Archive, directories: Sequence[str]) -> str:
+    """The path of the archive or its binary. If no directory has it, it is downloaded into the last one.
 
-    It appears there only when it is complete and right.
+    The file appears there only after it has been verified.
     """
     expected, name = digest(archive), stored_name(archive)
-    for place in places:
-        if os.path.exists(os.path.join(place, name)):
-            return os.path.join(place, name)
-    target = os.path.join(places[-1], name)
-    os.makedirs(places[-1], mode=0o700, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=places[-1]) as work:
-        new = os.path.join(work, "archive")
+    for directory in directories:
+        if os.path.exists(os.path.join(directory, name)):
+            return os.path.join(directory, name)
+    target = os.path.join(directories[-1], name)
+    os.makedirs(directories[-1], mode=0o700, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=directories[-1]) as work:
+        download = os.path.join(work, "archive")
         try:
-            seen = fetch_digest(archive.url, new)
+            actual = fetch_digest(archive.url, download)
         except OSError as error:
-            fix = "check its address in the inventory, and the proxy of this host"
+            fix = "check the URL in the inventory and this host's proxy settings"
             raise QuorumError("E2751", f"{archive.url} cannot be downloaded: {error}", fix) from error
-        if seen != expected:
-            wrong = f"{archive.url} has the digest sha256:{seen}, but sha256:{expected} is expected"
-            raise QuorumError("E2752", wrong, "do not use this archive until you know why")
-        os.replace(_unpacked(new, archive.program, work) if archive.program else new, target)
+        if actual != expected:
+            message = f"{archive.url} has the digest sha256:{actual}, but sha256:{expected} is expected"
+            raise QuorumError("E2752", message, "check the URL and the checksum; do not use the file until they match")
+        os.replace(_extract(download, archive.program, work) if archive.program else download, target)
     return target
 
 
-def _unpacked(archive: str, program: str, directory: str) -> str:
+def _extract(archive: str, program: str, directory: str) -> str:
     with tarfile.open(archive, "r:gz") as release:
         found = next((one for one in release if one.isfile() and os.path.basename(one.name) == program), None)
         source = release.extractfile(found) if found else None
         if source is None:
-            raise QuorumError("E2753", f"the archive of {program} does not have this program")
+            raise QuorumError("E2753", f"the downloaded archive does not contain the {program} binary")
         path = os.path.join(directory, program)
         with source, open(path, "wb") as target:
             shutil.copyfileobj(source, target)
@@ -112,24 +112,24 @@ def _unpacked(archive: str, program: str, directory: str) -> str:
     return path
 
 
-def manifest(kubectl: Kubectl, archive: Archive, patches: Sequence[Json], check_mode: bool) -> str:
-    """The objects of a manifest from the network as YAML, with patches. In check mode it does not stay on the host."""
+def manifest(kubectl: Kubectl, archive: Archive, patches: Sequence[object], check_mode: bool) -> str:
+    """Download and patch a manifest, and return it as YAML. Check mode does not cache the download."""
     with tempfile.TemporaryDirectory() as scratch:
         return patched(kubectl, obtain(archive, [STORE, *([scratch] if check_mode else [])]), patches)
 
 
-def patched(kubectl: Kubectl, manifest: str, patches: Sequence[Json]) -> str:
-    """The objects of a manifest as YAML, with patches (strategic merge) for some of them. Asks no API server."""
-    with tempfile.TemporaryDirectory() as folder:
-        shutil.copyfile(manifest, os.path.join(folder, "manifest.yaml"))
-        wanted = {"resources": ["manifest.yaml"], "patches": [{"patch": json.dumps(one)} for one in patches]}
-        with open(os.path.join(folder, "kustomization.yaml"), "w", encoding="utf-8") as file:
-            json.dump(wanted, file)
-        return kubectl.checked(["kustomize", folder]).stdout
+def patched(kubectl: Kubectl, manifest: str, patches: Sequence[object]) -> str:
+    """Apply strategic merge patches to a manifest file offline, and return it as YAML."""
+    with tempfile.TemporaryDirectory() as directory:
+        shutil.copyfile(manifest, os.path.join(directory, "manifest.yaml"))
+        kustomization = {"resources": ["manifest.yaml"], "patches": [{"patch": json.dumps(one)} for one in patches]}
+        with open(os.path.join(directory, "kustomization.yaml"), "w", encoding="utf-8") as file:
+            json.dump(kustomization, file)
+        return kubectl.checked(["kustomize", directory]).stdout
 
 
 def api_versions(kubectl: Kubectl) -> list[str]:
-    """What the cluster serves, as in a chart's `.Capabilities.APIVersions`: group/version and group/version/Kind."""
+    """The cluster's APIs in the format of `.Capabilities.APIVersions`: group/version and group/version/Kind."""
     arguments = ["api-resources", "--no-headers"]
     result = kubectl.run_once(arguments)
     # An aggregated API that is down makes kubectl fail after it has printed all others.
@@ -138,9 +138,9 @@ def api_versions(kubectl: Kubectl) -> list[str]:
 
 
 def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: Json) -> str:
-    """The objects of a chart as YAML. `release` has name, namespace, kubernetes_version, values and kubeconfig.
+    """Render a chart to YAML. `release` holds the options of the kube_chart module.
 
-    Hooks are left out: they are jobs that would run again each time. helm queries the cluster only for a chart that
+    Hooks are skipped, because their Jobs would run again each time. Helm queries the cluster only for a chart that
     needs `lookup`, because that takes several times as long.
     """
     argv = [program, "template", release["name"], chart, "--namespace", release["namespace"], "--no-hooks"]
@@ -154,15 +154,15 @@ def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: 
     argv += ["--dry-run=server", "--is-upgrade", "--kubeconfig", release["kubeconfig"]]
     online = runner.run(argv, stdin=values, timeout=120)
     if not online.ok:
-        # The last line is only a hint at --debug.
+        # The last line is only a hint to use --debug.
         reason = last_words.plain(online.stderr.partition("Use --debug")[0], 400) or online.reason()
-        fix = "correct the values that the inventory has for this chart"
+        fix = "correct the chart values in the inventory"
         raise QuorumError("E2754", f"helm template failed: {reason}", fix)
     return online.stdout
 
 
 def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> None:
-    """Raise QuorumError if applying the objects would change a value in a ConfigMap that somebody else installed."""
+    """Raise QuorumError if applying the objects would change a value in a ConfigMap that another tool manages."""
     config_maps = [item for item in desired if item["kind"] == "ConfigMap"]
     changed = []
     for live in filter(objects.is_unmanaged, objects.existing(kubectl, list(map(objects.reference, config_maps)))):

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cordon, drain and uncordon one node through the API.
+"""Cordons, drains and uncordons one node through the API.
 
-Pods leave through the eviction API, which respects disruption budgets. A refused eviction is tried again until the
-deadline. If the drain fails, the node is uncordoned.
+Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused eviction is retried until the
+timeout. If the drain fails, the node is uncordoned.
 
-If a run is killed, its drain may still be running on this host. So each drain writes its name into the cordon of the
-node. When a later drain writes another name there, the earlier one stops and leaves the node as it is.
+The drain of a killed run may still be running on this host. Each drain therefore writes its ID into the node's cordon
+annotation. When a later drain overwrites it, the earlier drain stops and leaves the node unchanged.
 """
 
 from __future__ import annotations
@@ -15,29 +15,28 @@ from __future__ import annotations
 import json
 import time
 import uuid
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
-from typing import Callable
+from typing import TypeVar
 from urllib.parse import quote
 
 from ..core.errors import QuorumError
-from ..core.module import Json
 from . import eviction, nodes
-from .eviction import Blocker, Cordon, Policy
+from .eviction import Blocker, Cordon, Policy, full_name
 from .kubectl import Kubectl, is_not_found, kubectl_error
+from .pods import is_terminating
+from .schema import Pod, PodDisruptionBudget
 
-EVICTIONS_AT_ONCE = 8
+PARALLEL_EVICTIONS = 8
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
-
-# The uid of the eviction does not match: the pod is gone, and a new one has its name.
-_GONE = "(conflict)"
+_Item = TypeVar("_Item")
 
 
 @dataclass
 class Drainer:
-    """One node. `purpose` says why it is cordoned, `name` identifies this drain. Times are in seconds."""
+    """Drains one node. `purpose` says why it is cordoned, and `name` is this drain's ID. Times are in seconds."""
 
     kubectl: Kubectl
     node: str
@@ -49,135 +48,127 @@ class Drainer:
     sleep: Callable[[float], None] = time.sleep
     name: str = field(default_factory=lambda: uuid.uuid4().hex)
     steps: list[str] = field(default_factory=list)
-    _refusals: dict[str, str] = field(default_factory=dict)
-    _under: Cordon | None = None
+    _errors: dict[str, str] = field(default_factory=dict)
+    _expected: Cordon | None = None
 
     def cordon(self) -> None:
-        """Let no more pods onto the node.
-
-        Take over a cordon of the same purpose, or one left by a killed run. Leave any other cordon alone.
-        """
+        """Cordon the node. Take over a cordon with the same purpose or from a killed run, and leave others alone."""
         if self.purpose == eviction.MAINTENANCE:
             self._refuse_second_control_plane()
-        self._under = self._cordon_now()
-        if self._under.unschedulable and self._under.purpose not in (self.purpose, eviction.RUN):
+        self._expected = self._read_cordon()
+        if self._expected.unschedulable and self._expected.purpose not in (self.purpose, eviction.RUN):
             return
-        if not self._under.unschedulable:
+        if not self._expected.unschedulable:
             self.steps.append(f"cordon {self.node}")
-        self._under = Cordon(True, self.purpose, self.name)
+        self._expected = Cordon(True, self.purpose, self.name)
         self._patch(True, f"{self.purpose} {self.name}")
 
     def uncordon(self, own_only: bool) -> None:
-        """Let pods onto the node again; with `own_only` leave a cordon of another purpose or another drain alone."""
-        now = self._cordon_now()
-        others = now.purpose != self.purpose or self._under not in (None, now)
-        if not now.unschedulable or (own_only and others):
-            return
-        self.steps.append(f"uncordon {self.node}")
-        self._patch(False, None)
+        """Uncordon the node. With `own_only`, leave a cordon with another purpose or from another drain alone."""
+        current = self._read_cordon()
+        is_own = current.purpose == self.purpose and self._expected in (None, current)
+        if current.unschedulable and (is_own or not own_only):
+            self.steps.append(f"uncordon {self.node}")
+            self._patch(False, None)
 
-    def forget(self) -> None:
-        """Delete the Node object, if there is one."""
-        if self.kubectl.get("node", self.node) is None:
+    def delete_node(self) -> None:
+        """Delete the Node object if it exists."""
+        if self.kubectl.node(self.node) is None:
             return
         self.steps.append(f"delete node {self.node}")
         if not self.check_mode:
             self.kubectl.delete("node", [self.node])
 
     def drain(self) -> list[str]:
-        """Cordon the node, evict its pods and wait until they are gone; return their names.
+        """Cordon the node, evict its pods and wait until they are gone. Return their names.
 
-        Check the policy before anything changes. If the drain fails, QuorumError names what keeps the pods, and the
-        node is uncordoned, unless it was cordoned for another purpose.
+        The policy is checked before any change. If the drain fails, QuorumError names the blockers, and the node is
+        uncordoned unless it was cordoned for another purpose.
         """
-        pods = eviction.leaving(self._pods())
+        pods = eviction.to_evict(self._pods())
         try:
-            self._allow(pods)
+            self._enforce_policy(pods)
             self.cordon()
-            if self.check_mode:
-                self.steps += [f"evict {eviction.label(pod)}" for pod in pods]
-                return [eviction.label(pod) for pod in pods]
-            return self._evict_all()
+            names = [full_name(pod) for pod in pods] if self.check_mode else self._evict_all()
         except QuorumError:
             self.uncordon(own_only=True)
             raise
+        self.steps += [f"evict {name}" for name in names]
+        return names
 
     def outlook(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
-        """For a plan: the pods that would leave, what the policy forbids, and the pods that budgets would keep now."""
-        pods = eviction.leaving(self._pods())
-        against = eviction.objections(pods, self.policy)
-        return [eviction.label(pod) for pod in pods], against, eviction.held(pods, self._budgets())
+        """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
+        pods = eviction.to_evict(self._pods())
+        violations = eviction.policy_violations(pods, self.policy)
+        return [full_name(pod) for pod in pods], violations, eviction.blocked_by_budgets(pods, self._budgets())
 
     def _evict_all(self) -> list[str]:
         deadline, pause = self.clock() + self.timeout, FIRST_PAUSE
         evicted: dict[str, str] = {}
-        first: frozenset[str] | None = None
+        initial_uids: frozenset[str] | None = None
         while True:
-            self._refuse_when_taken_over()
-            pods = eviction.leaving(self._pods(), first)
-            first = frozenset(map(eviction.uid, pods)) if first is None else first
+            if self._read_cordon() != self._expected:
+                message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
+                raise QuorumError("E2505", message, "find out who else is working on the cluster, then run again")
+            pods = eviction.to_evict(self._pods(), initial_uids)
             if not pods:
-                self.steps += [f"evict {name}" for name in evicted.values()]
                 return list(evicted.values())
-            self._allow(pods)
-            evicted.update({eviction.uid(pod): eviction.label(pod) for pod in pods})
-            refused = self._evict([pod for pod in pods if not eviction.terminating(pod)])
+            initial_uids = initial_uids or frozenset(map(eviction.uid, pods))
+            self._enforce_policy(pods)
+            evicted.update({eviction.uid(pod): full_name(pod) for pod in pods})
+            refused = self._evict([pod for pod in pods if not is_terminating(pod)])
             if self.clock() + pause > deadline:
-                raise self._too_late(pods)
+                raise self._timeout_error(pods)
             self.sleep(pause)
             pause = min(pause * 2, LONGEST_PAUSE) if refused else FIRST_PAUSE
 
-    def _evict(self, pods: Sequence[Json]) -> bool:
-        """Evict all these pods at once; return whether an eviction was refused."""
+    def _evict(self, pods: Sequence[Pod]) -> bool:
+        """Evict pods in parallel, and return whether any eviction was refused."""
         if not pods:
             return False
-        with ThreadPoolExecutor(min(EVICTIONS_AT_ONCE, len(pods))) as threads:
-            answers = list(threads.map(self._evict_one, pods))
-        self._refusals = {eviction.uid(pod): answer for pod, answer in zip(pods, answers) if answer}
-        return bool(self._refusals)
+        with ThreadPoolExecutor(min(PARALLEL_EVICTIONS, len(pods))) as threads:
+            errors = list(threads.map(self._evict_one, pods))
+        self._errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
+        return bool(self._errors)
 
-    def _evict_one(self, pod: Json) -> str:
-        """Evict one pod; return why this was refused, "" if it was not."""
-        metadata = pod["metadata"]
-        path = f"/api/v1/namespaces/{metadata['namespace']}/pods/{metadata['name']}/eviction"
+    def _evict_one(self, pod: Pod) -> str:
+        """Evict one pod, and return the error or ""."""
+        path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}/eviction"
         result = self.kubectl.run_once(["create", "--raw", path, "-f", "-"], stdin=json.dumps(eviction.eviction(pod)))
-        gone = is_not_found(result) or _GONE in result.stderr.lower()
+        # A conflict is a UID mismatch: the pod is gone, and a new pod has its name.
+        gone = is_not_found(result) or "(conflict)" in result.stderr.lower()
         return "" if result.ok or gone else result.reason()
 
     def _refuse_second_control_plane(self) -> None:
-        """Raise if another control plane is in maintenance: that one may be switched off at any moment."""
-        found = {node["metadata"]["name"]: node for node in self.kubectl.list("nodes")}
-        control_planes = [name for name in found if nodes.CONTROL_PLANE_ROLE in nodes.summary(found[name])["roles"]]
-        away = [name for name in control_planes if Cordon.of(found[name]).purpose == eviction.MAINTENANCE]
-        others = [name for name in away if name != self.node]
-        if self.node in control_planes and others:
-            wrong = f"{', '.join(others)} is in maintenance, and only one control plane may be out of service"
-            raise QuorumError("E2504", wrong, "put it back into service first: maintenance.yml with --tags end")
+        """Raise if another control plane is in maintenance, because it may be powered off at any moment."""
+        purposes = {
+            node["metadata"]["name"]: Cordon.of(node).purpose
+            for node in self.kubectl.nodes()
+            if nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"]
+        }
+        others = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
+        if self.node in purposes and others:
+            message = f"{', '.join(others)} is in maintenance, and only one control plane may be out of service"
+            raise QuorumError("E2504", message, "end its maintenance first: run maintenance.yml with --tags end")
 
-    def _refuse_when_taken_over(self) -> None:
-        """Raise if somebody else has changed the cordon since this drain began."""
-        if self._cordon_now() != self._under:
-            wrong = f"the drain of {self.node} stops: another drain has taken over, or somebody has uncordoned the node"
-            raise QuorumError("E2505", wrong, "find out who works on the cluster, and run again")
+    def _enforce_policy(self, pods: Sequence[Pod]) -> None:
+        violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))
+        if violations:
+            fix = "move or delete these pods, or set that variable, then run again"
+            raise QuorumError("E2501", f"cannot drain {self.node}: {violations}", fix)
 
-    def _allow(self, pods: Sequence[Json]) -> None:
-        against = eviction.objections(pods, self.policy)
-        if against:
-            fix = "move or delete these pods yourself, or set that variable, and run again"
-            raise QuorumError("E2501", f"{self.node} must not be drained: {_sentence(against)}", fix)
+    def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
+        blockers = "; ".join(map(str, eviction.blockers(pods, self._errors, self._budgets())))
+        fix = "add replicas, lower the budget's minAvailable or raise kube_drain_timeout, then run again"
+        return QuorumError("E2502", f"{self.node} is not drained after {self.timeout:g} s: {blockers}", fix)
 
-    def _too_late(self, pods: Sequence[Json]) -> QuorumError:
-        found = _sentence(eviction.blockers(pods, self._refusals, self._budgets()))
-        fix = "let the budgets allow it (more replicas, lower minAvailable) or raise kube_drain_timeout, and run again"
-        return QuorumError("E2502", f"{self.node} is not drained after {self.timeout:g} s: {found}", fix)
+    def _pods(self) -> list[Pod]:
+        return self._items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)
 
-    def _pods(self) -> list[Json]:
-        return self._items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}")
+    def _budgets(self) -> list[PodDisruptionBudget]:
+        return self._items("/apis/policy/v1/poddisruptionbudgets", PodDisruptionBudget)
 
-    def _budgets(self) -> list[Json]:
-        return self._items("/apis/policy/v1/poddisruptionbudgets")
-
-    def _items(self, path: str) -> list[Json]:
+    def _items(self, path: str, _schema: type[_Item]) -> list[_Item]:
         arguments = ["get", "--raw", path]
         result = self.kubectl.checked(arguments)
         try:
@@ -185,20 +176,16 @@ class Drainer:
         except (ValueError, KeyError, TypeError):
             raise kubectl_error(arguments, result) from None
 
-    def _cordon_now(self) -> Cordon:
-        node = self.kubectl.get("node", self.node)
+    def _read_cordon(self) -> Cordon:
+        node = self.kubectl.node(self.node)
         if node is None:
-            raise QuorumError("E2503", f"the cluster has no node {self.node}", "see kubectl get nodes")
+            raise QuorumError("E2503", f"the cluster has no node {self.node}", "check its name with kubectl get nodes")
         return Cordon.of(node)
 
-    def _patch(self, unschedulable: bool, mark: str | None) -> None:
+    def _patch(self, unschedulable: bool, annotation: str | None) -> None:
         if not self.check_mode:
             patch = {
-                "metadata": {"annotations": {eviction.CORDONED: mark}},
+                "metadata": {"annotations": {eviction.CORDONED: annotation}},
                 "spec": {"unschedulable": unschedulable or None},
             }
             self.kubectl.patch("node", self.node, patch, kind="merge")
-
-
-def _sentence(found: Sequence[Blocker]) -> str:
-    return "; ".join(map(str, found))

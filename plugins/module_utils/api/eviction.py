@@ -1,39 +1,32 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which pods a drain evicts, which stay on the node, and why a pod was not evicted; pure.
+"""Pure rules of a drain: which pods are evicted, which stay on the node, and what blocks an eviction.
 
-The rules are those of ``kubectl drain`` (k8s.io/kubectl/pkg/drain/filters.go). Pods of a DaemonSet and static pods
-stay. Pods without a controller and pods with an emptyDir volume are evicted only if the policy allows it.
+They follow ``kubectl drain`` (k8s.io/kubectl/pkg/drain/filters.go). DaemonSet pods and static pods stay. Pods without a
+controller and pods with an emptyDir volume are evicted only if the policy allows it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from ..core.module import Json
+from .pods import is_finished, is_ready, is_terminating
+from .schema import Labels, Node, Object, Pod, PodDisruptionBudget, Requirement, Selector
 
-# The purpose of a cordon of this collection (a run, or maintenance), a space, and the name of the drain that holds it.
-# An administrator's own cordon does not have this annotation.
+# Marks a cordon as this collection's, not an administrator's. Its value is "PURPOSE DRAIN_ID".
 CORDONED = "quorum.kubernetes/cordoned"
 RUN = "run"
 MAINTENANCE = "maintenance"
-
-# The taint of a cordon.
+# The taint of a cordoned node.
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
-
-_MIRROR = "kubernetes.io/config.mirror"
-_ENDED = ("Succeeded", "Failed")
-# A word in every refusal that comes from a disruption budget (registry/core/pod/storage/eviction.go).
-_BUDGET = "budget"
-
-NAMED_PODS = 8
+MAX_LISTED_PODS = 8
 
 
 @dataclass(frozen=True)
 class Policy:
-    """What may be lost: data in emptyDir volumes, and pods that no controller brings back."""
+    """What a drain may discard: data in emptyDir volumes, and pods that no controller recreates."""
 
     empty_dir: bool = True
     unmanaged: bool = False
@@ -41,19 +34,19 @@ class Policy:
 
 @dataclass(frozen=True)
 class Cordon:
-    """Whether a node is cordoned, for which purpose of this collection, and by which drain ("" if by none)."""
+    """Whether a node is cordoned, for which purpose, and by which drain. Both are "" for a manual cordon."""
 
     unschedulable: bool
     purpose: str
     holder: str = ""
 
     @classmethod
-    def of(cls, node: Json) -> Cordon:
-        """Read a Node object."""
+    def of(cls, node: Node) -> Cordon:
+        """Read a Node."""
         annotations = (node.get("metadata") or {}).get("annotations") or {}
         unschedulable = bool((node.get("spec") or {}).get("unschedulable"))
         # kubectl uncordon leaves the annotation behind.
-        purpose, _space, holder = str(annotations.get(CORDONED, "") if unschedulable else "").partition(" ")
+        purpose, _space, holder = (annotations.get(CORDONED, "") if unschedulable else "").partition(" ")
         return cls(unschedulable, purpose, holder)
 
 
@@ -65,186 +58,138 @@ class Blocker:
     why: str
 
     def __str__(self) -> str:
-        more = f" and {len(self.pods) - NAMED_PODS} more" if len(self.pods) > NAMED_PODS else ""
-        return f"{', '.join(self.pods[:NAMED_PODS])}{more}: {self.why}"
+        more = f" and {len(self.pods) - MAX_LISTED_PODS} more" if len(self.pods) > MAX_LISTED_PODS else ""
+        return f"{', '.join(self.pods[:MAX_LISTED_PODS])}{more}: {self.why}"
 
 
-def label(pod: Json) -> str:
-    """The pod as namespace/name, for messages."""
-    return f"{pod['metadata'].get('namespace', '')}/{pod['metadata'].get('name', '')}"
+def full_name(item: Object) -> str:
+    """An object's namespace/name, for messages."""
+    return f"{item['metadata'].get('namespace', '')}/{item['metadata'].get('name', '')}"
 
 
-def uid(pod: Json) -> str:
-    """The pod's identity. A later pod of the same name has another one."""
-    return str(pod["metadata"].get("uid", ""))
+def uid(pod: Pod) -> str:
+    """The pod's UID, which distinguishes it from a later pod with the same name."""
+    return pod["metadata"].get("uid", "")
 
 
-def controller(pod: Json) -> str:
-    """The kind of the pod's controller, "" if it has none."""
+def _controller_kind(pod: Pod) -> str:
     owners = pod["metadata"].get("ownerReferences") or []
-    return next((str(owner.get("kind", "")) for owner in owners if owner.get("controller")), "")
+    return next((owner.get("kind", "") for owner in owners if owner.get("controller")), "")
 
 
-def ended(pod: Json) -> bool:
-    """Whether the pod has finished, so that nothing is lost with it."""
-    return (pod.get("status") or {}).get("phase") in _ENDED
+def _stays(pod: Pod) -> bool:
+    """Whether this is a DaemonSet pod or the mirror pod of a static pod."""
+    is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
+    return is_mirror or (_controller_kind(pod) == "DaemonSet" and not is_finished(pod))
 
 
-def terminating(pod: Json) -> bool:
-    """Whether the pod is already being deleted."""
-    return bool(pod["metadata"].get("deletionTimestamp"))
+def _tolerates_cordon(pod: Pod) -> bool:
+    return any(
+        one.get("key") == UNSCHEDULABLE or (not one.get("key") and one.get("operator") == "Exists")
+        for one in (pod.get("spec") or {}).get("tolerations") or []
+    )
 
 
-def stays(pod: Json) -> bool:
-    """Whether the pod belongs to the node: a pod of a DaemonSet, or the mirror of a static pod."""
-    if _MIRROR in (pod["metadata"].get("annotations") or {}):
-        return True
-    return controller(pod) == "DaemonSet" and not ended(pod)
+def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) -> list[Pod]:
+    """The pods to evict.
 
-
-def ignores_cordon(pod: Json) -> bool:
-    """Whether the scheduler may put such a pod on a cordoned node again and again."""
-    for toleration in (pod.get("spec") or {}).get("tolerations") or []:
-        if toleration.get("key") == UNSCHEDULABLE or (
-            not toleration.get("key") and toleration.get("operator") == "Exists"
-        ):
-            return True
-    return False
-
-
-def leaving(pods: Iterable[Json], seen_first: frozenset[str] | None = None) -> list[Json]:
-    """The pods that have to leave the node.
-
-    `seen_first` are the uids that the drain saw first. Later pods that tolerate a cordon are left out: new ones would
-    come for ever.
+    `initial_uids` are the pods at the start of the drain. Newer pods that tolerate the cordon are skipped, because the
+    scheduler would keep placing their replacements on this node.
     """
     return [
         pod
         for pod in pods
-        if not stays(pod) and (seen_first is None or uid(pod) in seen_first or not ignores_cordon(pod))
+        if not _stays(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
     ]
 
 
-def objections(pods: Iterable[Json], policy: Policy) -> list[Blocker]:
-    """Pods that the policy does not allow to evict, by reason."""
-    running = [pod for pod in pods if not ended(pod) and not terminating(pod)]
-    unmanaged = tuple(label(pod) for pod in running if not controller(pod))
-    with_data = tuple(label(pod) for pod in running if _empty_dirs(pod))
+def policy_violations(pods: Iterable[Pod], policy: Policy) -> list[Blocker]:
+    """The pods whose eviction the policy forbids, grouped by reason."""
+    running = [pod for pod in pods if not is_finished(pod) and not is_terminating(pod)]
+    unmanaged = tuple(full_name(pod) for pod in running if not _controller_kind(pod))
+    with_data = tuple(full_name(pod) for pod in running if _has_empty_dir(pod))
     found = []
     if unmanaged and not policy.unmanaged:
-        found.append(Blocker(unmanaged, "no controller would bring it back (kube_drain_unmanaged allows it)"))
+        found.append(Blocker(unmanaged, "not managed by a controller (set kube_drain_unmanaged to evict anyway)"))
     if with_data and not policy.empty_dir:
-        found.append(Blocker(with_data, "the data in its emptyDir would be lost (kube_drain_empty_dir allows it)"))
+        found.append(Blocker(with_data, "emptyDir data would be lost (set kube_drain_empty_dir to evict anyway)"))
     return found
 
 
-def eviction(pod: Json) -> Json:
-    """The Eviction of exactly this pod, not of a later one with the same name."""
-    metadata = pod["metadata"]
+def eviction(pod: Pod) -> Mapping[str, object]:
+    """The Eviction for exactly this pod, and not for a later one with the same name."""
     return {
         "apiVersion": "policy/v1",
         "kind": "Eviction",
-        "metadata": {"name": metadata["name"], "namespace": metadata["namespace"]},
+        "metadata": {"name": pod["metadata"]["name"], "namespace": pod["metadata"]["namespace"]},
         "deleteOptions": {"preconditions": {"uid": uid(pod)}},
     }
 
 
-def blockers(pods: Sequence[Json], refusals: dict[str, str], budgets: Sequence[Json]) -> list[Blocker]:
-    """Why each of these pods is still there: a disruption budget, a slow shutdown, or the API's answer.
-
-    `refusals` has the last refusal of each pod's eviction, by uid.
-    """
+def blockers(pods: Sequence[Pod], errors: dict[str, str], budgets: Sequence[PodDisruptionBudget]) -> list[Blocker]:
+    """Why each pod is still on the node. `errors` has the last eviction error of each pod, by UID."""
     by_reason: dict[str, list[str]] = {}
     for pod in pods:
-        by_reason.setdefault(_reason(pod, refusals, budgets), []).append(label(pod))
+        reason = _reason(pod, errors.get(uid(pod), ""), budgets_of(pod, budgets))
+        by_reason.setdefault(reason, []).append(full_name(pod))
     return [Blocker(tuple(names), why) for why, names in by_reason.items()]
 
 
-def budgets_of(pod: Json, budgets: Iterable[Json]) -> list[Json]:
+def budgets_of(pod: Pod, budgets: Iterable[PodDisruptionBudget]) -> list[PodDisruptionBudget]:
     """The PodDisruptionBudgets that select a pod."""
-    namespace = pod["metadata"].get("namespace")
-    labels = pod["metadata"].get("labels") or {}
     return [
         budget
         for budget in budgets
-        if budget["metadata"].get("namespace") == namespace
-        and _selects((budget.get("spec") or {}).get("selector"), labels)
+        if budget["metadata"].get("namespace") == pod["metadata"].get("namespace")
+        and _selects((budget.get("spec") or {}).get("selector"), pod["metadata"].get("labels") or {})
     ]
 
 
-def held(pods: Sequence[Json], budgets: Sequence[Json]) -> list[Blocker]:
-    """For a plan: the pods that a disruption budget would keep at this moment."""
-    return blockers([pod for pod in pods if _is_held(pod, budgets_of(pod, budgets))], {}, budgets)
+def blocked_by_budgets(pods: Sequence[Pod], budgets: Sequence[PodDisruptionBudget]) -> list[Blocker]:
+    """The pods whose eviction a PodDisruptionBudget would block right now."""
+    return blockers([pod for pod in pods if _is_blocked(pod, budgets_of(pod, budgets))], {}, budgets)
 
 
-def _is_held(pod: Json, keeping: Sequence[Json]) -> bool:
+def _is_blocked(pod: Pod, budgets: Sequence[PodDisruptionBudget]) -> bool:
     """Whether the API server would refuse to evict a pod with these budgets (registry/core/pod/storage/eviction.go)."""
-    status = pod.get("status") or {}
-    if ended(pod) or terminating(pod) or status.get("phase") == "Pending":
+    if is_finished(pod) or is_terminating(pod) or (pod.get("status") or {}).get("phase") == "Pending":
         return False
-    if len(keeping) != 1:
-        return len(keeping) > 1
-    (budget,) = keeping
-    ready = any(one.get("type") == "Ready" and one.get("status") == "True" for one in status.get("conditions") or [])
-    return _allowed(budget) == 0 and (ready or not _lets_unready_go(budget))
+    if len(budgets) != 1:
+        return len(budgets) > 1
+    spec, status = budgets[0].get("spec") or {}, budgets[0].get("status") or {}
+    enough_healthy = status.get("currentHealthy", 0) >= status.get("desiredHealthy", 0) > 0
+    evicts_unready = enough_healthy or spec.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+    return not status.get("disruptionsAllowed") and (is_ready(pod) or not evicts_unready)
 
 
-def _lets_unready_go(budget: Json) -> bool:
-    """Whether a budget allows the eviction of pods that are not ready: always, or while enough others are healthy."""
-    status = budget.get("status") or {}
-    healthy, wanted = status.get("currentHealthy", 0), status.get("desiredHealthy", 0)
-    always = (budget.get("spec") or {}).get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
-    return always or healthy >= wanted > 0
-
-
-def _reason(pod: Json, refusals: dict[str, str], budgets: Sequence[Json]) -> str:
-    if terminating(pod):
-        return "is still terminating, see its finalizers, its grace period and the kubelet of the node"
-    refusal, keeping = refusals.get(uid(pod), ""), budgets_of(pod, budgets)
-    if keeping and (not refusal or _BUDGET in refusal.lower()):
-        if len(keeping) > 1:
-            names = " and ".join(map(label, keeping))
-            return f"two PodDisruptionBudgets or more select it, {names}, and then none is evicted"
-        return f"kept by {_budget(keeping[0])}"
-    return refusal or "was not evicted in time"
-
-
-def _budget(budget: Json) -> str:
-    status = budget.get("status") or {}
-    healthy, wanted = status.get("currentHealthy", 0), status.get("desiredHealthy", 0)
-    allowed = _allowed(budget)
-    plural = "" if allowed == 1 else "s"
+def _reason(pod: Pod, error: str, budgets: Sequence[PodDisruptionBudget]) -> str:
+    if is_terminating(pod):
+        return "still terminating; check its finalizers, its grace period and the node's kubelet"
+    # Every error that a budget causes contains this word (registry/core/pod/storage/eviction.go).
+    if not budgets or (error and "budget" not in error.lower()):
+        return error or "not evicted before the timeout"
+    if len(budgets) > 1:
+        return f"cannot be evicted while several PodDisruptionBudgets select it ({', '.join(map(full_name, budgets))})"
+    status = budgets[0].get("status") or {}
+    allowed = status.get("disruptionsAllowed") or 0
     return (
-        f"PodDisruptionBudget {label(budget)} ({allowed} disruption{plural} allowed, "
-        f"{healthy} healthy, {wanted} wanted)"
+        f"blocked by PodDisruptionBudget {full_name(budgets[0])} ({allowed} disruption{'' if allowed == 1 else 's'} "
+        f"allowed, {status.get('currentHealthy', 0)} healthy, {status.get('desiredHealthy', 0)} desired)"
     )
 
 
-def _allowed(budget: Json) -> int:
-    return int((budget.get("status") or {}).get("disruptionsAllowed") or 0)
-
-
-def _empty_dirs(pod: Json) -> bool:
+def _has_empty_dir(pod: Pod) -> bool:
     return any("emptyDir" in volume for volume in (pod.get("spec") or {}).get("volumes") or [])
 
 
-def _selects(selector: Json | None, labels: Json) -> bool:
-    """A label selector of policy/v1. No selector selects nothing, an empty one all pods of the namespace."""
-    if selector is None:
-        return False
-    wanted = selector.get("matchLabels") or {}
-    if any(labels.get(key) != value for key, value in wanted.items()):
+def _selects(selector: Selector | None, labels: Labels) -> bool:
+    """In policy/v1 a missing selector matches no pod, and an empty one matches all pods in the namespace."""
+    if selector is None or not (selector.get("matchLabels") or {}).items() <= labels.items():
         return False
     return all(_matches(expression, labels) for expression in selector.get("matchExpressions") or [])
 
 
-def _matches(expression: Json, labels: Json) -> bool:
-    key, operator = str(expression.get("key")), expression.get("operator")
-    values = expression.get("values") or []
-    if operator == "Exists":
-        return key in labels
-    if operator == "DoesNotExist":
-        return key not in labels
-    if operator == "In":
-        return labels.get(key) in values
-    return labels.get(key) not in values
+def _matches(expression: Requirement, labels: Labels) -> bool:
+    key, operator = expression.get("key", ""), expression.get("operator", "")
+    listed = labels.get(key) in (expression.get("values") or [])
+    return {"Exists": key in labels, "DoesNotExist": key not in labels, "In": listed}.get(operator, not listed)

@@ -1,283 +1,264 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Checks of a cluster's health; pure. Each returns a list of short sentences that say what is missing."""
+"""Pure health checks of a cluster. Each returns one short sentence for every requirement that is not met."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ..core.module import Json
 from . import nodes
+from .pods import is_finished, is_ready, is_terminating, node_name
+from .schema import Node, Pod, Workload, WorkloadStatus, of_kind
 
 COREDNS = "coredns"
-# kubeadm still uses the label of kube-dns.
-COREDNS_LABEL = ("k8s-app", "kube-dns")
 KUBE_PROXY = "kube-system/kube-proxy"
-#: A kubelet with --cloud-provider=external registers with this taint, and CoreDNS does not tolerate it.
+#: A kubelet with --cloud-provider=external registers with this taint, which CoreDNS does not tolerate.
 UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized"
+pod_ready = is_ready
 
 
 @dataclass(frozen=True)
-class Wanted:
-    """The conditions that must hold.
+class Requirements:
+    """The conditions to wait for."""
 
-    `apis`: API servers as ``host:port``. `nodes_ready`: names. `versions`: node to kubelet version without v. `spread`
-    is no condition: it only makes the observation include CoreDNS' pods. `daemon_sets`: each as namespace/name.
-    `pod_network` is the one among them that must have pods. `nodes_changed` have to send a heartbeat after the first
-    observation.
-    """
-
-    apis: tuple[str, ...] = ()
+    apis: tuple[str, ...] = ()  # API servers as host:port
     nodes_ready: tuple[str, ...] = ()
-    versions: tuple[tuple[str, str], ...] = ()
+    nodes_changed: tuple[str, ...] = ()  # must send a heartbeat after the first observation
+    versions: tuple[tuple[str, str], ...] = ()  # node and kubelet version
     coredns: bool = False
-    spread: bool = False
-    daemon_sets: tuple[str, ...] = ()
-    pod_network: str = ""
+    spread: bool = False  # not a condition: it only adds the CoreDNS pods to the observation
+    daemon_sets: tuple[str, ...] = ()  # namespace/name
+    pod_network: str = ""  # the one of `daemon_sets` that must have pods
     etcd: bool = False
     static_pods: bool = False
-    nodes_changed: tuple[str, ...] = ()
 
     @property
-    def asks_api(self) -> bool:
-        """Whether Kubernetes objects have to be read."""
+    def needs_objects(self) -> bool:
+        """Whether Kubernetes objects must be read."""
         names = self.nodes_ready or self.nodes_changed or self.versions or self.daemon_sets
         return bool(names or self.coredns or self.spread)
 
 
 @dataclass(frozen=True)
-class Observed:
-    """The state of the cluster at one moment.
+class Observation:
+    """The state of the cluster at one moment."""
 
-    `apis`: why each API server is not ready, "" if it is. `objects`: Node, Deployment, Pod and DaemonSet objects, or
-    None if the API server did not answer, and then `reason` says why. `etcd`: what etcd's members do not agree on.
-    `static_pods`: this host's static pods that do not run yet as the kubelet wants them. `stale`: nodes without a
-    recent heartbeat. `renewed`: those that sent one since the first observation. `daemon_pods`: the pods of
-    DaemonSets, by the DaemonSet's name, where its status does not tell enough.
-    """
+    apis: Mapping[str, str]  # why each API server is not ready, "" if it is
+    objects: Sequence[Mapping[str, object]] | None = None  # of mixed kinds; None if the query failed
+    reason: str = ""  # why the query failed
+    etcd: tuple[str, ...] = ()  # problems of the etcd cluster
+    static_pods: tuple[str, ...] = ()  # problems of this host's static pods
+    stale: frozenset[str] = frozenset()  # nodes without a recent heartbeat
+    renewed: frozenset[str] = frozenset()  # nodes with a heartbeat since the first observation
+    daemon_pods: Mapping[str, Sequence[Pod]] = field(default_factory=dict)  # by DaemonSet, if its status is not enough
 
-    apis: Mapping[str, str]
-    objects: tuple[Json, ...] | None = None
-    reason: str = ""
-    etcd: tuple[str, ...] = ()
-    static_pods: tuple[str, ...] = ()
-    stale: frozenset[str] = frozenset()
-    renewed: frozenset[str] = frozenset()
-    daemon_pods: Mapping[str, Sequence[Json]] = field(default_factory=dict)
-
-    def of_kind(self, kind: str) -> list[Json]:
-        """The objects of one kind."""
-        return [found for found in self.objects or () if found.get("kind") == kind]
+    def workloads(self, kind: str) -> list[Workload]:
+        """The Deployments or the DaemonSets."""
+        return of_kind(self.objects or (), Workload, kind)
 
     @property
-    def nodes(self) -> dict[str, Json]:
-        """The Node objects by name."""
-        return {node["metadata"]["name"]: node for node in self.of_kind("Node")}
+    def pods(self) -> list[Pod]:
+        """The pods in kube-system."""
+        return of_kind(self.objects or (), Pod)
+
+    @property
+    def nodes(self) -> dict[str, Node]:
+        """The Nodes by name."""
+        return {node["metadata"]["name"]: node for node in of_kind(self.objects or (), Node)}
 
     @property
     def down(self) -> set[str]:
-        """Nodes that are NotReady or have no recent heartbeat. A node stays Ready for 50 seconds after it died."""
-        return {name for name, node in self.nodes.items() if nodes.not_ready_reason(node) or name in self.stale}
+        """Nodes that are NotReady or have no recent heartbeat. A node stays Ready for 50 seconds after it fails."""
+        return {name for name, node in self.nodes.items() if not nodes.is_ready(node) or name in self.stale}
 
 
-def missing(wanted: Wanted, seen: Observed) -> list[str]:
-    """Everything that is missing for the wanted conditions."""
-    lacking = [f"the API server {name} is not ready: {reason}" for name, reason in seen.apis.items() if reason]
-    lacking += [*seen.static_pods, *seen.etcd]
-    if wanted.asks_api and seen.objects is None:
-        return [*lacking, f"the API query failed: {seen.reason}"]
-    lacking += not_ready(wanted.nodes_ready, seen.nodes)
-    lacking += heartbeats_missing(wanted, seen)
-    lacking += other_versions(wanted.versions, seen.nodes)
-    if wanted.coredns and not awaits_cloud_provider(seen):
-        lacking += dns_missing(seen, ignored(wanted, seen))
-    return lacking + [reason for one in seen.of_kind("DaemonSet") for reason in daemon_set_missing(one, wanted, seen)]
+def missing(required: Requirements, state: Observation) -> list[str]:
+    """All requirements that are not met."""
+    unmet = [f"the API server {name} is not ready: {reason}" for name, reason in state.apis.items() if reason]
+    unmet += [*state.static_pods, *state.etcd]
+    if required.needs_objects and state.objects is None:
+        return [*unmet, f"the API query failed: {state.reason}"]
+    unmet += _unready_nodes(required.nodes_ready, state.nodes)
+    unmet += _missing_heartbeats(required, state)
+    unmet += _wrong_versions(required.versions, state.nodes)
+    if required.coredns and not _awaits_cloud_provider(state):
+        unmet += _dns_missing(state, ignored_nodes(required, state))
+    for daemon_set in state.workloads("DaemonSet"):
+        unmet += _daemon_set_missing(daemon_set, required, state)
+    return unmet
 
 
-def next_steps(wanted: Wanted, seen: Observed) -> list[str]:
-    """What the administrator has to do for the things that were not waited for."""
+def next_steps(required: Requirements, state: Observation) -> list[str]:
+    """Instructions for the administrator about conditions that were skipped."""
     steps = []
-    if wanted.coredns and awaits_cloud_provider(seen):
+    if required.coredns and _awaits_cloud_provider(state):
         steps.append(f"install your cloud-controller-manager: CoreDNS stays Pending while nodes have {UNINITIALIZED}")
-    for one in seen.of_kind("DaemonSet"):
-        status = one.get("status") or {}
-        if seen.down and _rolls(one) and status.get("updatedNumberScheduled", 0) < _desired(one):
-            down = ", ".join(sorted(seen.down))
-            steps.append(f"bring back or remove {down}: the rollout of {one['metadata']['name']} is not finished")
+    for one in state.workloads("DaemonSet"):
+        if state.down and _has_rolling_update(one) and _status(one).get("updatedNumberScheduled", 0) < _desired(one):
+            down = ", ".join(sorted(state.down))
+            steps.append(f"recover or remove {down}: the rollout of {one['metadata']['name']} is not finished")
     return steps
 
 
-def ignored(wanted: Wanted, seen: Observed) -> set[str]:
-    """The nodes whose pods are not waited for: all but `nodes_ready`, or without these the nodes that are down."""
-    return set(seen.nodes).difference(wanted.nodes_ready) if wanted.nodes_ready else seen.down
+def ignored_nodes(required: Requirements, state: Observation) -> set[str]:
+    """The nodes whose pods are not waited for: all except `nodes_ready`, or if that is empty, those that are down."""
+    return set(state.nodes).difference(required.nodes_ready) if required.nodes_ready else state.down
 
 
-def heartbeats_missing(wanted: Wanted, seen: Observed) -> list[str]:
-    """Nodes whose condition Ready may be out of date."""
-    ready = {name for name, node in seen.nodes.items() if nodes.not_ready_reason(node) is None}
-    stale = [name for name in wanted.nodes_ready if name in ready and name in seen.stale]
-    awaited = [name for name in wanted.nodes_changed if name not in seen.renewed and name not in stale]
+def _unready_nodes(names: Sequence[str], registered: Mapping[str, Node]) -> list[str]:
+    unmet = []
+    for name in names:
+        if name not in registered:
+            unmet.append(f"{name} has no Node object")
+        elif not nodes.is_ready(registered[name]):
+            unmet.append(f"{name} is NotReady: {nodes.not_ready_reason(registered[name])}")
+        elif nodes.has_lifecycle_taint(registered[name]):
+            unmet.append(f"{name} is Ready, but still has a not-ready or unreachable taint")
+    return unmet
+
+
+def _missing_heartbeats(required: Requirements, state: Observation) -> list[str]:
+    """Nodes whose Ready condition may be out of date."""
+    ready = {name for name, node in state.nodes.items() if nodes.is_ready(node)}
+    stale = [name for name in required.nodes_ready if name in ready and name in state.stale]
+    awaited = [name for name in required.nodes_changed if name not in state.renewed and name not in stale]
     return [
         *(f"{name} is Ready, but its kubelet has stopped renewing its Lease" for name in stale),
         *(f"{name} has not renewed its Lease since it was changed" for name in awaited),
     ]
 
 
-def awaits_cloud_provider(seen: Observed) -> bool:
-    """Whether no node that is up takes CoreDNS before a cloud-controller-manager has initialized it."""
-    up = [nodes.summary(node) for name, node in seen.nodes.items() if name not in seen.down]
+def _wrong_versions(versions: Sequence[tuple[str, str]], registered: Mapping[str, Node]) -> list[str]:
+    return [
+        f"the kubelet version on {name} is {actual or 'unknown'}, not {version.lstrip('v')}"
+        for name, version in versions
+        if name in registered and (actual := nodes.summary(registered[name])["version"]) != version.lstrip("v")
+    ]
+
+
+def _awaits_cloud_provider(state: Observation) -> bool:
+    """Whether all nodes that are up still wait for a cloud-controller-manager to initialize them."""
+    up = [nodes.summary(node) for name, node in state.nodes.items() if name not in state.down]
     return bool(up) and all(any(taint.get("key") == UNINITIALIZED for taint in node["taints"]) for node in up)
 
 
-def dns_missing(seen: Observed, ignore: set[str]) -> list[str]:
-    """Why the endpoints of the cluster's DNS are not final yet. Pods on the nodes in `ignore` need not be ready."""
-    every, pods = _dns_pods(seen), dns_pods(seen)
-    ending = [pod["metadata"] for pod in every if _node_of(pod) not in ignore | seen.down]
-    lacking = [f"the CoreDNS pod {one['name']} is terminating" for one in ending if one.get("deletionTimestamp")]
-    awaited = [pod for pod in pods if _node_of(pod) not in ignore]
-    deployment = coredns(seen.of_kind("Deployment"))
+def _dns_missing(state: Observation, ignored: set[str]) -> list[str]:
+    """Why the endpoints of the cluster DNS may still change. Pods on `ignored` nodes need not be ready."""
+    terminating = [pod for pod in _all_dns_pods(state) if is_terminating(pod)]
+    unmet = [
+        f"the CoreDNS pod {pod['metadata']['name']} is terminating"
+        for pod in terminating
+        if node_name(pod) not in ignored | state.down
+    ]
+    pods = dns_pods(state)
+    awaited = [pod for pod in pods if node_name(pod) not in ignored]
+    deployment = coredns(state.workloads("Deployment"))
     if deployment is None or len(awaited) == len(pods):
-        return coredns_missing(seen.of_kind("Deployment")) + lacking
-    # The Deployment's status counts the pods of a dead node as available until the node is NotReady.
+        return coredns_missing(state.workloads("Deployment")) + unmet
+    # The Deployment's status counts the pods of a failed node as available until the node is NotReady.
     replicas = deployment["spec"].get("replicas", 1) - (len(pods) - len(awaited))
-    status = {**(deployment.get("status") or {}), "availableReplicas": sum(map(pod_ready, awaited))}
-    lacking += deployment_missing({**deployment, "spec": {"replicas": replicas}, "status": status}, "CoreDNS")
-    serves = any(pod_ready(pod) and _node_of(pod) not in seen.down for pod in pods)
-    return lacking or ([] if serves else ["no CoreDNS pod is ready on a node that is up"])
+    status: WorkloadStatus = {**_status(deployment), "availableReplicas": sum(map(is_ready, awaited))}
+    unmet += deployment_missing({**deployment, "spec": {"replicas": replicas}, "status": status}, "CoreDNS")
+    serves = any(is_ready(pod) and node_name(pod) not in state.down for pod in pods)
+    return unmet or ([] if serves else ["no CoreDNS pod is ready on a node that is up"])
 
 
-def daemon_set_missing(daemon_set: Json, wanted: Wanted, seen: Observed) -> list[str]:
+def _daemon_set_missing(daemon_set: Workload, required: Requirements, state: Observation) -> list[str]:
     """Why a DaemonSet is not ready on the nodes that are waited for.
 
-    A node that is down counts against maxUnavailable and so blocks a rollout. Then ready pods of any revision will do.
+    A node that is down counts against maxUnavailable and blocks a rollout, so ready pods of any revision then suffice.
     """
-    name, ignore = daemon_set["metadata"]["name"], ignored(wanted, seen)
-    status = daemon_set.get("status") or {}
-    is_pod_network = f"{daemon_set['metadata'].get('namespace')}/{name}" == wanted.pod_network
-    if is_pod_network and seen.nodes and not status.get("currentNumberScheduled"):
+    name, status = daemon_set["metadata"]["name"], _status(daemon_set)
+    is_pod_network = f"{daemon_set['metadata'].get('namespace')}/{name}" == required.pod_network
+    if is_pod_network and state.nodes and not status.get("currentNumberScheduled"):
         return [
-            f"the CNI DaemonSet {wanted.pod_network} has no pods (desiredNumberScheduled is {_desired(daemon_set)}): "
+            f"the CNI DaemonSet {required.pod_network} has no pods (desiredNumberScheduled is {_desired(daemon_set)}): "
             "check its nodeSelector, affinity, tolerations and events"
         ]
-    lacking = rollout_missing(daemon_set, 0)
-    if not lacking or name not in seen.daemon_pods or not _is_observed(daemon_set):
-        return lacking
-    scheduled = status.get("currentNumberScheduled" if seen.down else "updatedNumberScheduled", 0)
-    if scheduled < _desired(daemon_set) - len(seen.down):
-        return lacking
-    pods = [pod for pod in seen.daemon_pods[name] if _node_of(pod) and _node_of(pod) not in ignore]
-    return [f"the pod of {name} on {_node_of(pod)} is not ready" for pod in pods if not pod_ready(pod)]
+    unmet = rollout_missing(daemon_set, 0)
+    if not unmet or name not in state.daemon_pods or not _is_observed(daemon_set):
+        return unmet
+    scheduled = status.get("currentNumberScheduled", 0) if state.down else status.get("updatedNumberScheduled", 0)
+    if scheduled < _desired(daemon_set) - len(state.down):
+        return unmet
+    ignored = ignored_nodes(required, state)
+    pods = [pod for pod in state.daemon_pods[name] if node_name(pod) and node_name(pod) not in ignored]
+    return [f"the {name} pod on {node_name(pod)} is not ready" for pod in pods if not is_ready(pod)]
 
 
-def not_ready(names: Sequence[str], found: Mapping[str, Json]) -> list[str]:
-    """Nodes that do not exist, are not Ready, or still have a taint of the node lifecycle controller."""
-    lacking = []
-    for name in names:
-        if name not in found:
-            lacking.append(f"{name} has no Node object")
-            continue
-        reason = nodes.not_ready_reason(found[name])
-        if reason is not None:
-            lacking.append(f"{name} is NotReady: {reason}")
-        elif nodes.still_closed(found[name]):
-            lacking.append(f"{name} is Ready, but still has a not-ready or unreachable taint")
-    return lacking
+def coredns(deployments: Sequence[Workload]) -> Workload | None:
+    """Find the CoreDNS Deployment."""
+    return next((one for one in deployments if one["metadata"]["name"] == COREDNS), None)
 
 
-def other_versions(versions: Sequence[tuple[str, str]], found: Mapping[str, Json]) -> list[str]:
-    """Nodes whose kubelet does not have the wanted version."""
-    lacking = []
-    for name, version in versions:
-        actual = nodes.summary(found[name])["version"] if name in found else ""
-        if name in found and actual != version.lstrip("v"):
-            lacking.append(f"the kubelet of {name} is {actual or 'silent'}, not {version.lstrip('v')}")
-    return lacking
-
-
-def coredns(deployments: Sequence[Json]) -> Json | None:
-    """The Deployment of CoreDNS among these."""
-    return next((found for found in deployments if found["metadata"]["name"] == COREDNS), None)
-
-
-def coredns_missing(deployments: Sequence[Json]) -> list[str]:
-    """Why CoreDNS is not available with all its replicas."""
+def coredns_missing(deployments: Sequence[Workload]) -> list[str]:
+    """Why not all CoreDNS replicas are available."""
     deployment = coredns(deployments)
     return ["there is no Deployment coredns"] if deployment is None else deployment_missing(deployment, "CoreDNS")
 
 
-def deployment_missing(deployment: Json, name: str) -> list[str]:
-    """Why a Deployment is not available with all its replicas; `name` is for the reader."""
-    status, replicas = deployment.get("status") or {}, deployment["spec"].get("replicas", 1)
+def deployment_missing(deployment: Workload, name: str) -> list[str]:
+    """Why not all replicas of a Deployment are updated and available. `name` is used in the message."""
+    status, replicas = _status(deployment), deployment["spec"].get("replicas", 1)
     if not _is_observed(deployment):
-        return [f"{name} is being changed"]
+        return [f"the rollout of {name} has not started yet"]
     ready = min(status.get("availableReplicas", 0), status.get("updatedReplicas", 0))
     return [] if ready >= replicas else [f"{name} has {ready} of {replicas} replicas available"]
 
 
-def rollout_missing(daemon_set: Json, gone: int) -> list[str]:
-    """Why a DaemonSet does not run everywhere as it was last changed. `gone` nodes are down, and nobody waits for them.
-
-    With the strategy OnDelete its administrator replaces the pods.
-    """
-    name, status = daemon_set["metadata"]["name"], daemon_set.get("status") or {}
-    if not _rolls(daemon_set):
+def rollout_missing(daemon_set: Workload, nodes_down: int) -> list[str]:
+    """Why a DaemonSet's rollout is not complete on the nodes that are up."""
+    name, status, desired = daemon_set["metadata"]["name"], _status(daemon_set), _desired(daemon_set)
+    if not _has_rolling_update(daemon_set):
         return []
     if not _is_observed(daemon_set):
-        return [f"the pods of {name} are being changed"]
-    nodes_wanted = _desired(daemon_set)
-    new = min(status.get("updatedNumberScheduled", 0), status.get("numberAvailable", 0))
-    return [] if new >= nodes_wanted - gone else [f"{name} runs in its new form on {new} of {nodes_wanted} nodes"]
+        return [f"the rollout of {name} has not started yet"]
+    updated = min(status.get("updatedNumberScheduled", 0), status.get("numberAvailable", 0))
+    return [] if updated >= desired - nodes_down else [f"{name} has {updated} of {desired} pods updated and available"]
 
 
-def _rolls(daemon_set: Json) -> bool:
+def _has_rolling_update(daemon_set: Workload) -> bool:
+    """With the OnDelete strategy, the administrator replaces the pods."""
     return (daemon_set["spec"].get("updateStrategy") or {}).get("type") != "OnDelete"
 
 
-def _desired(daemon_set: Json) -> int:
-    return int((daemon_set.get("status") or {}).get("desiredNumberScheduled", 0))
+def _status(workload: Workload) -> WorkloadStatus:
+    return workload.get("status") or {}
 
 
-def _is_observed(workload: Json) -> bool:
-    """Whether its status is of its current spec."""
-    observed = (workload.get("status") or {}).get("observedGeneration", 0)
-    return bool(observed >= workload["metadata"].get("generation", 0))
+def _desired(daemon_set: Workload) -> int:
+    return _status(daemon_set).get("desiredNumberScheduled", 0)
 
 
-def _node_of(pod: Json) -> str:
-    return str(pod["spec"].get("nodeName") or "")
+def _is_observed(workload: Workload) -> bool:
+    """Whether the status describes the current spec."""
+    return _status(workload).get("observedGeneration", 0) >= workload["metadata"].get("generation", 0)
 
 
-def _dns_pods(seen: Observed) -> list[Json]:
-    key, value = COREDNS_LABEL
-    return [pod for pod in seen.of_kind("Pod") if (pod["metadata"].get("labels") or {}).get(key) == value]
+def _all_dns_pods(state: Observation) -> list[Pod]:
+    # kubeadm still labels CoreDNS as kube-dns.
+    return [pod for pod in state.pods if (pod["metadata"].get("labels") or {}).get("k8s-app") == "kube-dns"]
 
 
-def dns_pods(seen: Observed) -> list[Json]:
-    """The pods of CoreDNS, without those that are terminating or were evicted."""
-    pods = [pod for pod in _dns_pods(seen) if not pod["metadata"].get("deletionTimestamp")]
-    return [pod for pod in pods if (pod.get("status") or {}).get("phase") not in ("Failed", "Succeeded")]
+def dns_pods(state: Observation) -> list[Pod]:
+    """The CoreDNS pods, except those that are terminating or were evicted."""
+    return [pod for pod in _all_dns_pods(state) if not is_terminating(pod) and not is_finished(pod)]
 
 
-def pod_to_move(seen: Observed) -> str | None:
-    """The CoreDNS pod to delete so that its replacement can start on another node; None if none should be deleted.
+def pod_to_move(state: Observation) -> str | None:
+    """The CoreDNS pod to delete so that its replacement can start on another node, or None.
 
-    A pod is moved if there are two replicas or more, all on one node, and another node takes pods. A pod that is not
-    ready goes first, otherwise the newest. The scheduler prefers another node but does not guarantee it. It may also
-    choose one that has just died and is still Ready, so nothing is moved while there is such a node.
+    A pod is moved if two or more replicas all run on one node and another node is schedulable. An unready pod is
+    preferred, otherwise the newest. The scheduler prefers another node but does not guarantee it. It may also choose a
+    node that has just failed and is still Ready, so nothing is moved while there is such a node.
     """
-    pods = dns_pods(seen)
-    hosts = {_node_of(pod) for pod in pods}
-    others = {name for name, node in seen.nodes.items() if nodes.takes_pods(node)} - hosts
-    if len(pods) < 2 or len(hosts) != 1 or "" in hosts or not others or others & seen.stale:
+    pods = dns_pods(state)
+    hosts = {node_name(pod) for pod in pods}
+    others = {name for name, node in state.nodes.items() if nodes.takes_pods(node)} - hosts
+    if len(pods) < 2 or len(hosts) != 1 or "" in hosts or not others or others & state.stale:
         return None
-    idle = [pod for pod in pods if not pod_ready(pod)]
-    movable = idle or sorted(pods, key=lambda pod: str(pod["metadata"].get("creationTimestamp", "")))
-    return str(movable[-1]["metadata"]["name"])
-
-
-def pod_ready(pod: Json) -> bool:
-    """Whether a pod is ready."""
-    conditions = (pod.get("status") or {}).get("conditions") or []
-    return any(found.get("type") == "Ready" and found.get("status") == "True" for found in conditions)
+    unready = [pod for pod in pods if not is_ready(pod)]
+    candidates = unready or sorted(pods, key=lambda pod: pod["metadata"].get("creationTimestamp", ""))
+    return candidates[-1]["metadata"]["name"]

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The Kubernetes API through kubectl, which every control plane has.
+"""A Kubernetes API client based on kubectl, which every control plane has.
 
-Calls that are safe to repeat (reading, server-side apply, deleting) are retried while the connection fails: the load
-balancer may still send a request to an API server that is shutting down.
+Idempotent calls (get, server-side apply, delete) are retried after connection errors, because the load balancer
+may still send a request to an API server that is shutting down.
 """
 
 from __future__ import annotations
@@ -22,8 +22,10 @@ from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
 ADMIN_KUBECONFIG = "/etc/kubernetes/admin.conf"
 FIELD_MANAGER = "quorum.kubernetes"
+#: An empty local patch converts YAML to JSON.
+TO_JSON = ("patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json")
 
-# Messages of kubectl when no API server answers, or one that is shutting down.
+# kubectl's errors when the API server is unreachable or shutting down.
 CONNECTION_ERRORS = (
     "connection refused",
     "connection reset",
@@ -35,7 +37,6 @@ CONNECTION_ERRORS = (
     "network is unreachable",
     "unable to connect to the server",
     "the connection to the server",
-    "client connection lost",
     "connection lost",
     "http2: server sent goaway",
     "server closed idle connection",
@@ -50,28 +51,25 @@ CONNECTION_ERRORS = (
     "etcdserver: no leader",
     "too many requests",
     "did not answer within",
-    # An API server that has just started does not know yet that the administrator may do everything.
+    # An API server that has just started has not loaded its RBAC rules yet.
     'is forbidden: user "kubernetes-admin" cannot',
 )
 
 
 def is_connection_error(result: Result) -> bool:
-    """Whether a kubectl call failed because it reached no working API server, so that a retry makes sense."""
-    if result.ok:
-        return False
-    text = result.stderr.lower()
-    return any(mark in text for mark in CONNECTION_ERRORS)
+    """Whether kubectl failed to reach a working API server, so that a retry may succeed."""
+    return not result.ok and any(text in result.stderr.lower() for text in CONNECTION_ERRORS)
 
 
 def is_not_found(result: Result) -> bool:
-    """Whether the API answered that the object does not exist."""
+    """Whether the API server responded with NotFound."""
     return not result.ok and "(notfound)" in result.stderr.lower()
 
 
 class Kubectl:
-    """kubectl with one kubeconfig; `server` (https://host:port) overrides the one in it.
+    """Runs kubectl with one kubeconfig. `server` (https://host:port) overrides the kubeconfig's server.
 
-    `request_timeout` limits one request, `retry_seconds` the time for retries after connection errors.
+    `request_timeout` limits each request, and `retry_seconds` limits the retries after connection errors.
     """
 
     def __init__(
@@ -96,7 +94,7 @@ class Kubectl:
         self._sleep = sleep
 
     def run(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
-        """Run kubectl, and retry while the connection fails; only for calls that are safe to repeat."""
+        """Run an idempotent kubectl command, and retry after connection errors."""
         deadline = self._clock() + self._retry_seconds
         pause = 0.5
         while True:
@@ -111,14 +109,14 @@ class Kubectl:
         return self._runner.run(self._prefix + list(arguments), stdin=stdin, timeout=self._process_timeout)
 
     def checked(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
-        """As run, but raise QuorumError with kubectl's reason unless it succeeds."""
+        """Like `run`, but raise QuorumError if kubectl fails."""
         result = self.run(arguments, stdin)
         if not result.ok:
             raise kubectl_error(arguments, result)
         return result
 
     def get(self, resource: str, name: str, namespace: str = "", managed: bool = False) -> Json | None:
-        """One object, or None if it does not exist; with `managed` also who has set which of its fields."""
+        """An object, or None if it does not exist. `managed` includes its managedFields."""
         arguments = ["get", resource, name, "-o", "json", *_namespace(namespace)]
         arguments += ["--show-managed-fields"] if managed else []
         result = self.run(arguments)
@@ -129,7 +127,7 @@ class Kubectl:
         return _parse(result.stdout)
 
     def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
-        """All objects of a kind, in one namespace if given, with a selector of labels or of fields."""
+        """List objects by label `selector` or field selector. `fields` without a namespace searches all namespaces."""
         arguments = ["get", resource, "-o", "json", *_namespace(namespace)]
         if selector:
             arguments += ["-l", selector]
@@ -175,38 +173,35 @@ class Kubectl:
         return cast("list[Lease]", self.list("leases", namespace))
 
     def by_kind(self, resources: str, namespace: str = "") -> dict[str, builtins.list[Json]]:
-        """All objects of several kinds, such as `services,pods`, in one call: kind -> objects."""
+        """List several resources, such as `services,pods`, in one call, and group the objects by kind."""
         found: dict[str, builtins.list[Json]] = {}
         for one in self.list(resources, namespace):
             found.setdefault(str(one.get("kind")), []).append(one)
         return found
 
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
-        """The objects that exist, by name, in one call. For two names or more."""
+        """Get two or more objects in one call, and return the existing ones by name."""
         arguments = ["get", resource, *names, "-o", "json", "--ignore-not-found", *_namespace(namespace)]
         text = self.checked(arguments).stdout
         items = _parse(text).get("items", []) if text.strip() else []
         return {item["metadata"]["name"]: item for item in items}
 
-    def get_all(self, objects: Sequence[Json], managed: bool = False) -> builtins.list[Json]:
-        """Those of these objects that exist, of any kind, in one call; `managed` as in `get`."""
+    def get_all(self, objects: Sequence[Mapping[str, object]], managed: bool = False) -> builtins.list[Json]:
+        """Get objects of any kind in one call, and return the existing ones. `managed` is as in `get`."""
         arguments = ["get", "-f", "-", "-o", "json", "--ignore-not-found"]
         arguments += ["--show-managed-fields"] if managed else []
         stdin = json.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)})
-        found = _parse_each(self.checked(arguments, stdin=stdin).stdout)
-        return [item for one in found for item in one.get("items", [one])]
+        return [item for one in parse_stream(self.checked(arguments, stdin).stdout) for item in one.get("items", [one])]
 
     def raw(self, path: str) -> Result:
         """GET a path of the API server, such as /readyz, without a retry."""
         return self.run_once(["get", "--raw", path])
 
     def yaml_to_json(self, texts: Sequence[str]) -> builtins.list[Json]:
-        """Parse YAML documents with kubectl, because hosts have no YAML library. Asks no API server."""
+        """Parse YAML documents with kubectl, because hosts have no YAML library. Works offline."""
         if not texts:
             return []
-        arguments = ["patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json"]
-        stdin = "\n---\n".join(texts)
-        found = _parse_each(self.checked(arguments, stdin=stdin).stdout)
+        found = parse_stream(self.checked(TO_JSON, stdin="\n---\n".join(texts)).stdout)
         if len(found) != len(texts):
             raise QuorumError("E2013", f"kubectl found {len(found)} YAML documents instead of {len(texts)}")
         return found
@@ -234,8 +229,8 @@ def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     if is_connection_error(result) and "(Forbidden)" not in result.stderr:
         return QuorumError(
             "E2011",
-            f"the API server does not answer kubectl {what}: {result.reason()}",
-            "look at the kube-apiserver container on this host (crictl ps -a) and run again",
+            f"kubectl {what} cannot reach the API server: {result.reason()}",
+            "check the kube-apiserver container on this host (crictl ps -a), then run again",
         )
     return QuorumError("E2012", f"kubectl {what} failed: {result.reason()}")
 
@@ -245,22 +240,22 @@ def _namespace(namespace: str) -> list[str]:
 
 
 def _parse(text: str) -> Json:
-    found = _parse_each(text)
+    found = parse_stream(text)
     if len(found) != 1:
-        raise QuorumError("E2013", f"kubectl's answer is {len(found)} JSON objects")
+        raise QuorumError("E2013", f"kubectl printed {len(found)} JSON objects instead of one")
     return found[0]
 
 
-def _parse_each(text: str) -> list[Json]:
-    """JSON objects one after another, as kubectl prints several documents."""
+def parse_stream(text: str) -> list[Json]:
+    """Parse concatenated JSON objects, which is how kubectl prints several documents."""
     decoder, found, rest = json.JSONDecoder(), [], text.strip()
     while rest:
         try:
             parsed, end = decoder.raw_decode(rest)
         except ValueError as error:
-            raise QuorumError("E2013", f"kubectl's answer is not JSON: {error}") from error
+            raise QuorumError("E2013", f"kubectl's output is not JSON: {error}") from error
         if not isinstance(parsed, dict):
-            raise QuorumError("E2013", "kubectl's answer is not a JSON object")
+            raise QuorumError("E2013", "kubectl's output is not a JSON object")
         found.append(parsed)
         rest = rest[end:].lstrip()
     return found

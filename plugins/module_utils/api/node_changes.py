@@ -1,117 +1,138 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How Node objects have to change: labels, taints, cordon; pure.
+"""Pure functions that compute changes to a Node's labels, taints and cordon.
 
-Only labels and taints that the inventory names are set. All others stay, also those that were removed from the
-inventory.
+Only the labels and taints in the inventory are set. All others stay, including those removed from the inventory.
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from typing import TypedDict
+
 from ..core.errors import QuorumError
-from ..core.module import Json
 from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT
+from .schema import Labels, Node, Taint
 
 
-def patch(node: Json, wanted: Json) -> Json:
-    """The JSON merge patch (RFC 7386) that gives a Node the wanted settings, {} if it has them.
+class NodeSettings(TypedDict, total=False):
+    """The desired settings of a node. Labels and taints are user input, and a null value removes a label."""
 
-    `wanted`: labels (a null value removes one), taints (``{key, value, effect}``), schedulable, and for control planes
-    control_plane_taint, which also sets the labels that kubeadm gives to control planes. A merge patch replaces the
-    whole list of taints, so it names the version of the Node that it was made for.
+    name: str
+    labels: Mapping[str, object]
+    taints: Sequence[Mapping[str, object]]
+    schedulable: bool | None
+    control_plane_taint: bool | None  # True and False both set kubeadm's control plane labels
+
+
+class LabelsAndTaints(TypedDict):
+    labels: Labels
+    taints: list[Taint]
+
+
+class _MetadataPatch(TypedDict, total=False):
+    resourceVersion: str
+    labels: dict[str, str | None]
+
+
+class _SpecPatch(TypedDict, total=False):
+    taints: list[Taint] | None
+    unschedulable: bool | None
+
+
+class NodePatch(TypedDict, total=False):
+    """A JSON merge patch (RFC 7386), in which null deletes a field."""
+
+    metadata: _MetadataPatch
+    spec: _SpecPatch
+
+
+def patch(node: Node, desired: NodeSettings) -> NodePatch:
+    """The patch that gives a Node the desired settings, or {} if it has them.
+
+    A merge patch replaces the whole list of taints, so it includes the resourceVersion that it was computed for.
     """
-    labels = _labels(node, wanted)
-    taints = _taints(node, wanted)
-    spec: Json = {}
-    if taints != _current_taints(node):
+    labels, taints = _label_changes(node, desired), _merged_taints(node, desired)
+    spec: _SpecPatch = {}
+    if taints != _taints(node):
         spec["taints"] = taints or None
-    if wanted.get("schedulable") is not None:
-        cordoned = bool(node["spec"].get("unschedulable"))
-        if cordoned == bool(wanted["schedulable"]):
-            spec["unschedulable"] = None if cordoned else True
+    cordoned = bool(node["spec"].get("unschedulable"))
+    if desired.get("schedulable") == cordoned:
+        spec["unschedulable"] = None if cordoned else True
     if not labels and not spec:
         return {}
-    metadata: Json = {"resourceVersion": node["metadata"].get("resourceVersion", "")}
+    metadata: _MetadataPatch = {"resourceVersion": node["metadata"].get("resourceVersion", "")}
     if labels:
         metadata["labels"] = labels
-    return {"metadata": metadata, **({"spec": spec} if spec else {})}
+    return {"metadata": metadata, "spec": spec} if spec else {"metadata": metadata}
 
 
-def differs(found: Json | None, wanted: Json) -> bool:
-    """Whether labels or taints have to change on a node that nodes.summary describes; None if there is none yet."""
-    return found is None or bool(
-        patch({"metadata": {"labels": found["labels"]}, "spec": {"taints": found["taints"]}}, wanted)
+def differs(current: LabelsAndTaints | None, desired: NodeSettings) -> bool:
+    """Whether a node needs a patch. `current` is None if it has not joined yet."""
+    return current is None or bool(
+        patch({"metadata": {"labels": current["labels"]}, "spec": {"taints": current["taints"]}}, desired)
     )
 
 
-def describe(node: Json, change: Json) -> tuple[list[str], list[str]]:
-    """Lines before and after a patch, for a diff."""
-    name = node["metadata"]["name"]
-    before, after = [], []
-    current = node["metadata"].get("labels") or {}
-    for key, value in (change.get("metadata", {}).get("labels") or {}).items():
-        before += [f"{name} label {key}={current[key]}"] if key in current else []
-        after += [f"{name} label {key}={value}"] if value is not None else []
-    spec = change.get("spec", {})
+def describe(node: Node, change: NodePatch) -> tuple[list[str], list[str]]:
+    """The lines before and after a patch, for a diff."""
+    name, current = node["metadata"]["name"], node["metadata"].get("labels") or {}
+    labels, spec = change.get("metadata", {}).get("labels", {}), change.get("spec", {})
+    before = [f"{name} label {key}={current[key]}" for key in labels if key in current]
+    after = [f"{name} label {key}={value}" for key, value in labels.items() if value is not None]
     if "taints" in spec:
-        before += [f"{name} taint {_text(taint)}" for taint in _current_taints(node)]
-        after += [f"{name} taint {_text(taint)}" for taint in spec["taints"] or []]
+        before += [f"{name} taint {_format(taint)}" for taint in _taints(node)]
+        after += [f"{name} taint {_format(taint)}" for taint in spec["taints"] or []]
     if "unschedulable" in spec:
-        states = [f"{name} is cordoned", f"{name} takes pods"]
-        before.append(states[1] if spec["unschedulable"] else states[0])
-        after.append(states[0] if spec["unschedulable"] else states[1])
+        before.append(f"{name} is {'schedulable' if spec['unschedulable'] else 'cordoned'}")
+        after.append(f"{name} is {'cordoned' if spec['unschedulable'] else 'schedulable'}")
     return before, after
 
 
-def _labels(node: Json, wanted: Json) -> Json:
-    current = node["metadata"].get("labels") or {}
-    asked = dict(wanted.get("labels") or {})
-    if wanted.get("control_plane_taint") is not None:
-        asked = {**CONTROL_PLANE_LABELS, **asked}
-    changes: Json = {}
-    for key, value in asked.items():
-        text = None if value is None else label_value(value)
-        if current.get(key) != text:
-            changes[key] = text
-    return changes
+def _label_changes(node: Node, desired: NodeSettings) -> dict[str, str | None]:
+    defaults = {} if desired.get("control_plane_taint") is None else CONTROL_PLANE_LABELS
+    labels = {**defaults, **(desired.get("labels") or {})}
+    values = {key: None if value is None else label_value(value) for key, value in labels.items()}
+    return {key: value for key, value in values.items() if (node["metadata"].get("labels") or {}).get(key) != value}
 
 
 def label_value(value: object) -> str:
-    """A label's value as text; YAML's true becomes ``true``."""
+    """A label value as a string. YAML's true becomes ``true``."""
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _taints(node: Json, wanted: Json) -> list[Json]:
-    asked = [_taint(taint) for taint in wanted.get("taints") or []]
-    if wanted.get("control_plane_taint"):
-        asked.append(dict(CONTROL_PLANE_TAINT))
-    dropped = [_identity(CONTROL_PLANE_TAINT)] if wanted.get("control_plane_taint") is False else []
-    current = _current_taints(node)
-    for taint in asked:
-        known = [index for index, found in enumerate(current) if _identity(found) == _identity(taint)]
-        if not known:
-            current.append(taint)
-        elif current[known[0]].get("value", "") != taint.get("value", ""):
-            current[known[0]] = taint
-    return [taint for taint in current if _identity(taint) not in dropped or taint in asked]
+def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
+    requested = [_parse_taint(taint) for taint in desired.get("taints") or []]
+    if desired.get("control_plane_taint"):
+        requested.append(CONTROL_PLANE_TAINT)
+    removed = [_identity(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
+    merged = _taints(node)
+    for taint in requested:
+        matching = [index for index, existing in enumerate(merged) if _identity(existing) == _identity(taint)]
+        if not matching:
+            merged.append(taint)
+        elif merged[matching[0]].get("value", "") != taint.get("value", ""):
+            merged[matching[0]] = taint
+    return [taint for taint in merged if _identity(taint) not in removed or taint in requested]
 
 
-def _taint(taint: Json) -> Json:
-    if not taint.get("key") or not taint.get("effect"):
-        raise QuorumError("E2221", f"a taint wants key and effect, got {taint}")
-    value = label_value(taint["value"]) if taint.get("value") not in (None, "") else ""
-    return {"key": taint["key"], "effect": taint["effect"], **({"value": value} if value else {})}
+def _parse_taint(setting: Mapping[str, object]) -> Taint:
+    if not setting.get("key") or not setting.get("effect"):
+        raise QuorumError("E2221", f"a taint requires key and effect, got {setting}")
+    taint: Taint = {"key": str(setting["key"]), "effect": str(setting["effect"])}
+    if setting.get("value") not in (None, ""):
+        taint["value"] = label_value(setting["value"])
+    return taint
 
 
-def _current_taints(node: Json) -> list[Json]:
-    return [dict(taint) for taint in node["spec"].get("taints") or []]
+def _taints(node: Node) -> list[Taint]:
+    return list(node["spec"].get("taints") or [])
 
 
-def _identity(taint: Json) -> tuple[str, str]:
-    """Key and effect identify a taint."""
-    return str(taint["key"]), str(taint["effect"])
+def _identity(taint: Taint) -> tuple[str, str]:
+    return taint["key"], taint["effect"]
 
 
-def _text(taint: Json) -> str:
+def _format(taint: Taint) -> str:
     return f"{taint['key']}={taint.get('value', '')}:{taint['effect']}"

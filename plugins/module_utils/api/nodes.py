@@ -75,7 +75,7 @@ def pressure(node: Node) -> list[str]:
     return [one_line(f"{one.get('type')}: {one.get('message') or one.get('reason') or ''}") for one in active]
 
 
-def still_closed(node: Node) -> bool:
+def has_lifecycle_taint(node: Node) -> bool:
     """Whether the node still has a taint of the node lifecycle controller, which removes it seconds after Ready."""
     return any(taint.get("key") in LIFECYCLE_TAINTS for taint in summary(node)["taints"])
 

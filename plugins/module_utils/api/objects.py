@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Kubernetes objects of any kind: references to them, and reading or deleting many in one call."""
+"""References to Kubernetes objects of any kind, and bulk get and delete."""
 
 from __future__ import annotations
 
@@ -12,15 +12,16 @@ from typing import NamedTuple
 
 from ..core.module import Json
 from ..core.runner import Result
-from .kubectl import FIELD_MANAGER, Kubectl, kubectl_error
+from .kubectl import FIELD_MANAGER, TO_JSON, Kubectl, kubectl_error, parse_stream
+from .schema import Object
 
-#: Never deleted, because users' objects and data would go with them.
+#: Never deleted, because users' objects and data would be deleted with them.
 KEPT = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
 _NOT_SERVED = re.compile(r'no matches for kind "([^"]+)" in version "([^"]+)"')
 
 
 class Reference(NamedTuple):
-    """Which object it is; `namespace` is "" for one of the whole cluster."""
+    """Identifies an object. `namespace` is "" if it is cluster-scoped."""
 
     version: str
     kind: str
@@ -32,30 +33,30 @@ class Reference(NamedTuple):
 
     @property
     def identity(self) -> tuple[str, ...]:
-        """What stays the same when the API offers the object in another version."""
+        """Group, kind, namespace and name: the same in every API version."""
         return (self.version.rpartition("/")[0], *self[1:])
 
     @property
     def bare(self) -> Json:
-        """The object without its content."""
+        """A manifest with only the identifying fields."""
         metadata = {"name": self.name, **({"namespace": self.namespace} if self.namespace else {})}
         return {"apiVersion": self.version, "kind": self.kind, "metadata": metadata}
 
 
-def reference(item: Json) -> Reference:
-    """Which object this is."""
+def reference(item: Json | Object) -> Reference:
+    """The reference to an object."""
     metadata = item["metadata"]
     return Reference(item["apiVersion"], item["kind"], metadata.get("namespace", ""), metadata["name"])
 
 
 def find(item: Json, others: Iterable[Json]) -> Json | None:
-    """The same object among others. A manifest may omit the namespace, or give one to a cluster-scoped object."""
-    wanted = reference(item)
+    """Find an object in a list. A manifest may omit the namespace, or give one to a cluster-scoped object."""
+    target = reference(item)
     for other in others:
         found = reference(other)
-        if wanted.namespace and found.namespace and wanted.namespace != found.namespace:
+        if target.namespace and found.namespace and target.namespace != found.namespace:
             continue
-        if wanted._replace(namespace="").identity == found._replace(namespace="").identity:
+        if target._replace(namespace="").identity == found._replace(namespace="").identity:
             return other
     return None
 
@@ -66,49 +67,43 @@ def obsolete(recorded: Iterable[Reference], desired: Iterable[Reference]) -> lis
     return [one for one in recorded if one.identity not in identities and one.kind not in KEPT]
 
 
-def is_unmanaged(item: Json) -> bool:
+def is_unmanaged(item: Json | Object) -> bool:
     """Whether this collection has never set a field of the object, which must have been read with its managedFields."""
     return all(one.get("manager") != FIELD_MANAGER for one in item["metadata"].get("managedFields") or [])
 
 
 def parse(kubectl: Kubectl, text: str) -> list[Json]:
-    """The objects of a YAML or JSON stream. Hosts have no YAML library. Asks no API server."""
-    arguments = ["patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json"]
-    return in_output(kubectl.checked(arguments, stdin=text))
+    """Parse a YAML or JSON stream offline with kubectl, because hosts have no YAML library."""
+    return in_output(kubectl.checked(TO_JSON, stdin=text))
 
 
 def in_output(result: Result) -> list[Json]:
     """The objects that kubectl printed with `-o json`: none, one, several in a row, or a List."""
-    decoder, rest = json.JSONDecoder(), result.stdout.strip()
-    found: list[Json] = []
-    while rest:
-        document, end = decoder.raw_decode(rest)
-        found += document["items"] if document.get("kind") == "List" else [document]
-        rest = rest[end:].lstrip()
-    return found
+    documents = parse_stream(result.stdout)
+    return [item for one in documents for item in (one["items"] if one.get("kind") == "List" else [one])]
 
 
 def existing(kubectl: Kubectl, references: Sequence[Reference]) -> list[Json]:
-    """Those of the objects that exist, with their managedFields."""
+    """The referenced objects that exist, with their managedFields."""
     return in_output(_on_served(kubectl, ["get", "-o", "json", "--show-managed-fields"], references))
 
 
 def delete(kubectl: Kubectl, references: Sequence[Reference]) -> None:
-    """Delete objects, the last one first."""
+    """Delete objects in reverse order."""
     _on_served(kubectl, ["delete", "--wait=false"], references[::-1])
 
 
 def _on_served(kubectl: Kubectl, command: Sequence[str], references: Sequence[Reference]) -> Result:
-    """Run a command on objects. Those of a kind that the API does not serve do not exist, and are left out."""
-    left, arguments = list(references), [command[0], "--ignore-not-found", *command[1:], "-f", "-"]
-    while left:
-        items = [one.bare for one in left]
+    """Run a command on objects, skipping kinds that the API does not serve: no such object can exist."""
+    remaining, arguments = list(references), [command[0], "--ignore-not-found", *command[1:], "-f", "-"]
+    while remaining:
+        items = [one.bare for one in remaining]
         result = kubectl.run(arguments, stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
         if result.ok:
             return result
         unserved = set(_NOT_SERVED.findall(result.stderr))
-        served = [one for one in left if (one.kind, one.version) not in unserved]
-        if served == left:
+        served = [one for one in remaining if (one.kind, one.version) not in unserved]
+        if served == remaining:
             raise kubectl_error(arguments, result)
-        left = served
+        remaining = served
     return Result(0)

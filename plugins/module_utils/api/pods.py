@@ -1,29 +1,30 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Why pods do not run."""
+"""The state of pods, and the reasons why they do not run."""
 
 from __future__ import annotations
 
 import calendar
 import time
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ..core import last_words
-from ..core.module import Json
 from .kubectl import Kubectl
+from .schema import Event, Metadata, Pod, PodStatus, condition, of_kind
 
-#: A pod may need this long to start. If it has said why it cannot, this is enough.
-WAITING_SECONDS, REFUSED_SECONDS = 120, 20
-WAITING_NAMED = 20
-#: Events of a probe that keeps failing are this far apart. At most so many of the pods that they name are read.
-PROBE_SECONDS, PROBED = 330, 100
-#: A controller whose pods are refused tries again after at most this time.
+#: How long a pod may take to start. The shorter limit applies once it reports an error.
+STARTUP_SECONDS, ERROR_SECONDS = 120, 20
+MAX_REPORTED_PODS = 20
+#: The longest interval between two events of a probe that keeps failing.
+PROBE_EVENT_SECONDS = 330
+MAX_QUERIED_PODS = 100
+#: The longest back-off of a controller whose pods are rejected.
 RETRY_SECONDS = 1000
-#: Events of a claim that has no volume.
-_NO_VOLUME = ("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
-# Said of every pod that starts.
-_ONLY_LATE = (
+_UNBOUND_CLAIM_REASONS = ("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
+# Every pod reports these while it starts.
+_STARTUP_REASONS = (
     "PodSandboxNotReady",
     "ContainerCreating",
     "PodInitializing",
@@ -32,134 +33,160 @@ _ONLY_LATE = (
 )
 
 
-def waiting(kubectl: Kubectl, pods: Sequence[Json], warnings: Sequence[Json], now: float) -> list[Json]:
-    """Those of these pods that should run by now, and why they do not: no node has room, an image cannot be pulled.
+class PodProblem(TypedDict, total=False):
+    """`pod` is the namespace/name of the pod or, if `owned`, of its controller. `said` is the reason.
 
-    `warnings` are all events of that type.
+    `runs` is set if the containers run and a probe fails.
     """
-    late: list[tuple[Json, str]] = []
+
+    pod: str
+    owned: bool
+    node: str
+    said: str
+    runs: bool
+
+
+def is_ready(pod: Pod) -> bool:
+    """Whether the pod's Ready condition is True."""
+    return condition(pod.get("status"), "Ready").get("status") == "True"
+
+
+def is_finished(pod: Pod) -> bool:
+    """Whether the pod has completed, failed or been evicted."""
+    return (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
+
+
+def is_terminating(pod: Pod) -> bool:
+    """Whether the pod is being deleted."""
+    return bool(pod["metadata"].get("deletionTimestamp"))
+
+
+def node_name(pod: Pod) -> str:
+    """The pod's node, or "" if it is not scheduled."""
+    return (pod.get("spec") or {}).get("nodeName") or ""
+
+
+def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], now: float) -> list[PodProblem]:
+    """The Pending pods that should be running by now, with reasons such as Unschedulable or ErrImagePull."""
+    overdue: list[tuple[Pod, str]] = []
     for pod in pods:
-        said = reason(pod.get("status") or {})
-        if now - moment(pod["metadata"]["creationTimestamp"]) >= (REFUSED_SECONDS if said else WAITING_SECONDS):
-            late.append((pod, said))
-    del late[WAITING_NAMED:]
-    unbound = [pod for pod, said in late if _claims(pod) and (not said or "PersistentVolumeClaims" in said)]
-    of_claims = kubectl.list("events", fields="involvedObject.kind=PersistentVolumeClaim") if unbound else []
-    found = []
-    for pod, said in late:
-        said = (without_volume(pod, of_claims) if pod in unbound else "") or said
-        said = said or last_event(warnings, pod["metadata"]) or "no reason given"
-        found.append({**_named(pod), "said": last_words.plain(said)})
-    return found
+        error = reason(pod.get("status") or {})
+        if now - moment(pod["metadata"]["creationTimestamp"]) >= (ERROR_SECONDS if error else STARTUP_SECONDS):
+            overdue.append((pod, error))
+    del overdue[MAX_REPORTED_PODS:]
+    unbound = [pod for pod, error in overdue if _claims(pod) and (not error or "PersistentVolumeClaims" in error)]
+    claim_events = kubectl.events(fields="involvedObject.kind=PersistentVolumeClaim") if unbound else []
+    problems = []
+    for pod, error in overdue:
+        error = (_unbound_claim(pod, claim_events) if pod in unbound else "") or error
+        problems.append(_problem(pod, error or last_event(warnings, pod["metadata"]) or "no reason given"))
+    return problems
 
 
-def refused(kubectl: Kubectl, warnings: Sequence[Json], now: float) -> list[Json]:
-    """What wants pods that the API server does not take, so that none is there to wait: for a quota, or a policy."""
-    failed = _last_events([event for event in warnings if event.get("reason") == "FailedCreate"])
-    made = _last_events(kubectl.list("events", fields="reason=SuccessfulCreate")) if failed else {}
+def refused(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
+    """The controllers whose pods the API server rejects, for example because of a quota or an admission policy."""
+    failed = _latest_by_controller([event for event in warnings if event.get("reason") == "FailedCreate"])
+    created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}
     return [
-        {"pod": name, "owned": True, "node": "", "said": last_words.plain(said.rpartition(" is forbidden: ")[2])}
-        for name, (at, said) in failed.items()
-        if at > max(now - RETRY_SECONDS, made.get(name, (0, ""))[0])
-    ][:WAITING_NAMED]
+        PodProblem(pod=name, owned=True, node="", said=last_words.plain(message.rpartition(" is forbidden: ")[2]))
+        for name, (at, message) in failed.items()
+        if at > max(now - RETRY_SECONDS, created.get(name, (0, ""))[0])
+    ][:MAX_REPORTED_PODS]
 
 
-def _last_events(events: Sequence[Json]) -> dict[str, tuple[int, str]]:
-    """The last one of these events of everything that makes pods: when it was, and what it says."""
-    found: dict[str, tuple[int, str]] = {}
+def _latest_by_controller(events: Sequence[Event]) -> dict[str, tuple[int, str]]:
+    """The time and message of each controller's latest event."""
+    latest: dict[str, tuple[int, str]] = {}
     for event in filter(_time, events):
-        made_by, at = event["involvedObject"], moment(_time(event))
-        name = f"{made_by.get('namespace')}/{owner({'ownerReferences': [made_by]})}"
-        found[name] = max(found.get(name, (0, "")), (at, str(event.get("message"))))
-    return found
+        controller = event["involvedObject"]
+        name = f"{controller.get('namespace')}/{_workload_name(controller.get('kind'), controller.get('name', ''))}"
+        latest[name] = max(latest.get(name, (0, "")), (moment(_time(event)), str(event.get("message"))))
+    return latest
 
 
-def _time(event: Json) -> str:
-    return str(event.get("lastTimestamp") or event.get("eventTime") or "")
+def _time(event: Event) -> str:
+    return event.get("lastTimestamp") or event.get("eventTime") or ""
 
 
-def not_ready(kubectl: Kubectl, warnings: Sequence[Json], now: float) -> list[Json]:
-    """Pods whose containers run, and whose probe has said for minutes that they do not work."""
-    said: dict[tuple[str, str], str] = {}  # by namespace and name
+def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
+    """The running pods whose probe has been failing for minutes."""
+    messages: dict[tuple[str, str], str] = {}  # by namespace and name, oldest first
     for event in sorted(filter(_time, warnings), key=_time):
-        if event.get("reason") == "Unhealthy" and now - moment(_time(event)) < PROBE_SECONDS:
-            about = event["involvedObject"]
-            place = str(about.get("namespace")), str(about.get("name"))
-            said.pop(place, None)
-            said[place] = str(event.get("message"))
-    # System pods first, then the newest events: older ones may be of pods that are gone.
-    newest_first = list(reversed(said))
-    places = sorted(newest_first, key=lambda place: not place[0].startswith("kube-"))[:PROBED]
-    named = [
+        if event.get("reason") == "Unhealthy" and now - moment(_time(event)) < PROBE_EVENT_SECONDS:
+            key = str(event["involvedObject"].get("namespace")), str(event["involvedObject"].get("name"))
+            messages.pop(key, None)
+            messages[key] = str(event.get("message"))
+    # System pods first, then the newest events: older events may belong to deleted pods.
+    keys = sorted(reversed(messages), key=lambda key: not key[0].startswith("kube-"))[:MAX_QUERIED_PODS]
+    references = [
         {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": namespace, "name": name}}
-        for namespace, name in places
+        for namespace, name in keys
     ]
-    return [
-        {**_named(pod), "runs": True, "said": last_words.plain(words)}
-        for pod in (kubectl.get_all(named) if named else ())
-        if (words := said.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))) and _runs_in_vain(pod, now)
-    ][:WAITING_NAMED]
+    problems: list[PodProblem] = []
+    for pod in of_kind(kubectl.get_all(references), Pod) if references else ():
+        message = messages.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
+        if message and _stays_unready(pod, now):
+            problems.append({**_problem(pod, message), "runs": True})
+    return problems[:MAX_REPORTED_PODS]
 
 
-def _runs_in_vain(pod: Json, now: float) -> bool:
+def _stays_unready(pod: Pod, now: float) -> bool:
     status = pod.get("status") or {}
-    ready: Json = next((one for one in status.get("conditions") or [] if one.get("type") == "Ready"), {})
+    ready = condition(status, "Ready")
     if status.get("phase") != "Running" or ready.get("status") != "False" or reason(status):
         return False
-    return now - moment(ready["lastTransitionTime"]) > WAITING_SECONDS
+    return now - moment(ready["lastTransitionTime"]) > STARTUP_SECONDS
 
 
-def _named(pod: Json) -> Json:
-    """A pod under the name that people know."""
+def _problem(pod: Pod, message: str) -> PodProblem:
     metadata = pod["metadata"]
-    return {
-        "pod": f"{metadata['namespace']}/{owner(metadata) or metadata['name']}",
-        "owned": bool(owner(metadata)),
-        "node": (pod.get("spec") or {}).get("nodeName", ""),
-    }
+    name = f"{metadata['namespace']}/{owner(metadata) or metadata['name']}"
+    return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), said=last_words.plain(message))
 
 
-def _claims(pod: Json) -> list[str]:
-    """The names of the claims for volumes that a pod has."""
+def _claims(pod: Pod) -> list[str]:
+    """The names of the pod's PersistentVolumeClaims."""
     volumes = (pod.get("spec") or {}).get("volumes") or []
     return [one["persistentVolumeClaim"]["claimName"] for one in volumes if one.get("persistentVolumeClaim")]
 
 
-def without_volume(pod: Json, events: Sequence[Json]) -> str:
-    """Why a claim of this pod has no volume, "" if these events say nothing against any."""
+def _unbound_claim(pod: Pod, events: Sequence[Event]) -> str:
+    """Why one of the pod's claims is not bound, or "" if the events give no reason."""
     for name in _claims(pod):
-        said = last_event(events, {"namespace": pod["metadata"]["namespace"], "name": name})
-        if said.startswith(_NO_VOLUME):
-            return f"no volume for {name}: {said}"
+        event = last_event(events, {"namespace": pod["metadata"]["namespace"], "name": name})
+        if event.startswith(_UNBOUND_CLAIM_REASONS):
+            return f"no volume for {name}: {event}"
     return ""
 
 
 def moment(text: str) -> int:
-    """A time of the API in epoch seconds, with or without microseconds."""
+    """Convert an API timestamp, with or without microseconds, to epoch seconds."""
     return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S"))
 
 
-def reason(status: Json) -> str:
-    """Why the containers of a pod with this status cannot start, "" if nothing is said against it."""
+def reason(status: PodStatus) -> str:
+    """Why a pod's containers cannot start, or "" if its status reports no error."""
     containers = [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]
     states = [(one.get("state") or {}).get("waiting") or {} for one in containers]
-    reasons = [one for one in [*states, *(status.get("conditions") or [])] if one.get("message")]
-    telling = next((one for one in reasons if one.get("reason") not in _ONLY_LATE), None)
-    return f"{telling.get('reason', '')}: {telling['message']}" if telling else ""
+    reports = [(one.get("reason", ""), one.get("message")) for one in states]
+    reports += [(one.get("reason", ""), one.get("message")) for one in status.get("conditions") or []]
+    return next((f"{name}: {message}" for name, message in reports if message and name not in _STARTUP_REASONS), "")
 
 
-def owner(metadata: Json) -> str:
-    """What made a pod, as people know it: a Deployment, and not its ReplicaSet with a hash; "" if nothing did."""
-    found: Json = next(iter(metadata.get("ownerReferences") or []), {})
-    name = str(found.get("name", ""))
-    return {"ReplicaSet": name.rpartition("-")[0], "Node": ""}.get(str(found.get("kind")), name)
+def owner(metadata: Metadata) -> str:
+    """The name of the workload that owns a pod, or "" for a bare or static pod."""
+    references = metadata.get("ownerReferences")
+    return _workload_name(references[0].get("kind"), references[0].get("name", "")) if references else ""
 
 
-def last_event(events: Sequence[Json], metadata: Json) -> str:
-    """What the last of these events says about an object, "" if there is none."""
-    place = (metadata["namespace"], metadata["name"])
-    own = [
-        one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == place
-    ]
-    last = max(own, key=_time, default={})
+def _workload_name(kind: str | None, name: str) -> str:
+    """Users know a Deployment by its own name, without the hash of its ReplicaSet."""
+    return {"ReplicaSet": name.rpartition("-")[0], "Node": ""}.get(str(kind), name)
+
+
+def last_event(events: Sequence[Event], metadata: Metadata) -> str:
+    """The reason and message of an object's latest event, or "" if it has none."""
+    key = (metadata["namespace"], metadata["name"])
+    own = [one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == key]
+    last = max(own, key=_time, default=Event())
     return f"{last.get('reason', '')}: {last['message']}" if last.get("message") else ""

@@ -80,7 +80,6 @@ Probe = TypedDict("Probe", {"httpGet": HttpGet}, total=False)
 VolumeMount = TypedDict("VolumeMount", {"name": str, "mountPath": str, "subPath": str, "readOnly": bool}, total=False)
 HostPath = TypedDict("HostPath", {"path": str}, total=False)
 Claim = TypedDict("Claim", {"claimName": str}, total=False)
-Volume = TypedDict("Volume", {"name": str, "hostPath": HostPath, "persistentVolumeClaim": Claim}, total=False)
 Toleration = TypedDict("Toleration", {"key": str, "operator": str}, total=False)
 Term = TypedDict("Term", {"matchExpressions": list[Requirement], "matchFields": list[Requirement]}, total=False)
 NodeSelector = TypedDict("NodeSelector", {"nodeSelectorTerms": list[Term]}, total=False)
@@ -88,6 +87,13 @@ NodeAffinity = TypedDict("NodeAffinity", {"requiredDuringSchedulingIgnoredDuring
 Affinity = TypedDict("Affinity", {"nodeAffinity": NodeAffinity}, total=False)
 StateDetail = TypedDict("StateDetail", {"reason": str, "message": str, "exitCode": int}, total=False)
 State = TypedDict("State", {"waiting": StateDetail, "running": StateDetail, "terminated": StateDetail}, total=False)
+
+
+class Volume(TypedDict, total=False):
+    name: str
+    hostPath: HostPath
+    emptyDir: object
+    persistentVolumeClaim: Claim
 
 
 class Container(TypedDict, total=False):

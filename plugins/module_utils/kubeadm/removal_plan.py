@@ -1,21 +1,20 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which hosts can be removed from a cluster, in which order, and which steps each of them needs; pure.
+"""Plans the removal of hosts from a cluster: their order, and the steps that each one needs.
 
-Workers go first, then dead control planes, because they count against etcd's quorum, then healthy control planes. The
-quorum rule judges each step as if the earlier ones were done.
+Workers go first, then failed control planes, because they count against etcd's quorum, then healthy control planes.
+Each step is checked against the quorum as if the earlier steps were done.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 
-from ..api.nodes import CONTROL_PLANE_ROLE
+from ..api.nodes import CONTROL_PLANE_ROLE, NodeSummary
 from ..core.addresses import etcd_peer_url
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..etcd.quorum import ControlPlane, MemberView, Step, decide, find_member
 from .host_state import CONTROL_PLANE, WORKER
 
@@ -27,24 +26,24 @@ ORDER = (NOTHING, WORKER, DEAD_CONTROL_PLANE, CONTROL_PLANE)
 
 @dataclass(frozen=True)
 class Leaving:
-    """A host to remove: name and address of its node, whether it answered, and whether Kubernetes is installed."""
+    """A host to remove. `name` and `address` belong to its node, and `installed` refers to Kubernetes."""
 
     host: str
     name: str
     address: str = ""
-    answers: bool = True
+    reachable: bool = True
     installed: bool = True
     control_plane: bool = False
 
     @property
     def peer_url(self) -> str:
-        """The peer URL of its etcd member. A member that never started has no name and is known by this alone."""
+        """The peer URL of its etcd member. An unstarted member has no name and is identified only by this URL."""
         return etcd_peer_url(self.address)
 
 
 @dataclass(frozen=True)
 class Removal:
-    """The steps to remove a host: `kind` is one of ORDER, `drain` to `node` say whether that step is needed."""
+    """How to remove a host. `kind` is one of ORDER, and each flag says whether that step is needed."""
 
     host: str
     kind: str
@@ -53,38 +52,34 @@ class Removal:
     reset: bool
     node: bool
 
-    def as_dict(self) -> Json:
-        """The removal as the module returns it."""
-        return asdict(self)
-
 
 def plan(
     leaving: Sequence[Leaving],
-    nodes: Sequence[Json],
+    nodes: Sequence[NodeSummary],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
 ) -> list[Removal]:
-    """The removals in order. `nodes` are summaries; `members` are empty with external etcd.
+    """The removals in order. `members` is empty with external etcd.
 
-    Raises QuorumError E1002 for the last control plane, and E1003 if the quorum rule forbids a step.
+    Raises QuorumError E1002 for the last control plane, and E1003 if a step would endanger etcd's quorum.
     """
     by_name = {node["name"]: node for node in nodes}
     removals = [_removal(host, by_name.get(host.name), members) for host in leaving]
     removals.sort(key=lambda removal: ORDER.index(removal.kind))
-    _keep_a_control_plane(leaving, removals, nodes, control_planes)
-    _ask_quorum({host.host: host for host in leaving}, removals, members, control_planes)
+    _require_control_plane(leaving, removals, nodes, control_planes)
+    _check_quorum({host.host: host for host in leaving}, removals, members, control_planes)
     return removals
 
 
-def _removal(host: Leaving, node: Json | None, members: Sequence[MemberView]) -> Removal:
+def _removal(host: Leaving, node: NodeSummary | None, members: Sequence[MemberView]) -> Removal:
     member = _member(host, members) is not None
     # The node of a host that was reset a moment ago is still Ready, but it has no kubelet that could stop the pods.
-    ready = bool(node and node["ready"]) and (host.installed or not host.answers)
-    reset = host.answers and host.installed
+    ready = bool(node and node["ready"]) and (host.installed or not host.reachable)
+    reset = host.reachable and host.installed
     if not (node or member or reset):
         kind = NOTHING
     elif member or host.control_plane or (node is not None and CONTROL_PLANE_ROLE in node["roles"]):
-        kind = CONTROL_PLANE if ready and host.answers else DEAD_CONTROL_PLANE
+        kind = CONTROL_PLANE if ready and host.reachable else DEAD_CONTROL_PLANE
     else:
         kind = WORKER
     return Removal(host.host, kind, ready, member, reset, node is not None)
@@ -94,32 +89,32 @@ def _member(host: Leaving, members: Sequence[MemberView]) -> MemberView | None:
     return find_member(members, host.name) or (find_member(members, host.peer_url) if host.address else None)
 
 
-def _keep_a_control_plane(
+def _require_control_plane(
     leaving: Sequence[Leaving],
     removals: Sequence[Removal],
-    nodes: Sequence[Json],
+    nodes: Sequence[NodeSummary],
     control_planes: Sequence[ControlPlane],
 ) -> None:
     names = {host.host: host.name for host in leaving}
-    going = [names[removal.host] for removal in removals if removal.kind in (CONTROL_PLANE, DEAD_CONTROL_PLANE)]
+    removed = [names[removal.host] for removal in removals if removal.kind in (CONTROL_PLANE, DEAD_CONTROL_PLANE)]
     known = [node["name"] for node in nodes if CONTROL_PLANE_ROLE in node["roles"]]
-    staying = [name for name in known if name not in going]
-    if going and not any(host.healthy and host.name in staying for host in control_planes):
+    remaining = [name for name in known if name not in removed]
+    if removed and not any(host.healthy and host.name in remaining for host in control_planes):
         raise QuorumError(
             "E1002",
-            f"no healthy control plane would stay without {' and '.join(going)}"
-            + (f" ({', '.join(staying)} is not healthy)" if staying else ""),
-            "repair or add a control plane first, or take the whole cluster apart with reset.yml",
+            f"no healthy control plane would remain after removing {' and '.join(removed)}"
+            + (f" ({', '.join(remaining)} is not healthy)" if remaining else ""),
+            "repair or add a control plane first, or reset the whole cluster with reset.yml",
         )
 
 
-def _ask_quorum(
+def _check_quorum(
     hosts: dict[str, Leaving],
     removals: Sequence[Removal],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
 ) -> None:
-    """Ask the quorum rule about each member, as if the earlier ones were removed."""
+    """Check the removal of each etcd member as if the earlier ones were already removed."""
     remaining = list(members)
     healthy = list(control_planes)
     for removal in removals:

@@ -24,14 +24,14 @@ Json = dict[str, Any]
     ],
 )
 def test_pods_that_belong_to_the_node_stay(one: Json, leaves: bool) -> None:
-    assert (eviction.leaving([one]) == [one]) is leaves
+    assert (eviction.to_evict([one]) == [one]) is leaves
 
 
 def test_a_pod_that_ignores_the_cordon_is_only_evicted_once() -> None:
     forever = pod("forever", tolerations=[{"operator": "Exists"}])
     late = pod("late")
-    assert eviction.leaving([forever, late], frozenset()) == [late]
-    assert eviction.leaving([forever, late], frozenset({"uid-forever"})) == [forever, late]
+    assert eviction.to_evict([forever, late], frozenset()) == [late]
+    assert eviction.to_evict([forever, late], frozenset({"uid-forever"})) == [forever, late]
 
 
 @pytest.mark.parametrize(
@@ -47,11 +47,11 @@ def test_a_pod_that_ignores_the_cordon_is_only_evicted_once() -> None:
     ],
 )
 def test_what_would_be_lost_is_a_matter_of_policy(one: Json, policy: Policy, objects: bool) -> None:
-    assert bool(eviction.objections([one], policy)) is objects
+    assert bool(eviction.policy_violations([one], policy)) is objects
 
 
 def test_an_objection_names_the_pods_and_the_variable() -> None:
-    found = eviction.objections([pod("one", controller=""), pod("two", controller="")], Policy())
+    found = eviction.policy_violations([pod("one", controller=""), pod("two", controller="")], Policy())
     assert [str(one) for one in found] == [
         "default/one, default/two: no controller would bring it back (kube_drain_unmanaged allows it)"
     ]
@@ -59,8 +59,8 @@ def test_an_objection_names_the_pods_and_the_variable() -> None:
 
 def test_many_pods_are_counted_and_not_all_named() -> None:
     pods = [pod(f"p{number}", controller="") for number in range(12)]
-    assert str(eviction.objections(pods, Policy())[0]).startswith("default/p0, ")
-    assert "default/p7 and 4 more:" in str(eviction.objections(pods, Policy())[0])
+    assert str(eviction.policy_violations(pods, Policy())[0]).startswith("default/p0, ")
+    assert "default/p7 and 4 more:" in str(eviction.policy_violations(pods, Policy())[0])
 
 
 @pytest.mark.parametrize(
@@ -107,8 +107,8 @@ def test_a_pod_that_does_not_end_is_told_apart() -> None:
 
 def test_the_plan_tells_what_a_budget_would_keep_now() -> None:
     pods = [pod("web", labels={"app": "web"}), pod("free")]
-    assert eviction.held(pods, [budget("web", {"matchLabels": {"app": "web"}}, 1, 3, 2)]) == []
-    kept = eviction.held(pods, [budget("web", {"matchLabels": {"app": "web"}}, 0, 2, 2)])
+    assert eviction.blocked_by_budgets(pods, [budget("web", {"matchLabels": {"app": "web"}}, 1, 3, 2)]) == []
+    kept = eviction.blocked_by_budgets(pods, [budget("web", {"matchLabels": {"app": "web"}}, 0, 2, 2)])
     assert [one.pods for one in kept] == [("default/web",)]
 
 
@@ -128,7 +128,7 @@ def test_the_plan_tells_what_a_budget_would_keep_now() -> None:
 )
 def test_a_budget_keeps_what_the_api_server_would_not_evict(one: Json, budgets: list[Json], kept: bool) -> None:
     found = [budget(f"b{n}", {}, **{"healthy": 2, "wanted": 2, **each}) for n, each in enumerate(budgets)]
-    assert bool(eviction.held([pod("web", **one)], found)) is kept
+    assert bool(eviction.blocked_by_budgets([pod("web", **one)], found)) is kept
 
 
 def test_a_pod_with_two_budgets_is_told_apart_since_no_waiting_helps() -> None:

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.health import (
     UNINITIALIZED,
-    Observed,
-    Wanted,
+    Observation,
+    Requirements,
     missing,
     next_steps,
     pod_to_move,
@@ -52,8 +52,8 @@ def daemon_set(updated: int = 3, available: int = 3, observed: int = 2, **more: 
     }
 
 
-def seen(*objects: dict[str, Any], **more: Any) -> Observed:
-    return Observed(apis=more.pop("apis", {}), objects=objects, **more)
+def seen(*objects: dict[str, Any], **more: Any) -> Observation:
+    return Observation(apis=more.pop("apis", {}), objects=objects, **more)
 
 
 NETWORK = "container runtime network not ready:\n  cni plugin not initialized"
@@ -62,75 +62,87 @@ NETWORK = "container runtime network not ready:\n  cni plugin not initialized"
 @pytest.mark.parametrize(
     ("wanted", "found", "lacking"),
     [
-        (Wanted(), Observed({}), []),
-        (Wanted(nodes_ready=("cp1",)), seen(node("cp1"), node("w1", "False")), []),
+        (Requirements(), Observation({}), []),
+        (Requirements(nodes_ready=("cp1",)), seen(node("cp1"), node("w1", "False")), []),
         (
-            Wanted(nodes_ready=("w1", "w2")),
+            Requirements(nodes_ready=("w1", "w2")),
             seen(node("w1", "False", NETWORK)),
             [
                 "w1 is NotReady: container runtime network not ready: cni plugin not initialized",
                 "w2 has no Node object",
             ],
         ),
-        (Wanted(nodes_ready=("w1",)), seen(node("w1", "Unknown")), ["w1 is NotReady: no reason given"]),
+        (Requirements(nodes_ready=("w1",)), seen(node("w1", "Unknown")), ["w1 is NotReady: no reason given"]),
         (
-            Wanted(nodes_ready=("w1",)),
+            Requirements(nodes_ready=("w1",)),
             seen(node("w1", taints=[{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}])),
             ["w1 is Ready, but still has a not-ready or unreachable taint"],
         ),
         (
-            Wanted(nodes_ready=("w1",)),
+            Requirements(nodes_ready=("w1",)),
             seen(node("w1", unschedulable=True, taints=[{"key": "node.kubernetes.io/unschedulable"}])),
             [],
         ),
         (
-            Wanted(nodes_ready=("w1",)),
+            Requirements(nodes_ready=("w1",)),
             seen({"kind": "Node", "metadata": {"name": "w1"}}),
             ["w1 is NotReady: the kubelet has not reported yet"],
         ),
-        (Wanted(versions=(("w1", "v1.37.1"), ("w2", "1.37.1"))), seen(node("w1"), node("w2")), []),
+        (Requirements(versions=(("w1", "v1.37.1"), ("w2", "1.37.1"))), seen(node("w1"), node("w2")), []),
         (
-            Wanted(versions=(("w1", "1.37.1"),)),
+            Requirements(versions=(("w1", "1.37.1"),)),
             seen(node("w1", version="v1.36.3")),
-            ["the kubelet of w1 is 1.36.3, not 1.37.1"],
+            ["the kubelet version on w1 is 1.36.3, not 1.37.1"],
         ),
-        (Wanted(coredns=True), seen(coredns()), []),
-        (Wanted(coredns=True), seen(coredns(available=1)), ["CoreDNS has 1 of 2 replicas available"]),
-        (Wanted(coredns=True), seen(coredns(updated=1)), ["CoreDNS has 1 of 2 replicas available"]),
-        (Wanted(coredns=True), seen(coredns(observed=2)), ["CoreDNS is being changed"]),
-        (Wanted(coredns=True), seen(), ["there is no Deployment coredns"]),
-        (Wanted(daemon_sets=("a/net",)), seen(daemon_set()), []),
-        (Wanted(daemon_sets=("a/net",)), seen(), []),
-        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(observed=1)), ["the pods of net are being changed"]),
-        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(updated=1)), ["net runs in its new form on 1 of 3 nodes"]),
-        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(available=2)), ["net runs in its new form on 2 of 3 nodes"]),
+        (Requirements(coredns=True), seen(coredns()), []),
+        (Requirements(coredns=True), seen(coredns(available=1)), ["CoreDNS has 1 of 2 replicas available"]),
+        (Requirements(coredns=True), seen(coredns(updated=1)), ["CoreDNS has 1 of 2 replicas available"]),
+        (Requirements(coredns=True), seen(coredns(observed=2)), ["the rollout of CoreDNS has not started yet"]),
+        (Requirements(coredns=True), seen(), ["there is no Deployment coredns"]),
+        (Requirements(daemon_sets=("a/net",)), seen(daemon_set()), []),
+        (Requirements(daemon_sets=("a/net",)), seen(), []),
+        (
+            Requirements(daemon_sets=("a/net",)),
+            seen(daemon_set(observed=1)),
+            ["the rollout of net has not started yet"],
+        ),
+        (
+            Requirements(daemon_sets=("a/net",)),
+            seen(daemon_set(updated=1)),
+            ["net has 1 of 3 pods updated and available"],
+        ),
+        (
+            Requirements(daemon_sets=("a/net",)),
+            seen(daemon_set(available=2)),
+            ["net has 2 of 3 pods updated and available"],
+        ),
         # A node that is down and that nobody waits for keeps its pod.
         (
-            Wanted(daemon_sets=("a/net",)),
+            Requirements(daemon_sets=("a/net",)),
             seen(node("old", "Unknown"), daemon_set(available=2), daemon_pods={"net": [pod("n", "old", False)]}),
             [],
         ),
         (
-            Wanted(nodes_ready=("w1",), daemon_sets=("a/net",)),
+            Requirements(nodes_ready=("w1",), daemon_sets=("a/net",)),
             seen(node("w1", "Unknown"), daemon_set(available=2)),
-            ["w1 is NotReady: no reason given", "net runs in its new form on 2 of 3 nodes"],
+            ["w1 is NotReady: no reason given", "net has 2 of 3 pods updated and available"],
         ),
         # Its administrator replaces the pods.
-        (Wanted(daemon_sets=("a/net",)), seen(daemon_set(updated=0, updateStrategy={"type": "OnDelete"})), []),
+        (Requirements(daemon_sets=("a/net",)), seen(daemon_set(updated=0, updateStrategy={"type": "OnDelete"})), []),
         (
-            Wanted(nodes_ready=("w1",)),
-            Observed({}, None, "connection refused"),
+            Requirements(nodes_ready=("w1",)),
+            Observation({}, None, "connection refused"),
             ["the API query failed: connection refused"],
         ),
         (
-            Wanted(apis=("10.0.0.11:6443",)),
-            Observed({"10.0.0.11:6443": "refused", "10.0.0.12:6443": ""}),
+            Requirements(apis=("10.0.0.11:6443",)),
+            Observation({"10.0.0.11:6443": "refused", "10.0.0.12:6443": ""}),
             ["the API server 10.0.0.11:6443 is not ready: refused"],
         ),
-        (Wanted(etcd=True), Observed({}, etcd=("cp2 is a learner",)), ["cp2 is a learner"]),
+        (Requirements(etcd=True), Observation({}, etcd=("cp2 is a learner",)), ["cp2 is a learner"]),
     ],
 )
-def test_conditions(wanted: Wanted, found: Observed, lacking: list[str]) -> None:
+def test_conditions(wanted: Requirements, found: Observation, lacking: list[str]) -> None:
     assert missing(wanted, found) == lacking
 
 
@@ -167,7 +179,7 @@ class TestSpread:
 
 
 class TestNodesThatAreDownOrWereNotReached:
-    WANTED = Wanted(nodes_ready=("w1",), coredns=True, daemon_sets=("a/net",))
+    WANTED = Requirements(nodes_ready=("w1",), coredns=True, daemon_sets=("a/net",))
 
     def test_their_coredns_pods_are_not_waited_for(self) -> None:
         objects = node("w1"), node("w2", "Unknown"), coredns(1), pod("a", "w1"), pod("b", "w2", ready=False)
@@ -199,11 +211,13 @@ class TestNodesThatAreDownOrWereNotReached:
 @pytest.mark.parametrize(("host", "lacking"), [("w1", 1), ("w2", 0)])
 def test_a_terminating_coredns_pod_is_waited_for_unless_its_node_is_down(host: str, lacking: int) -> None:
     pods = pod("a", "w1"), pod("b", "w1"), pod("c", host, deletionTimestamp="2026-11-29T00:00:00Z")
-    assert len(missing(Wanted(coredns=True), seen(node("w1"), node("w2", "Unknown"), coredns(), *pods))) == lacking
+    assert (
+        len(missing(Requirements(coredns=True), seen(node("w1"), node("w2", "Unknown"), coredns(), *pods))) == lacking
+    )
 
 
 def test_coredns_is_not_waited_for_until_a_cloud_provider_has_initialized_a_node() -> None:
-    wanted = Wanted(nodes_ready=("w1",), coredns=True)
+    wanted = Requirements(nodes_ready=("w1",), coredns=True)
     objects = node("w1", taints=[{"key": UNINITIALIZED, "effect": "NoSchedule"}]), coredns(0)
     assert (missing(wanted, seen(*objects)), len(next_steps(wanted, seen(*objects)))) == ([], 1)
     assert len(missing(wanted, seen(*objects, node("w2")))) == 1

@@ -29,7 +29,7 @@ class Kubelets:
 
     def silent(self, *nodes: str) -> set[str]:
         """Which of the nodes are."""
-        return heartbeats.silent(Kubectl(self.runner), nodes, self.clock, self.clock.sleep)
+        return heartbeats.expired(Kubectl(self.runner), nodes, self.clock, self.clock.sleep)
 
     @property
     def waited(self) -> float:

@@ -24,7 +24,7 @@ def pod(
     metadata: dict[str, object] = {"namespace": "shop", "name": name, "creationTimestamp": f"2026-12-23T{created}Z"}
     if owner:
         metadata["ownerReferences"] = [{"kind": owner[0], "name": owner[1]}]
-    return {"metadata": metadata, "spec": {"nodeName": node}, "status": status}
+    return {"kind": "Pod", "metadata": metadata, "spec": {"nodeName": node}, "status": status}
 
 
 def test_a_pod_that_cannot_start_says_why() -> None:
@@ -129,4 +129,4 @@ def test_only_the_pods_that_events_name_are_read_and_system_pods_first() -> None
     pods.not_ready(Kubectl(runner), [event("kube-system"), *(event(f"n{number}") for number in range(200))], NOW)
     (call,) = runner.calls
     named = [one["metadata"]["namespace"] for one in json.loads(call.stdin or "")["items"]]
-    assert (named[:2], len(named)) == (["kube-system", "n199"], pods.PROBED)
+    assert (named[:2], len(named)) == (["kube-system", "n199"], pods.MAX_QUERIED_PODS)

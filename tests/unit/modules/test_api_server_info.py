@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
@@ -27,7 +28,8 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
             return "" if sum(clock.slept) >= ready_after.get(host, 1e9) else "connection refused"
 
         monkeypatch.setattr(cluster_facts, "readyz", readyz)
-        result = api_server_info.run({"others": [SECOND, THIRD], "timeout": 30}, False, disk, clock.sleep, clock)
+        module = SimpleNamespace(params={"others": [SECOND, THIRD], "timeout": 30}, check_mode=False)
+        result = api_server_info.run(module, disk, clock.sleep, clock)
         return result["ready"], sum(clock.slept)
 
     return run_it

@@ -9,6 +9,7 @@ import hashlib
 import json
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -89,7 +90,7 @@ def cluster(
 def converge(runner: FakeRunner, folder: Path, check: bool = False, **chosen: dict[str, Any]) -> dict[str, Any]:
     params = {"addons": chosen, "mirror": folder.as_uri(), "wait": True, "timeout": 0, "kubeconfig": str(folder)}
     params["measured"] = ["w1"]
-    return cluster_addons.converge(params, check, kubectl_of(runner))
+    return cluster_addons.converge(SimpleNamespace(params=params, check_mode=check, warn=print), kubectl_of(runner))
 
 
 def sent(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
@@ -247,7 +248,7 @@ def test_a_wrong_change_of_an_add_on_is_rolled_back_with_what_its_pods_need(
     chosen = {"agent": {"objects": [config_map("new"), daemon_set("missing")]}}
     params = {"addons": chosen, "mirror": "", "wait": True, "timeout": 60, "kubeconfig": str(tmp_path), "measured": []}
     with pytest.raises(QuorumError, match=r"E2763 .*ImagePullBackOff"):
-        cluster_addons.converge(params, False, running.kubectl)
+        cluster_addons.converge(SimpleNamespace(params=params, check_mode=False), running.kubectl)
     assert {name for _kind, name in running.objects} == {addons.RECORD, "old", "agent"}
     assert running.objects["configmap", addons.RECORD]["data"] == record["data"]
     assert running.images() == dict.fromkeys(running.nodes, "v1")

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import time
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -48,7 +49,9 @@ PARAMS: dict[str, Any] = {
 def check_health(root: Path, runner: FakeRunner, check: bool = False, **more: Any) -> dict[str, Any]:
     runner.on("get leases", items(lease("a", time.time()), lease("b", time.time())))
     containers = static_pods.Containers(runner)
-    return kube_health.check({**PARAMS, **more}, check, kubectl_of(runner), Host(root).disk, containers)
+    return kube_health.check(
+        SimpleNamespace(params={**PARAMS, **more}, check_mode=check), kubectl_of(runner), Host(root).disk, containers
+    )
 
 
 def test_all_is_well(tmp_path: Path) -> None:
@@ -112,7 +115,7 @@ def test_the_timeout_says_what_is_missing(tmp_path: Path) -> None:
 def test_a_changed_pod_network_is_awaited(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset flannel -o json -n net", Result(0, json.dumps(daemon_set(updated=1))))
-    with pytest.raises(QuorumError, match=r"E2211 after 0 s: net runs in its new form on 1 of 3 nodes"):
+    with pytest.raises(QuorumError, match=r"E2211 after 0 s: net has 1 of 3 "):
         check_health(tmp_path, runner, daemon_set="net/flannel")
 
 
@@ -155,13 +158,13 @@ def test_check_mode_looks_once_and_never_fails(tmp_path: Path) -> None:
 def test_a_replica_is_moved_once_and_awaited() -> None:
     together = [node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a")]
     looks = [
-        health.Observed({}, tuple(together)),
-        health.Observed({}, (*together[:3], pod("p", "a"), pod("r", "a"))),
+        health.Observation({}, tuple(together)),
+        health.Observation({}, (*together[:3], pod("p", "a"), pod("r", "a"))),
     ]
     runner = FakeRunner().on("delete pod")
-    gate = kube_health.Gate(kubectl_of(runner), health.Wanted(coredns=True, spread=True), lambda: looks.pop(0))
-    assert gate.missing(gate.look()) == ["a replica of CoreDNS is moving to another node"]
-    assert gate.missing(gate.look()) == []
+    gate = kube_health.Poller(kubectl_of(runner), health.Requirements(coredns=True, spread=True), lambda: looks.pop(0))
+    assert gate.missing(gate.poll()) == ["a CoreDNS replica is moving to another node"]
+    assert gate.missing(gate.poll()) == []
     assert gate.moved == "q" and len(runner.calls) == 1
 
 
@@ -182,7 +185,7 @@ def test_static_pods_that_start_again_are_waited_for(tmp_path: Path, monkeypatch
         raise ConnectionRefusedError("connection refused")
 
     monkeypatch.setattr(kubelet, "pods", refused)
-    with pytest.raises(QuorumError, match="the kubelet does not say which pods it runs: connection refused"):
+    with pytest.raises(QuorumError, match="E2211 .*connection refused"):
         check_health(tmp_path, runner, **only)
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -18,7 +19,9 @@ PARAMS: dict[str, Any] = {"state": "present", "lease": 100, "run_id": "r1", "who
 
 
 def lock(root: Path, now: float, check: bool = False, **more: Any) -> dict[str, Any]:
-    return kube_lock.work({**PARAMS, **more}, check, run_lock.LockFile(str(root)), now)
+    return kube_lock.work(
+        SimpleNamespace(params={**PARAMS, **more}, check_mode=check), run_lock.LockFile(str(root)), now
+    )
 
 
 def test_the_second_run_stops_with_who_and_since(tmp_path: Path) -> None:

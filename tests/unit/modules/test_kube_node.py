@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -18,7 +19,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 
 
 def converge(runner: FakeRunner, kubeconfig: Path, check: bool = False, *wanted: dict[str, Any]) -> dict[str, Any]:
-    return kube_node.converge({"nodes": list(wanted), "kubeconfig": str(kubeconfig)}, check, kubectl_of(runner))
+    module = SimpleNamespace(params={"nodes": list(wanted), "kubeconfig": str(kubeconfig)}, check_mode=check)
+    return kube_node.converge(module, kubectl_of(runner))
 
 
 def test_all_nodes_are_read_once_and_only_changed_ones_written(tmp_path: Path) -> None:
