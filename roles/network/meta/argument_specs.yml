@@ -20,6 +20,12 @@ argument_specs:
       network_mtu:
         type: int
         description: MTU of the pod network. With 0 the plugin finds it.
+      network_verify_traffic:
+        type: bool
+        default: true
+        description: >-
+          Whether a change is rolled back if its canary node loses the pod network. Turn it off for a change with which
+          nodes reach each other only when all of them have it, such as another tunnel protocol.
       network_flannel_version:
         type: str
         description: Version of flannel.

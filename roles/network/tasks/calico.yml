@@ -5,6 +5,7 @@
 - name: Calico | Apply its own manifest
   quorum.kubernetes.kube_apply:
     name: network
+    verify_traffic: "{{ network_verify_traffic }}"
     url: "{{ network_calico_manifest_url | replace('{version}', network_calico_version) }}"
     checksum: "{{ network_calico_manifest_checksum }}"
     patches: "{{ __network_calico_patches }}"

@@ -2,6 +2,7 @@
 - name: Manifests | Apply the files
   quorum.kubernetes.kube_apply:
     name: network
+    verify_traffic: "{{ network_verify_traffic }}"
     manifests: "{{ query('ansible.builtin.file', *__network_manifests) }}"
   vars:
     # Text from an INI file or -e, as modules read lists.
