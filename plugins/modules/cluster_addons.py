@@ -14,7 +14,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they are ready.
   - With O(wait), a change that breaks a running add-on is rolled back.
-  - Records the objects in the ConfigMap C(kube-system/quorum-addons), and deletes those that are no longer in O(addons).
+  - Records the objects in the ConfigMap C(kube-system/quorum-addons), and deletes those no longer in O(addons).
   - Never deletes CustomResourceDefinitions, namespaces or volumes, because they hold users' objects and data.
   - Skips an add-on that another tool installed, with a warning.
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.

@@ -41,8 +41,8 @@ options:
         type: bool
       control_plane_taint:
         description:
-          - For control planes. V(true) sets the C(node-role.kubernetes.io/control-plane) taint, and V(false) removes it.
-            Both also set the labels that kubeadm puts on control planes.
+          - For control planes. V(true) sets the C(node-role.kubernetes.io/control-plane) taint, and V(false)
+            removes it. Both also set the labels that kubeadm puts on control planes.
         type: bool
 attributes:
   check_mode:

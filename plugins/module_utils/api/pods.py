@@ -117,7 +117,8 @@ def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[P
             messages.pop(key, None)
             messages[key] = str(event.get("message"))
     # System pods first, then the newest events: older events may belong to deleted pods.
-    keys = sorted(reversed(messages), key=lambda key: not key[0].startswith("kube-"))[:MAX_QUERIED_PODS]
+    newest_first = list(reversed(messages))
+    keys = sorted(newest_first, key=lambda key: not key[0].startswith("kube-"))[:MAX_QUERIED_PODS]
     references = [
         {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": namespace, "name": name}}
         for namespace, name in keys

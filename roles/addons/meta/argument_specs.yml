@@ -1,52 +1,52 @@
 ---
 argument_specs:
   main:
-    short_description: Install the chosen add-ons, and remove those that are no longer chosen
+    short_description: Install the selected add-ons and remove all others
     options:
       addons_names:
         type: list
         elements: str
-        description: Names of the add-ons that the cluster has.
+        description: Names of the add-ons to install.
       addons_mirror:
         type: str
-        description: Address before those of manifests. Empty for their own addresses.
+        description: URL prefix of a mirror for manifests. If empty, they are downloaded from upstream.
       addons_load_balancer_addresses:
         type: list
         elements: str
-        description: Ranges of free addresses for services of type LoadBalancer.
+        description: Unused IP ranges for Services of type LoadBalancer.
       addons_control_planes_answer:
         type: bool
-        description: Whether control planes answer for these addresses too, because they take pods.
+        description: Whether control planes also announce these IPs, because they run workloads.
       addons_measured_nodes:
         type: list
         elements: str
-        description: The nodes that metrics-server must measure. Without any, all that are Ready.
+        description: The nodes for which metrics-server must report metrics. If empty, all Ready nodes.
       addons_wait:
         type: bool
-        description: Whether to wait until they work. Without a pod network they cannot.
+        description: Whether to wait until the add-ons are ready, which requires a pod network.
       addons_timeout:
         type: int
-        description: Seconds after which an add-on that does not work is an error.
+        description: Seconds to wait for each add-on to become ready.
   certificates:
-    short_description: Let a control plane approve the certificates with which kubelets serve
+    short_description: Run the approver of kubelet serving certificates on a control plane
     options:
       addons_kubelets:
         type: dict
-        description: Addresses of each node by its name. Without any, nothing is approved any more.
+        description: IP addresses by node name. If empty, the approver is removed.
   tools:
-    short_description: Install programs for those who log in to this host, and remove those that are no longer chosen
+    short_description: Install the selected command-line tools and remove all others
     options:
       addons_tools:
         type: list
         elements: str
         choices: [helm]
-        description: The programs.
+        description: The tools to install.
       addons_helm_version:
         type: str
-        description: Version of helm.
+        description: Version of Helm.
       addons_helm_archive_url:
         type: str
-        description: Release archive of helm. C({version}) and C({arch}) are filled in.
+        description: URL of the Helm release archive. C({version}) and C({arch}) are substituted.
       addons_helm_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), if the collection does not know it.
+        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.

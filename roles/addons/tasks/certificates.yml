@@ -1,5 +1,5 @@
 ---
-- name: Certificates | Approve what kubelets ask for, as long as an add-on checks them
+- name: Certificates | Configure the approver of kubelet serving certificates
   quorum.kubernetes.host_config:
     files: "{{ __addons_approver_files if addons_kubelets else [] }}"
     absent: "{{ [] if addons_kubelets else __addons_approver.values() | list }}"

@@ -1,9 +1,9 @@
 ---
-- name: Read the files of all add-ons
+- name: Load the add-on definitions
   ansible.builtin.include_vars:
     dir: known
 
-- name: Install the chosen add-ons, and remove the others
+- name: Install the selected add-ons and remove all others
   quorum.kubernetes.cluster_addons:
     addons: "{{ dict(__addons_names | zip(query('ansible.builtin.vars', *__addons_variables))) }}"
     mirror: "{{ addons_mirror | default('https:/', true) }}"

@@ -1,5 +1,5 @@
 ---
-- name: Tools | Install the chosen programs, and remove the others
+- name: Tools | Install the selected tools and remove all others
   quorum.kubernetes.host_tools:
     tools: "{{ addons_tools }}"
     helm_url: "{{ addons_helm_archive_url | replace('{version}', addons_helm_version) }}"

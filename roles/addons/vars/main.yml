@@ -1,5 +1,5 @@
 ---
-# Lists are text in an INI file or after -e.
+# A list from an INI file or -e is a comma-separated string.
 __addons_names: >-
   {{ addons_names | split(',') | map('trim') | select | list if addons_names is string else addons_names }}
 __addons_addresses: >-
@@ -8,7 +8,7 @@ __addons_addresses: >-
 # Each file in vars/known has one variable.
 __addons_variables: "{{ __addons_names | map('replace', '-', '_') | map('regex_replace', '^', '__addons_') | list }}"
 
-# It approves the certificates with which kubelets serve.
+# The systemd service that approves kubelet serving certificates.
 __addons_approver_name: quorum-kubelet-certificates
 __addons_approver:
   program: /usr/local/lib/quorum-kubelet-certificates.py

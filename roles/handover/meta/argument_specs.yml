@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Label the nodes, wait until the cluster is healthy, and fetch the administrator's kubeconfig
+    short_description: Label the nodes, wait until the cluster is healthy, and fetch the admin kubeconfig
     options:
       handover_nodes:
         type: list
@@ -10,30 +10,30 @@ argument_specs:
         description: The nodes that this run reached, each with C(name), C(labels), C(taints) and C(control_plane_taint).
       handover_dns_disabled:
         type: bool
-        description: Whether the cluster is without kubeadm's CoreDNS. Then the role does not wait for it.
+        description: Whether kubeadm's CoreDNS is disabled, so that the role does not wait for it.
       handover_endpoint:
         type: str
         default: ""
-        description: Endpoint of the API as C(host:port), for the summary at the end.
+        description: API endpoint as C(host:port), for the summary at the end.
       handover_former_endpoints:
         type: list
         elements: str
         default: []
-        description: Endpoints from which this run has moved the cluster, for the summary at the end.
+        description: API endpoints that this run has replaced, for the summary at the end.
       handover_admin_endpoint:
         type: str
         default: ""
-        description: Endpoint in the administrator's kubeconfig.
+        description: Endpoint in the admin kubeconfig.
       handover_admin_host:
         type: str
-        description: Control plane from which the administrator's kubeconfig is fetched. It is the same one in every run.
+        description: Control plane from which the admin kubeconfig is fetched. It is the same one in every run.
       handover_timeout:
         type: int
         default: 600
-        description: Seconds to wait until all nodes are Ready and CoreDNS answers.
+        description: Seconds to wait until all nodes are Ready and CoreDNS is available.
       handover_version:
         type: str
-        description: Version of Kubernetes, three numbers.
+        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
       handover_network_plugin:
         type: str
         choices: [flannel, calico, cilium, manifests, none]
@@ -43,4 +43,4 @@ argument_specs:
         description: Name of the cluster.
       handover_kubeconfig_path:
         type: path
-        description: File on the controller for the administrator's kubeconfig.
+        description: File on the controller for the admin kubeconfig.

@@ -1,15 +1,15 @@
 ---
-- name: Set the labels and taints of the nodes
+- name: Set node labels and taints
   quorum.kubernetes.kube_node:
-    nodes: "{{ __handover_relabelled }}"
-  when: __handover_relabelled | length > 0
+    nodes: "{{ __handover_nodes_to_patch }}"
+  when: __handover_nodes_to_patch | length > 0
 
-# Before the wait: if that fails, the administrator needs it to see why.
-- name: Put the administrator's kubeconfig beside the inventory
+# Before the health check, so that the administrator can investigate if that fails.
+- name: Save the admin kubeconfig on the controller
   quorum.kubernetes.admin_kubeconfig:
     path: "{{ handover_kubeconfig_path }}"
     server: "{{ handover_admin_endpoint }}"
-    identity: "{{ __handover_left.admin | default('') }}"
+    identity: "{{ __handover_remaining.admin | default('') }}"
   delegate_to: "{{ handover_admin_host }}"
   register: __handover_kubeconfig
 
@@ -22,25 +22,25 @@
     coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
     spread_coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
     kube_proxy: "{{ __handover_has_network }}"
-    daemon_set: "{{ __handover_network_pods[handover_network_plugin] | default('') }}"
+    daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
     timeout: "{{ handover_timeout }}"
   register: __handover_health
 
 # kubeadm init always leaves a token, and so does a run that was killed while hosts joined.
-- name: Delete leftover tokens
+- name: Delete leftover bootstrap tokens
   quorum.kubernetes.kubeadm_token:
     state: cleanup
-  when: __handover_left.tokens | default(true)
+  when: __handover_remaining.tokens | default(true)
 
-- name: Show the cluster and what to do next
+- name: Record the cluster summary
   ansible.builtin.set_stats:
     data:
       quorum_summary: "{{ __handover_summary }}"
     aggregate: false
   when: __handover_kubeconfig.exists
 
-# The timeline ends with this summary. Ansible's own output has only what a task says.
-- name: Say the same to users without the timeline
+# The timeline callback prints the recorded summary. Other callbacks need a task.
+- name: Show the cluster summary
   ansible.builtin.debug:
     msg: "{{ __handover_lines }}"
   when:

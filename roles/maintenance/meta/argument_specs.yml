@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main: &begin
-    short_description: Take a node out of service
+    short_description: Cordon and drain a node
     options: &options
       maintenance_node_name:
         type: str
@@ -25,19 +25,19 @@ argument_specs:
       maintenance_local_etcd:
         type: bool
         default: true
-        description: Whether control planes have a member of etcd.
+        description: Whether control planes run a stacked etcd member.
       maintenance_empty_dir:
         type: bool
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
       maintenance_unmanaged:
         type: bool
-        description: Whether pods are evicted that no controller starts again elsewhere.
+        description: Whether to evict pods that have no controller to recreate them.
       maintenance_timeout:
         type: int
-        description: Seconds that the drain of a node may take.
+        description: Timeout for draining a node, in seconds.
   check:
-    short_description: Refuse hosts that are no nodes, and several control planes at once
+    short_description: Check that the hosts are nodes and include at most one control plane
     options: *options
   end:
-    short_description: Let a node take pods again
+    short_description: Wait until a node is Ready and uncordon it
     options: *options

@@ -5,7 +5,7 @@
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
-- name: End | Let the node take pods again
+- name: End | Uncordon the node
   quorum.kubernetes.kube_drain:
     node: "{{ maintenance_node_name }}"
     state: schedulable

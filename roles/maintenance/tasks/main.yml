@@ -1,5 +1,5 @@
 ---
-- name: Check that etcd can do without this member
+- name: Check that etcd keeps its quorum without this member
   quorum.kubernetes.etcd_info:
     step:
       action: restart
@@ -7,7 +7,7 @@
   delegate_to: "{{ maintenance_speaker }}"
   when: __maintenance_is_control_plane and maintenance_local_etcd | bool
 
-# First on all hosts, so that no pod moves from one of them to another.
+# Cordon all hosts before draining any, so that no pod moves from one of them to another.
 - name: Cordon the node
   quorum.kubernetes.kube_drain:
     node: "{{ maintenance_node_name }}"

@@ -6,32 +6,32 @@ argument_specs:
       network_plugin:
         type: str
         choices: [flannel, calico, cilium, manifests, none]
-        description: Which pod network is installed.
+        description: The CNI plugin to install.
       network_manifests:
         type: list
         elements: path
         description: Manifest files of your own pod network, on the controller.
       network_pod_subnet:
         type: str
-        description: Pod range. For dual stack two, with a comma between.
+        description: Pod CIDR. For dual-stack, two CIDRs separated by a comma.
       network_dns_domain:
         type: str
         description: DNS domain of the cluster.
       network_mtu:
         type: int
-        description: MTU of the pod network. With 0 the plugin finds it.
+        description: MTU of the pod network. With 0 the plugin detects it.
       network_verify_traffic:
         type: bool
         default: true
         description: >-
-          Whether a change is rolled back if its canary node loses the pod network. Turn it off for a change with which
-          nodes reach each other only when all of them have it, such as another tunnel protocol.
+          Whether a change is rolled back if its canary node loses the pod network. Disable it for a change that
+          works only once all nodes have it, such as a different tunnel protocol.
       network_flannel_version:
         type: str
         description: Version of flannel.
       network_flannel_image:
         type: str
-        description: Image of flannel. C({version}) is filled in.
+        description: Image of flannel. C({version}) is substituted.
       network_flannel_cni_plugin_image:
         type: str
         description: Image of flannel's CNI plugin.
@@ -44,43 +44,43 @@ argument_specs:
       network_calico_vxlan:
         type: str
         choices: [Always, CrossSubnet]
-        description: Whether pods' packets travel in VXLAN between all nodes, or only between those of different subnets.
+        description: Whether pod traffic is encapsulated in VXLAN between all nodes, or only across subnets.
       network_calico_ip_autodetection:
         type: str
         description: Calico's IP_AUTODETECTION_METHOD. Empty means Calico's own default, first-found.
       network_calico_manifest_url:
         type: str
-        description: Calico's own C(calico-vxlan.yaml). C({version}) is filled in.
+        description: URL of the upstream C(calico-vxlan.yaml). C({version}) is substituted.
       network_calico_manifest_checksum:
         type: str
-        description: Checksum of that manifest as C(sha256:HEX), if the collection does not know it.
+        description: Checksum of that manifest as C(sha256:HEX), unless the collection knows this release.
       network_cilium_version:
         type: str
         description: Version of Cilium.
       network_cilium_hubble:
         type: bool
-        description: Whether Hubble shows the connections of pods.
+        description: Whether to enable Hubble, Cilium's network observability.
       network_cilium_values:
         type: dict
         description: Values for Cilium's chart, merged over those of the role.
       network_cilium_chart_url:
         type: str
-        description: Archive of Cilium's chart. C({version}) is filled in.
+        description: URL of Cilium's chart archive. C({version}) is substituted.
       network_cilium_chart_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), if the collection does not know it.
+        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.
       network_overwrite_manual_changes:
         type: bool
-        description: Whether to change the settings of a Cilium that somebody else installed.
+        description: Whether to overwrite the settings of a Cilium installation that another tool manages.
       network_helm_version:
         type: str
-        description: Version of helm, which renders the chart.
+        description: Version of Helm, which renders the chart.
       network_helm_archive_url:
         type: str
-        description: Release archive of helm. C({version}) and C({arch}) are filled in.
+        description: URL of the Helm release archive. C({version}) and C({arch}) are substituted.
       network_helm_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), if the collection does not know it.
+        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.
       network_kubernetes_version:
         type: str
         description: Version of Kubernetes for which the chart is rendered.
@@ -93,4 +93,4 @@ argument_specs:
         description: Address of the API servers as C(host:port). Cilium needs it when there is no kube-proxy.
       network_without_kube_proxy:
         type: bool
-        description: Whether Cilium does the work of kube-proxy.
+        description: Whether Cilium replaces kube-proxy.

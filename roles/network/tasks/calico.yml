@@ -1,8 +1,8 @@
 ---
-- name: Calico | Read its settings
+- name: Calico | Load the manifest patches
   ansible.builtin.include_vars: calico.yml
 
-- name: Calico | Apply its own manifest
+- name: Calico | Apply the upstream manifest
   quorum.kubernetes.kube_apply:
     name: network
     verify_traffic: "{{ network_verify_traffic }}"

@@ -1,8 +1,8 @@
 ---
-- name: Cilium | Read its values
+- name: Cilium | Load the chart values
   ansible.builtin.include_vars: cilium.yml
 
-- name: Cilium | Apply its chart
+- name: Cilium | Apply the Helm chart
   quorum.kubernetes.kube_chart:
     name: cilium
     namespace: kube-system

@@ -1,8 +1,8 @@
 ---
-- name: Flannel | Read its objects
+- name: Flannel | Load the manifests
   ansible.builtin.include_vars: flannel.yml
 
-- name: Flannel | Apply its objects
+- name: Flannel | Apply the manifests
   quorum.kubernetes.kube_apply:
     name: network
     verify_traffic: "{{ network_verify_traffic }}"

@@ -1,6 +1,6 @@
 ---
-# What differs from Calico's own manifest (https://github.com/projectcalico/calico, manifests/calico-vxlan.yaml).
-# Calico makes its pool of addresses from these when it starts for the first time.
+# Patches for the upstream manifest (https://github.com/projectcalico/calico, manifests/calico-vxlan.yaml).
+# Calico creates its IPPool from these on its first start.
 __network_calico_pool:
   - name: CALICO_IPV4POOL_CIDR
     value: "{{ network_pod_subnet }}"
@@ -16,7 +16,7 @@ __network_calico_patches:
       name: calico-config
       namespace: kube-system
     data:
-      # With 0 Calico finds it.
+      # With 0 Calico detects the MTU.
       veth_mtu: "{{ network_mtu | int | string }}"
   - apiVersion: apps/v1
     kind: DaemonSet
@@ -24,14 +24,14 @@ __network_calico_patches:
       name: calico-node
       namespace: kube-system
     spec:
-      # So that a change takes no longer in a large cluster.
+      # A percentage keeps the duration of a rollout independent of the cluster's size.
       updateStrategy:
         rollingUpdate:
           maxUnavailable: 10%
       template:
         metadata:
           annotations:
-            # A pod sees a changed ConfigMap only when it starts anew.
+            # Restarts the pods when the ConfigMap changes.
             quorum.kubernetes/mtu: "{{ network_mtu | int | string }}"
         spec:
           containers:

@@ -1,24 +1,24 @@
 ---
-# Values of Cilium's chart (https://docs.cilium.io, Helm reference). All others keep the chart's own default.
+# Values of Cilium's chart (https://docs.cilium.io, Helm reference). All other values keep their defaults.
 __network_without_proxy: "{{ network_without_kube_proxy | bool }}"
 __network_cilium_values:
-  # The ranges that the controller manager gives to nodes, so that the pod range holds.
+  # Use each node's podCIDR, so that pod IPs come from the cluster's pod CIDR.
   ipam:
     mode: kubernetes
   ipv4:
     enabled: "{{ network_pod_subnet is search('[.]') }}"
   ipv6:
     enabled: "{{ network_pod_subnet is search(':') }}"
-  # That of the interface between nodes: pods get less, because of VXLAN's header. With 0 Cilium finds it.
+  # Cilium expects the MTU of the node's interface, so add the VXLAN overhead. With 0 Cilium detects it.
   MTU: "{{ network_mtu | int + (50 if network_pod_subnet is search('[.]') else 70) if network_mtu | int > 0 else 0 }}"
   kubeProxyReplacement: "{{ __network_without_proxy | string | lower }}"
-  # Without kube-proxy nothing else leads to the API server before Cilium runs.
+  # Without kube-proxy, the kubernetes Service is unreachable until Cilium runs.
   k8sServiceHost: "{{ network_api_endpoint | regex_replace(':[0-9]+$|[][]', '') if __network_without_proxy else '' }}"
   k8sServicePort: "{{ network_api_endpoint | regex_search('[0-9]+$') if __network_without_proxy else '' }}"
-  # Other programs on the hosts, such as podman, keep their networks. Of all files containerd reads Cilium's first.
+  # Keep the CNI configuration of other software, such as Podman. containerd reads Cilium's file first anyway.
   cni:
     exclusive: false
-  # A changed setting reaches the pods, one node after the other.
+  # Roll out the pods when the configuration changes.
   rollOutCiliumPods: true
   updateStrategy:
     rollingUpdate:
@@ -38,7 +38,7 @@ __network_cilium_values:
       clusterDomain: "{{ network_dns_domain }}"
     tls:
       auto:
-        # Jobs in the cluster make and renew its certificates. Otherwise the chart does, anew in each run.
+        # Jobs create and renew the certificates. Otherwise the chart would regenerate them in every run.
         method: cronJob
   clustermesh:
     apiserver:

@@ -1,9 +1,9 @@
 ---
-# flannel as data (https://github.com/flannel-io/flannel, Documentation/kube-flannel.yml).
+# The flannel manifests (https://github.com/flannel-io/flannel, Documentation/kube-flannel.yml).
 __network_flannel_image: "{{ network_flannel_image | replace('{version}', network_flannel_version) }}"
-__network_ranges: "{{ network_pod_subnet | split(',') | map('trim') }}"
-__network_ipv4: "{{ __network_ranges | reject('search', ':') | first | default('') }}"
-__network_ipv6: "{{ __network_ranges | select('search', ':') | first | default('') }}"
+__network_cidrs: "{{ network_pod_subnet | split(',') | map('trim') }}"
+__network_ipv4: "{{ __network_cidrs | reject('search', ':') | first | default('') }}"
+__network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default('') }}"
 __network_flannel_backend: >-
   {{ {'Type': 'vxlan'} | combine({'MTU': network_mtu | int} if network_mtu | int > 0 else {}) }}
 __network_flannel_config: >-
@@ -21,12 +21,11 @@ __network_flannel_cni:
     - type: portmap
       capabilities:
         portMappings: true
-# TCP, on which flannel says whether it is ready. Its manifest takes 8081, as many programs do, and flannel ends where
-# the port is in use. This is the number of its VXLAN port, which is UDP.
+# flannel exits if its health port is in use, and upstream's 8081 often is. This TCP port has the number of the VXLAN UDP port.
 __network_flannel_health_port: 8472
-# Ready is who has routes, of which flannel tells since 0.28.9. An image may be pinned to another version than the
-# variable names; of such a one is asked what all of them answer.
-__network_flannel_tells_routes: >-
+# Since 0.28.9, /readyz reports whether the routes are set up. An image that is pinned to another version than
+# network_flannel_version is probed at /healthz, which all versions serve.
+__network_flannel_has_readyz: >-
   {{ network_flannel_version is version('0.28.9', '>=')
      and __network_flannel_image is search(':v?' ~ (network_flannel_version | regex_escape)) }}
 __network_flannel_arguments: >-
@@ -45,13 +44,13 @@ __network_flannel_environment:
     value: "5000"
   - name: CONT_WHEN_CACHE_NOT_READY
     value: "false"
-# Only where the interface is $(NODE_IP): the flannel of an earlier release would restart for it.
+# Added only if the interface is $(NODE_IP), because it would restart the pods that an earlier release deployed.
 __network_flannel_address:
   - name: NODE_IP
     valueFrom:
       fieldRef:
         fieldPath: status.hostIP
-# A selector cannot change, and other releases of flannel's manifest have another one.
+# Selectors are immutable, and differ between releases of the upstream manifest.
 __network_flannel_selector: "{{ quorum_plan.flannel_selector | default({}) or {'app': 'flannel', 'k8s-app': 'flannel'} }}"
 __network_flannel_labels: "{{ {'app': 'flannel', 'k8s-app': 'flannel', 'tier': 'node'} | combine(__network_flannel_selector) }}"
 __network_flannel_meta:
@@ -110,7 +109,7 @@ __network_flannel_objects:
       namespace: kube-flannel
       labels: "{{ __network_flannel_labels }}"
     spec:
-      # So that a change takes no longer in a large cluster.
+      # A percentage keeps the duration of a rollout independent of the cluster's size.
       updateStrategy:
         type: RollingUpdate
         rollingUpdate:
@@ -121,7 +120,7 @@ __network_flannel_objects:
         metadata:
           labels: "{{ __network_flannel_labels }}"
           annotations:
-            # A pod sees a changed ConfigMap only when it starts anew.
+            # Restarts the pods when the ConfigMap changes.
             quorum.kubernetes/config: "{{ [__network_flannel_cni, __network_flannel_config] | to_json(sort_keys=true) | hash('sha256') }}"
         spec:
           hostNetwork: true
@@ -136,7 +135,7 @@ __network_flannel_objects:
                         operator: In
                         values: [linux]
           tolerations:
-            - operator: Exists  # of every taint, as kube-proxy: without a network no other pod can run there
+            - operator: Exists  # every taint, like kube-proxy: other pods on the node need the network
           initContainers:
             - name: install-cni-plugin
               image: "{{ network_flannel_cni_plugin_image }}"
@@ -159,12 +158,12 @@ __network_flannel_objects:
               image: "{{ __network_flannel_image }}"
               command: [/opt/bin/flanneld]
               args: "{{ __network_flannel_arguments }}"
-              # So that a changed flannel goes from node to node. There is no livenessProbe: the port opens when the API server
-              # has answered, and while that is away flannel is to wait, not to be restarted.
+              # Paces rolling updates. There is no livenessProbe: the port opens only after the API server has responded,
+              # and flannel must not be restarted while the API server is down.
               readinessProbe:
                 httpGet:
                   host: 127.0.0.1
-                  path: "{{ '/readyz' if __network_flannel_tells_routes else '/healthz' }}"
+                  path: "{{ '/readyz' if __network_flannel_has_readyz else '/healthz' }}"
                   port: "{{ __network_flannel_health_port }}"
                 # flannel needs about a second. After a startupProbe the kubelet may still wait a whole period.
                 periodSeconds: 1

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Take one node out of a living cluster
+    short_description: Remove a node from a running cluster
     options: &options
       remove_node_hosts:
         type: raw
@@ -18,41 +18,41 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Control planes that stay and whose API server answers. kubectl runs on the first one.
+        description: Remaining control planes with a ready API server. kubectl runs on the first one.
       remove_node_load_balancers:
         type: list
         elements: str
         default: []
-        description: Hosts that run haproxy in front of the API servers.
+        description: Hosts that run HAProxy in front of the API servers.
       remove_node_local_etcd:
         type: bool
         default: true
-        description: Whether control planes have a member of etcd.
+        description: Whether control planes run a stacked etcd member.
       remove_node_empty_dir:
         type: bool
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
       remove_node_unmanaged:
         type: bool
-        description: Whether pods are evicted that no controller starts again elsewhere.
+        description: Whether to evict pods that have no controller to recreate them.
       remove_node_drain_timeout:
         type: int
-        description: Seconds that the drain of a node may take.
+        description: Timeout for draining a node, in seconds.
       remove_node_timeout:
         type: int
         default: 300
-        description: Seconds that C(kubeadm reset) may take, and seconds to wait until the cluster is healthy without a control plane.
+        description: Seconds that C(kubeadm reset) may take, and seconds to wait until the cluster is healthy after removing a control plane.
   check:
-    short_description: Refuse hosts that are not in the inventory
+    short_description: Check that the hosts are in the inventory
     options: *options
   plan:
     short_description: Check that all hosts can be removed, and plan the steps
     options: *options
   sort:
-    short_description: Group the hosts by the kind of their removal
+    short_description: Group the hosts by removal type
     options: *options
   speaker:
-    short_description: Find the control planes that stay and answer
+    short_description: Find the remaining control planes with a ready API server
     options: *options
   report:
-    short_description: Say what is left to do
+    short_description: Show the next steps
     options: *options

@@ -1,14 +1,14 @@
 ---
-- name: Check | Refuse when no host is named
+- name: Check | Require at least one host
   ansible.builtin.assert:
     that: __remove_node_hosts | length > 0
     fail_msg: >-
-      E2521 no host is named. Fix: name those that are to leave, for example
+      E2521 kube_remove_hosts is empty. Fix: list the hosts to remove, for example
       -e kube_remove_hosts={{ remove_node_nodes | last | default('w1') }}
     quiet: true
   run_once: true
 
-- name: Check | Refuse hosts that are not in the inventory
+- name: Check | Require that all hosts are in the inventory
   ansible.builtin.assert:
     that: __remove_node_unknown | length == 0
     fail_msg: >-

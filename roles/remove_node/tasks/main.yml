@@ -9,7 +9,7 @@
   delegate_to: "{{ __remove_node_speaker }}"
   when: __remove_node_todo.drain
 
-- name: Take its API server out of the load balancers
+- name: Drain the API server in the load balancers
   quorum.kubernetes.load_balancer_server:
     name: "{{ __remove_node_todo.name }}"
     state: drained
@@ -17,7 +17,7 @@
   loop: "{{ remove_node_load_balancers | select('in', __remove_node_todo.balancers) }}"
   when: __remove_node_todo.kind == 'control_plane'
 
-- name: Remove its etcd member
+- name: Remove the etcd member
   quorum.kubernetes.etcd_member:
     name: "{{ __remove_node_todo.name }}"
     peer_urls: "{{ __remove_node_todo.peer_urls }}"
@@ -25,7 +25,7 @@
   delegate_to: "{{ __remove_node_speaker }}"
   when: __remove_node_todo.member
 
-- name: Take Kubernetes off the host
+- name: Reset the host
   ansible.builtin.include_role:
     name: quorum.kubernetes.reset
   vars:
@@ -36,7 +36,7 @@
     reset_kubeconfig: false
     reset_packages: false
     reset_load_balancer: "{{ inventory_hostname in remove_node_load_balancers }}"
-    # To remove the API server's client certificate for external etcd.
+    # Removes the API server's client certificate for external etcd.
     reset_etcd: "{{ __remove_node_is_control_plane and not remove_node_local_etcd | bool }}"
     reset_timeout: "{{ remove_node_timeout }}"
   when: __remove_node_todo.reset

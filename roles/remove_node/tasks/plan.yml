@@ -1,10 +1,10 @@
 ---
-- name: Plan | Refuse without a control plane that stays and answers
+- name: Plan | Require a remaining healthy control plane
   ansible.builtin.assert:
     that: remove_node_speakers | length > 0
     fail_msg: >-
-      E1002 no healthy control plane would stay without {{ __remove_node_hosts | join(', ') }}.
-      Fix: repair or add a control plane first, or take the whole cluster apart with reset.yml
+      E1002 no healthy control plane would remain after removing {{ __remove_node_hosts | join(', ') }}.
+      Fix: repair or add a control plane first, or reset the whole cluster with reset.yml
     quiet: true
   run_once: true
 

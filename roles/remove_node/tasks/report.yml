@@ -6,13 +6,13 @@
     timeout: "{{ remove_node_timeout }}"
   register: __remove_node_health
 
-- name: Report | Say what is left to do
+- name: Report | Record the cluster summary
   ansible.builtin.set_stats:
     data:
       quorum_summary: "{{ __remove_node_summary }}"
     aggregate: false
 
-- name: Report | Say the same to users without the timeline
+- name: Report | Show the next steps
   ansible.builtin.debug:
     msg: "{{ __remove_node_planned.next }}"
   when: lookup('ansible.builtin.config', 'DEFAULT_STDOUT_CALLBACK') != 'quorum.kubernetes.timeline'

@@ -1,5 +1,5 @@
 ---
-- name: Sort | Group the hosts by the kind of their removal
+- name: Sort | Group the hosts by removal type
   ansible.builtin.group_by:
     key: "quorum_remove_{{ __remove_node_todo.kind }}"
   changed_when: false

@@ -1,5 +1,5 @@
 ---
-- name: Speaker | Group the control planes that stay and answer
+- name: Speaker | Find the remaining control planes with a ready API server
   ansible.builtin.group_by:
     key: quorum_speaker
   changed_when: false

@@ -2,7 +2,7 @@
 __remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
 __remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
 __remove_node_speaker: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
-# Null on workers, empty on a host that did not answer.
+# Null on workers, and empty on unreachable hosts.
 __remove_node_api: "{{ (__preflight_info.host | default({})).cluster | default({}, true) }}"
 __remove_node_found: "{{ hostvars[__remove_node_speaker].quorum_plan.hosts }}"
 __remove_node_planned: "{{ hostvars[__remove_node_speaker].__remove_node_plan }}"

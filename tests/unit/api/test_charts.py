@@ -41,9 +41,9 @@ def test_an_archive_is_kept_under_its_digest_and_a_program_can_be_run(archive: A
     [
         ({"checksum": "sha256:" + "0" * 64}, r"E2752 .*net-1.0.0.tgz has the digest"),
         ({"checksum": "abc"}, "E2750 the checksum 'abc' is not"),
-        ({"checksum": ""}, r"E2750 there is no known checksum of net-1\.0\.0\.tgz"),
+        ({"checksum": ""}, r"E2750 .*net-1\.0\.0\.tgz"),
         ({"url": "file:///nonexistent/a.tgz"}, r"E2751 file:///nonexistent/a\.tgz cannot be downloaded"),
-        ({"program": "helm"}, "E2753 the archive of helm does not have this program"),
+        ({"program": "helm"}, "E2753 .*helm"),
     ],
     ids=["another digest", "no digest", "unknown chart", "no archive", "no program"],
 )

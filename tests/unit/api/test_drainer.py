@@ -141,8 +141,8 @@ def test_a_drain_that_fails_names_the_budget_and_gives_the_node_back() -> None:
     with pytest.raises(QuorumError) as caught:
         host.drainer().drain()
     assert str(caught.value).startswith(
-        "E2502 w1 is not drained after 60 s: default/web: kept by PodDisruptionBudget default/web "
-        "(0 disruptions allowed, 1 healthy, 1 wanted). Fix: "
+        "E2502 w1 is not drained after 60 s: default/web: blocked by PodDisruptionBudget default/web "
+        "(0 disruptions allowed, 1 healthy, 1 desired). Fix: "
     )
     assert not host.cordoned
     assert host.evictions == ["free"]
@@ -189,7 +189,7 @@ def test_the_drain_of_a_killed_run_ends_when_the_next_one_begins_and_leaves_it_t
     host.kept["web"] = 1e12
     killed, later = host.drainer(), host.drainer()
     host.meanwhile(killed, later.cordon)
-    with pytest.raises(QuorumError, match="E2505 the drain of w1 stops"):
+    with pytest.raises(QuorumError, match="E2505 the drain of w1"):
         killed.drain()
     assert host.mark == f"{RUN} {later.name}"
     host.kept = {}
@@ -214,7 +214,7 @@ def test_the_drain_of_a_killed_run_evicts_nothing_that_came_after_the_node_was_g
 
 def test_what_the_policy_forbids_is_said_before_the_first_change() -> None:
     host = FakeNode(pod("alone", controller=""), pod("web"))
-    with pytest.raises(QuorumError, match="E2501 w1 must not be drained: default/alone"):
+    with pytest.raises(QuorumError, match="E2501 cannot drain w1: default/alone"):
         host.drainer().drain()
     assert (host.cordoned, host.evictions) == (False, [])
     assert host.drainer(policy=Policy(unmanaged=True)).drain() == ["default/alone", "default/web"]

@@ -53,7 +53,7 @@ def test_what_would_be_lost_is_a_matter_of_policy(one: Json, policy: Policy, obj
 def test_an_objection_names_the_pods_and_the_variable() -> None:
     found = eviction.policy_violations([pod("one", controller=""), pod("two", controller="")], Policy())
     assert [str(one) for one in found] == [
-        "default/one, default/two: no controller would bring it back (kube_drain_unmanaged allows it)"
+        "default/one, default/two: not managed by a controller (set kube_drain_unmanaged to evict anyway)"
     ]
 
 
@@ -89,8 +89,8 @@ def test_blockers_name_the_budget_its_disruptions_and_the_pods() -> None:
     refusal = "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget."
     found = eviction.blockers(pods, {"uid-web-1": refusal}, [budget("web", {"matchLabels": {"app": "web"}}, 0, 2, 2)])
     assert [str(one) for one in found] == [
-        "default/web-1, default/web-2: kept by PodDisruptionBudget default/web "
-        "(0 disruptions allowed, 2 healthy, 2 wanted)"
+        "default/web-1, default/web-2: blocked by PodDisruptionBudget default/web "
+        "(0 disruptions allowed, 2 healthy, 2 desired)"
     ]
 
 
@@ -135,7 +135,7 @@ def test_a_pod_with_two_budgets_is_told_apart_since_no_waiting_helps() -> None:
     refusal = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
     budgets = [budget("a", {}, 1), budget("b", {}, 1)]
     (found,) = eviction.blockers([pod("web")], {"uid-web": refusal}, budgets)
-    assert found.why == "two PodDisruptionBudgets or more select it, default/a and default/b, and then none is evicted"
+    assert found.why == "cannot be evicted while several PodDisruptionBudgets select it (default/a, default/b)"
 
 
 def test_an_eviction_means_exactly_that_pod() -> None:

@@ -93,6 +93,6 @@ def test_a_diff_for_people() -> None:
     found = node({"a": "1", **ROLE_LABELS}, [TAINT])
     change = patch(found, {"name": "n1", "labels": {"a": "2"}, "control_plane_taint": False, "schedulable": False})
     assert describe(found, change) == (
-        ["n1 label a=1", "n1 taint node-role.kubernetes.io/control-plane=:NoSchedule", "n1 takes pods"],
+        ["n1 label a=1", "n1 taint node-role.kubernetes.io/control-plane=:NoSchedule", "n1 is schedulable"],
         ["n1 label a=2", "n1 is cordoned"],
     )

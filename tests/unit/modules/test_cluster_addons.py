@@ -211,8 +211,8 @@ def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, other
     ("broken", "why"),
     [
         ({"available": 0}, "metrics has 0 of 1 replicas available"),
-        ({"measured": "w2"}, f"{MEASURES} does not have w1 yet"),
-        ({"judged": Result(1, "", "failed calling webhook: refused")}, "its webhook does not answer: failed calling"),
+        ({"measured": "w2"}, f"{MEASURES} has no metrics for w1"),
+        ({"judged": Result(1, "", "failed calling webhook: refused")}, "its admission webhook is not ready: failed calling"),
     ],
 )
 def test_an_add_on_that_does_not_work_is_an_error(tmp_path: Path, broken: dict[str, Any], why: str) -> None:

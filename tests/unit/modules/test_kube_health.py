@@ -185,7 +185,7 @@ def test_static_pods_that_start_again_are_waited_for(tmp_path: Path, monkeypatch
         raise ConnectionRefusedError("connection refused")
 
     monkeypatch.setattr(kubelet, "pods", refused)
-    with pytest.raises(QuorumError, match="E2211 .*connection refused"):
+    with pytest.raises(QuorumError, match=r"E2211 .*connection refused"):
         check_health(tmp_path, runner, **only)
 
 

@@ -8,9 +8,9 @@ __addons_certificates:
     - quay.io/jetstack/cert-manager-controller:v1.21.3
     - quay.io/jetstack/cert-manager-webhook:v1.21.3
     - quay.io/jetstack/cert-manager-cainjector:v1.21.3
-    # Its pods answer to Let's Encrypt and other servers that speak ACME.
+    # Solves the HTTP-01 challenges of ACME issuers such as Let's Encrypt.
     - quay.io/jetstack/cert-manager-acmesolver:v1.21.3
-  # Not a definition: Helm leaves those behind when it removes cert-manager.
+  # Not a CRD: Helm leaves CRDs behind when it uninstalls cert-manager.
   signs: [validatingwebhookconfigurations/cert-manager-webhook]
   webhook:
     apiVersion: cert-manager.io/v1
@@ -33,7 +33,7 @@ __addons_certificates:
           spec:
             containers:
               - name: cert-manager-controller
-                # Those of the manifest, and that Gateways get certificates too.
+                # The upstream arguments, plus Gateway API support.
                 args: >-
                   {{ ['--v=2', '--cluster-resource-namespace=$(POD_NAMESPACE)', '--leader-election-namespace=kube-system',
                       '--acme-http01-solver-image=quay.io/jetstack/cert-manager-acmesolver:v1.21.3',

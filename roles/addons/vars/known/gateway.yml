@@ -1,14 +1,14 @@
 ---
-# Traefik (https://github.com/traefik/traefik), and the definitions of Gateway API for which it is made.
+# Traefik (https://github.com/traefik/traefik), and the Gateway API CRDs that it supports.
 __addons_gateway:
   kubernetes: "1.32"
   images:
     - &image docker.io/library/traefik:v3.7.13
-  # ingress-nginx would answer for the same objects, and on the same ports.
+  # ingress-nginx would serve the same Ingresses on the same ports.
   signs: [ingressclasses/traefik, ingressclasses/nginx]
   manifest: github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml
   checksum: sha256:24d931f22abd8e40c973264319ead7cfa09d0fb7716b7ab1ee2ff174cb063a73
-  # Cilium, Istio and others bring these definitions too.
+  # Cilium, Istio and others also install these CRDs.
   shared: true
   objects:
     - apiVersion: networking.k8s.io/v1
@@ -19,7 +19,7 @@ __addons_gateway:
           # Unless the cluster has another default.
           ingressclass.kubernetes.io/is-default-class: "true"
       spec:
-        # That of ingress-nginx, whose annotations Traefik reads.
+        # The controller name of ingress-nginx, whose annotations Traefik reads.
         controller: k8s.io/ingress-nginx
     - apiVersion: gateway.networking.k8s.io/v1
       kind: GatewayClass
@@ -75,7 +75,7 @@ __addons_gateway:
       spec:
         type: LoadBalancer
         ipFamilyPolicy: PreferDualStack
-        # Clients keep their address, since each node has a pod.
+        # Preserves client source IPs. Every node has a pod.
         externalTrafficPolicy: Local
         selector: *labels
         ports:
@@ -87,7 +87,7 @@ __addons_gateway:
             port: 443
             protocol: TCP
             targetPort: https
-    # A drain leaves these pods alone, so that a node serves as long as it runs.
+    # A drain does not evict DaemonSet pods, so a node serves traffic as long as it is up.
     - apiVersion: apps/v1
       kind: DaemonSet
       metadata: *own
@@ -95,7 +95,7 @@ __addons_gateway:
         selector:
           matchLabels: *labels
         updateStrategy:
-          # The new pod comes first where the ports of the host do not keep it from that.
+          # Start the new pod first, unless host ports prevent it.
           rollingUpdate: "{{ {'maxSurge': 1, 'maxUnavailable': 0} if 'load-balancer' in __addons_names else {} }}"
         template:
           metadata:
@@ -106,7 +106,7 @@ __addons_gateway:
             nodeSelector:
               kubernetes.io/os: linux
             securityContext:
-              # Gateways name the ports on which Traefik itself listens.
+              # Gateway listeners refer to Traefik's container ports, so it must bind to 80 and 443.
               sysctls:
                 - name: net.ipv4.ip_unprivileged_port_start
                   value: "0"
@@ -118,10 +118,10 @@ __addons_gateway:
                   - --ping=true
                   - --entrypoints.http.address=:80
                   - --entrypoints.https.address=:443
-                  # An upload may take that long. Without this it would be a minute.
+                  # Allow long uploads. The default is one minute.
                   - --entrypoints.http.transport.respondingtimeouts.readtimeout=1h
                   - --entrypoints.https.transport.respondingtimeouts.readtimeout=1h
-                  # Until no node sends new connections any more.
+                  # On shutdown, accept requests until all nodes have removed the endpoint.
                   - --entrypoints.http.transport.lifecycle.requestacceptgracetimeout=5s
                   - --entrypoints.https.transport.lifecycle.requestacceptgracetimeout=5s
                   - --providers.kubernetesingressnginx.httpentrypoint=http
@@ -129,7 +129,7 @@ __addons_gateway:
                   - --providers.kubernetesingressnginx.publishservice=kube-system/traefik
                   - --providers.kubernetesgateway.statusaddress.service.namespace=kube-system
                   - --providers.kubernetesgateway.statusaddress.service.name=traefik
-                # On the hosts too, unless services get addresses of their own.
+                # Use host ports unless the load-balancer add-on is installed.
                 ports:
                   - "{{ {'name': 'http', 'containerPort': 80, 'protocol': 'TCP'}
                     | combine({} if 'load-balancer' in __addons_names else {'hostPort': 80}) }}"
@@ -142,7 +142,7 @@ __addons_gateway:
                   httpGet:
                     path: /ping
                     port: health
-                  # It answers there before it has read all objects.
+                  # /ping responds before Traefik has loaded its configuration.
                   initialDelaySeconds: 5
                 livenessProbe: *health
                 resources:

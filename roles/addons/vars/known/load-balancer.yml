@@ -1,5 +1,5 @@
 ---
-# MetalLB (https://github.com/metallb/metallb) in layer 2: one node answers for an address, and another one if it dies.
+# MetalLB (https://github.com/metallb/metallb) in layer 2 mode: one node announces each IP, with failover.
 __addons_load_balancer:
   kubernetes: "1.30"
   images:
@@ -18,7 +18,7 @@ __addons_load_balancer:
       spec:
         template:
           spec:
-            # Without it, the node could not answer for addresses any more.
+            # If this pod were evicted, the node could no longer announce IPs.
             priorityClassName: system-node-critical
             containers:
               - name: speaker
@@ -26,7 +26,7 @@ __addons_load_balancer:
                   requests:
                     cpu: 10m
                     memory: 32Mi
-                # Control planes have a label that keeps such traffic away, also where they take pods.
+                # Control planes have the label exclude-from-external-load-balancers even if they run workloads.
                 args: >-
                   {{ ['--port=9120', '--log-level=info'] + ['--ignore-exclude-lb'] * (addons_control_planes_answer | bool) }}
     - apiVersion: apps/v1

@@ -4,7 +4,7 @@ __addons_local_storage:
   kubernetes: "1.12"
   images:
     - &image docker.io/rancher/local-path-provisioner:v0.0.37
-    # It makes and removes the folders of volumes.
+    # The helper pod's image, which creates and deletes volume directories.
     - docker.io/library/busybox:1.37.0
   signs: [storageclasses/local-path]
   objects:
@@ -111,7 +111,7 @@ __addons_local_storage:
                     valueFrom:
                       fieldRef:
                         fieldPath: metadata.namespace
-                  # The pods that make and remove folders have it too.
+                  # The helper pods use it too.
                   - name: SERVICE_ACCOUNT_NAME
                     valueFrom:
                       fieldRef:

@@ -153,7 +153,7 @@ __addons_metrics_server:
         version: v1beta1
         groupPriorityMinimum: 100
         versionPriority: 100
-        # Its certificate is its own, made anew at each start.
+        # metrics-server generates a self-signed certificate at each start.
         insecureSkipTLSVerify: true
         service:
           name: metrics-server
