@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: api_server_sans
-short_description: Names for the certificates of the API servers
+short_description: List the SANs for the API server certificates
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Lists every name and address by which clients may reach an API server, in a stable order, without duplicates and
     with addresses in their canonical form.
-  - kubeadm itself adds the node's name and address, C(kubernetes) and the first service address.
+  - kubeadm itself adds the node's name and address, C(kubernetes) and the first Service IP.
 options:
   _input:
     description: The control planes, each with C(name) and C(address).
@@ -25,7 +25,7 @@ options:
     type: str
     default: ''
   vip:
-    description: The address that the load balancers share.
+    description: The virtual IP (VIP) of the load balancers.
     type: str
     default: ''
   load_balancers:
@@ -34,14 +34,14 @@ options:
     elements: dict
     default: []
   extra:
-    description: Further names and addresses.
+    description: Additional names and addresses.
     type: list
     elements: str
     default: []
 """
 
 EXAMPLES = r"""
-- name: Show the names for the API servers
+- name: Show the API server SANs
   ansible.builtin.debug:
     msg: "{{ hosts | quorum.kubernetes.api_server_sans(endpoint='10.0.0.100:6443', extra=['api.example.com']) }}"
   vars:
@@ -52,13 +52,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: Names and addresses.
+  description: The subject alternative names (SANs).
   type: list
   elements: str
 """
 
 from collections.abc import Sequence
-from typing import Any, Callable
+from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
@@ -66,22 +66,22 @@ from ..module_utils.kubeadm import sans
 
 
 def api_server_sans(
-    control_planes: Any,
+    control_planes: Sequence[sans.Host],
     endpoint: str = "",
     vip: str = "",
-    load_balancers: Sequence[dict[str, str]] = (),
+    load_balancers: Sequence[sans.Host] = (),
     extra: Sequence[str] = (),
 ) -> list[str]:
     """See DOCUMENTATION."""
     for name, value in (("control planes", control_planes), ("load_balancers", load_balancers)):
         if not isinstance(value, (list, tuple)) or not all(isinstance(host, dict) for host in value):
-            raise AnsibleFilterError(f"quorum.kubernetes.api_server_sans wants a list of dicts as {name}")
+            raise AnsibleFilterError(f"quorum.kubernetes.api_server_sans expects a list of dicts as {name}")
     return sans.api_server_sans(control_planes, endpoint, vip, load_balancers, extra)
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Registers the filter with Ansible."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """Return the filters by name."""
         return {"api_server_sans": api_server_sans}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: kubeadm_documents
-short_description: kubeadm's configuration documents from settings
+short_description: Build the kubeadm configuration from settings
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
@@ -16,7 +16,7 @@ description:
     C(v1beta4).
   - The user's dicts C(kubelet_config), C(proxy_config) and C(cluster_configuration) are merged last, key by key; lists
     are replaced. C(certSANs), C(evictionHard) and list flags such as C(enable-admission-plugins) keep their defaults.
-  - The documents have no secrets. M(quorum.kubernetes.kubeadm_join) adds the token and the certificate key on the host.
+  - The result contains no secrets. M(quorum.kubernetes.kubeadm_join) adds the token and certificate key on the host.
 options:
   _input:
     description:
@@ -29,14 +29,14 @@ options:
     type: dict
     required: true
   kind:
-    description: Which command the documents are for.
+    description: The kubeadm command that the configuration is for.
     type: str
     choices: [init, join]
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show the documents of a node that joins as a worker
+- name: Show the JoinConfiguration of a worker
   ansible.builtin.debug:
     msg: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='join') }}"
   vars:
@@ -52,7 +52,7 @@ _value:
   elements: dict
 """
 
-from typing import Any, Callable
+from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
@@ -60,11 +60,11 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.kubeadm import documents
 
 
-def kubeadm_documents(settings: Any, kind: str) -> list[dict[str, Any]]:
+def kubeadm_documents(settings: object, kind: str) -> list[documents.Document]:
     """See DOCUMENTATION."""
     if not isinstance(settings, dict):
         raise AnsibleFilterError(
-            f"quorum.kubernetes.kubeadm_documents wants a dict of settings, got {type(settings).__name__}"
+            f"quorum.kubernetes.kubeadm_documents expects a dict of settings, got {type(settings).__name__}"
         )
     try:
         return documents.kubeadm_documents(settings, kind)
@@ -73,8 +73,8 @@ def kubeadm_documents(settings: Any, kind: str) -> list[dict[str, Any]]:
 
 
 class FilterModule:
-    """The filter as Ansible finds it."""
+    """Registers the filter with Ansible."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name to function."""
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """Return the filters by name."""
         return {"kubeadm_documents": kubeadm_documents}

@@ -8,32 +8,32 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_upgrade_plan
-short_description: Plan the upgrade of a living cluster
+short_description: Plan the upgrade of a running cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs on a control plane. Reads the running versions. Says in which order the hosts are upgraded, what is left to do
-    on each, which pods a drain would move, and what would stop the drain. Changes nothing.
-  - After an interrupted upgrade, the plan has only what is left to do.
+  - Runs on a control plane. Reports the order in which the hosts are upgraded, the remaining changes on each, the pods
+    that a drain would evict, and what would block the drain. Changes nothing.
+  - After an interrupted upgrade, the plan contains only the remaining work.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
 options:
   version:
-    description: The new version of Kubernetes.
+    description: The Kubernetes version to upgrade to.
     type: str
     required: true
   images:
-    description: Images of a control plane of that version, from the plan of M(quorum.kubernetes.cluster_plan).
+    description: The control plane images of that version, from M(quorum.kubernetes.cluster_plan).
     type: list
     elements: str
     default: []
   hosts:
-    description: The name of the Node object of each host, in the order of the inventory.
+    description: The node name of each host, in inventory order.
     type: dict
     required: true
   batch:
-    description: How many workers are upgraded at once, as a number or a percentage. It only counts for the time.
+    description: How many workers are upgraded at once, as a number or a percentage. Only affects the time estimate.
     type: str
     default: '1'
 attributes:
@@ -56,7 +56,7 @@ EXAMPLES = r"""
 RETURN = r"""
 hosts:
   description:
-    - What is left to do, by host. C(kind) is V(control_plane), V(worker) or V(done). C(drain) says whether its pods can
+    - The remaining work by host. C(kind) is V(control_plane), V(worker) or V(done). C(drain) says whether its pods can
       move to another node. C(changes) lists components with their old and new versions.
   returned: success
   type: dict
@@ -68,14 +68,17 @@ lines:
 """
 
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import asdict
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.drainer import Drainer
 from ..module_utils.api.eviction import Blocker, Policy
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.schema import Pod, Workload, of_kind
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.kubeadm import cluster_facts, upgrade_plan
 
@@ -83,25 +86,30 @@ NAMESPACE = "kube-system"
 NODES_AT_ONCE = 4
 
 
+class Params(TypedDict):
+    version: str
+    images: list[str]
+    hosts: dict[str, str]
+    batch: str
+    empty_dir: bool
+    unmanaged: bool
+
+
 def configured_version(kubectl: Kubectl) -> str:
     """The version in the stored ClusterConfiguration. Raises QuorumError E2550 if there is none."""
     version = cluster_facts.configured_version(kubectl)
     if not version:
-        raise QuorumError("E2550", "the cluster has no ClusterConfiguration of kubeadm", "was it made by kubeadm?")
+        fix = "check that the cluster was created with kubeadm"
+        raise QuorumError("E2550", "the ConfigMap kube-system/kubeadm-config has no ClusterConfiguration", fix)
     return version
 
 
-def plan(params: Json, kubectl: Kubectl) -> Json:
+def plan(params: Params, kubectl: Kubectl) -> Result:
     """The plan as the module's result. Raises QuorumError E2551 if the policy forbids a drain."""
     target = upgrade_plan.Target.of(params["version"], params["images"])
-    found = kubectl.list("pods,deployments.apps,daemonsets.apps", NAMESPACE)
-    planned = upgrade_plan.steps(
-        params["hosts"],
-        kubectl.list("nodes"),
-        upgrade_plan.running([one for one in found if one.get("kind") == "Pod"]),
-        configured_version(kubectl),
-        target,
-    )
+    objects = kubectl.list("pods,deployments.apps,daemonsets.apps", NAMESPACE)
+    components = upgrade_plan.running(of_kind(objects, Pod))
+    planned = upgrade_plan.steps(params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target)
     policy = Policy(params["empty_dir"], params["unmanaged"])
     drained = [step for step in planned if step.drain]
 
@@ -110,27 +118,29 @@ def plan(params: Json, kubectl: Kubectl) -> Json:
 
     with ThreadPoolExecutor(NODES_AT_ONCE) as threads:
         outlooks = dict(zip([step.host for step in drained], threads.map(outlook, drained)))
-    refuse({host: against for host, (_pods, against, _held) in outlooks.items() if against})
-    workloads = [one for one in found if one.get("kind") in ("Deployment", "DaemonSet")]
+    refuse_forbidden_evictions(
+        {host: forbidden for host, (_pods, forbidden, _blocked) in outlooks.items() if forbidden}
+    )
+    workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")
     return {
         "changed": False,
-        "hosts": {step.host: step.as_dict() for step in planned},
+        "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "lines": upgrade_plan.lines(
             planned,
-            {host: pods for host, (pods, _against, _held) in outlooks.items()},
-            {host: held for host, (_pods, _against, held) in outlooks.items()},
+            {host: pods for host, (pods, _forbidden, _blocked) in outlooks.items()},
+            {host: blocked for host, (_pods, _forbidden, blocked) in outlooks.items()},
             upgrade_plan.addons(workloads, target),
             params["batch"],
         ),
     }
 
 
-def refuse(against: dict[str, list[Blocker]]) -> None:
-    """Raise QuorumError with all pods that the policy does not allow to evict."""
-    if against:
-        wrong = "; ".join(f"{host}: {one}" for host, found in against.items() for one in found)
-        fix = "move or delete these pods, or set the variable that is named, and run again"
-        raise QuorumError("E2551", f"nodes must not be drained: {wrong}", fix)
+def refuse_forbidden_evictions(forbidden: dict[str, list[Blocker]]) -> None:
+    """Raise QuorumError if the drain policy forbids evicting any pod."""
+    if forbidden:
+        pods = "; ".join(f"{host}: {one}" for host, blockers in forbidden.items() for one in blockers)
+        fix = "move or delete these pods, or set the variable named for each, and run again"
+        raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {pods}", fix)
 
 
 def main() -> None:

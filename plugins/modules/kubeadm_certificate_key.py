@@ -8,15 +8,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_certificate_key
-short_description: Upload the control planes' certificates under a new key
+short_description: Upload the control plane certificates with a new certificate key
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Encrypts the certificates that control planes share with a new random key and uploads them to the cluster
-    (C(kubeadm init phase upload-certs)), for control planes that join next.
-  - The cluster deletes them after two hours. M(quorum.kubernetes.kubeadm_token) with C(state=cleanup) does it earlier.
-  - For a moment the key is in a file that only root can read. It is never an argument of a process.
-  - Tasks must have C(no_log), because they return the key.
+  - Encrypts the shared control plane certificates with a new random key and uploads them to the cluster
+    (C(kubeadm init phase upload-certs)), so that further control planes can join.
+  - They expire after two hours. M(quorum.kubernetes.kubeadm_token) with C(state=cleanup) deletes them earlier.
+  - The key is briefly stored in a file that only root can read. It never appears on a command line.
+  - Set C(no_log) on the task, because it returns the key.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 attributes:
@@ -39,18 +39,16 @@ certificate_key:
   type: str
 """
 
-import os
-import tempfile
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import RUN_DIRECTORY, masked
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, tokens
+from ..module_utils.kubeadm.command import private_file
 
 TIMEOUT_SECONDS = 120
 
@@ -62,7 +60,8 @@ def configuration(kubectl: Kubectl, disk: Disk, key: str) -> str:
     """
     cluster = cluster_facts.stored_configuration(kubectl)
     if not cluster:
-        raise QuorumError("E2155", "the cluster has no ConfigMap kubeadm-config", "is it a cluster made by kubeadm?")
+        fix = "check that the cluster was created with kubeadm"
+        raise QuorumError("E2155", "the ConfigMap kube-system/kubeadm-config has no ClusterConfiguration", fix)
     on_disk = disk_facts.read(disk)
     init = {**documents.of_node(on_disk.node_name, on_disk.api), "certificateKey": key}
     return f"{documents.to_text([init])}---\n{cluster}"
@@ -71,14 +70,9 @@ def configuration(kubectl: Kubectl, disk: Disk, key: str) -> str:
 def upload(runner: Runner, kubectl: Kubectl, disk: Disk, kubeconfig: str, directory: str = RUN_DIRECTORY) -> str:
     """Upload the certificates and return their key."""
     key = tokens.new_certificate_key()
-    text = configuration(kubectl, disk, key)
-    os.makedirs(directory, mode=0o700, exist_ok=True)
-    with tempfile.NamedTemporaryFile("w", dir=directory, prefix="upload-") as stream:
-        stream.write(text)
-        stream.flush()
+    with private_file(directory, "upload-", configuration(kubectl, disk, key)) as path:
         command = ["kubeadm", "init", "phase", "upload-certs", "--upload-certs", "--skip-certificate-key-print"]
-        command += [f"--config={stream.name}", f"--kubeconfig={kubeconfig}"]
-        result = runner.run(command, timeout=TIMEOUT_SECONDS)
+        result = runner.run([*command, f"--config={path}", f"--kubeconfig={kubeconfig}"], timeout=TIMEOUT_SECONDS)
     if not result.ok:
         raise QuorumError("E2156", f"the certificates could not be uploaded: {masked(result.reason())}")
     return key
@@ -93,13 +87,10 @@ def main() -> None:
     runner = SubprocessRunner()
     kubeconfig = module.params["kubeconfig"]
 
-    def work() -> Json:
+    def work() -> Result:
         if module.check_mode:
             return {"changed": True}
-        return {
-            "changed": True,
-            "certificate_key": upload(runner, Kubectl(runner, kubeconfig), Disk(), kubeconfig),
-        }
+        return {"changed": True, "certificate_key": upload(runner, Kubectl(runner, kubeconfig), Disk(), kubeconfig)}
 
     finish(module, work)
 

@@ -12,10 +12,10 @@ short_description: Report and renew the certificates of a host
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Reports every certificate of the host with the days that are left.
-  - Renews those of a control plane with C(kubeadm certs renew), and restarts the static pods that still use older ones,
-    also after an interrupted run. This needs no API server, so it works after all certificates have expired.
-  - The kubelet renews its own certificate, and CAs are not renewed. Both are only reported.
+  - Reports every certificate of the host with its remaining validity in days.
+  - Renews a control plane's certificates with C(kubeadm certs renew), and restarts the static pods that still use old
+    ones, even after an interrupted run. This needs no API server, so it works after all certificates have expired.
+  - The kubelet rotates its own certificate, and CAs are not renewed. Both are only reported.
 options:
   state:
     description:
@@ -30,8 +30,8 @@ options:
     default: 90
   documents:
     description:
-      - kubeadm's documents of the cluster. If no API server answers, their ClusterConfiguration sets the lifetime and
-        the key algorithm of new certificates.
+      - The cluster's kubeadm configuration. If no API server is reachable, its ClusterConfiguration sets the lifetime
+        and the key algorithm of new certificates.
     type: list
     elements: dict
     default: []
@@ -42,7 +42,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be renewed and restarted.
+    description: Reports what would be renewed and restarted.
   diff_mode:
     support: full
     description: Shows the certificates that are renewed.
@@ -62,7 +62,7 @@ certificates:
   type: list
   elements: dict
 report:
-  description: The same as lines of text. The certificate that expires first is on top.
+  description: The certificates as lines of text, sorted by expiry.
   returned: success
   type: list
   elements: str
@@ -72,12 +72,12 @@ expired:
   type: list
   elements: str
 renew:
-  description: Names of certificates that were renewed, or have to be.
+  description: Names of certificates that were renewed, or need to be.
   returned: success
   type: list
   elements: str
 restart:
-  description: Components that were restarted, or have to be.
+  description: Components that were restarted, or need to be.
   returned: success
   type: list
   elements: str
@@ -85,6 +85,7 @@ restart:
 
 import time
 from collections.abc import Callable
+from typing import NamedTuple, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -93,14 +94,29 @@ from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.core.waiter import wait_until
-from ..module_utils.kubeadm import certificates as kubeadm_certificates
-from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, kubelet, static_pods
+from ..module_utils.kubeadm import certificates, cluster_facts, disk_facts, documents, kubelet, static_pods
 
-STOP_SECONDS = 30  # that etcd may need to hand over its leadership (measured)
+STOP_SECONDS = 30  # etcd may need this long to transfer its leadership (measured)
 RENEW_SECONDS = 300
+
+
+class Params(TypedDict):
+    state: str
+    days: int
+    documents: list[documents.Document]
+    timeout: int
+
+
+class Status(NamedTuple):
+    """A host's certificates at the time `now`, the names of those to renew, and the components to restart."""
+
+    certificates: list[certificates.Certificate]
+    now: float
+    renew: list[str]
+    restart: list[str]
 
 
 class Certs:
@@ -119,47 +135,45 @@ class Certs:
         self._sleep = sleep
         self._containers = static_pods.Containers(runner)
 
-    def look(self, days: int) -> Json:
-        """The certificates, and what has to be renewed and restarted."""
+    def status(self, days: int) -> Status:
+        """Read the certificates, and determine what to renew and to restart."""
         now = self._clock()
-        found = kubeadm_certificates.read(self._disk)
+        host_certs = certificates.read(self._disk)
         control_plane = self._disk.exists(paths.API_SERVER_MANIFEST)
-        renew = kubeadm_certificates.to_renew(found, days, now) if control_plane else []
-        holders = {one.holder for one in found if one.name in renew}
-        restart = [name for name in kubeadm_certificates.COMPONENTS if name in holders] if control_plane else []
+        renew = certificates.to_renew(host_certs, days, now) if control_plane else []
+        holders = {one.holder for one in host_certs if one.name in renew}
+        restart = [name for name in certificates.COMPONENTS if name in holders] if control_plane else []
         if control_plane and not renew:
-            restart = kubeadm_certificates.to_restart(found, self._started())
-        return {
-            "certificates": [one.as_dict(now) for one in found],
-            "report": kubeadm_certificates.lines(found, now),
-            "expired": kubeadm_certificates.expired(found, now),
-            "renew": renew,
-            "restart": restart,
-        }
+            restart = certificates.to_restart(host_certs, self._started())
+        return Status(host_certs, now, renew, restart)
 
-    def renew(self, configuration: Json | None) -> None:
-        """Let kubeadm renew all certificates. The new ones have the same names in them as the old ones.
+    def renew(self, configuration: documents.Document | None) -> None:
+        """Renew all certificates with kubeadm. They keep their SANs.
 
-        kubeadm reads their lifetime from the cluster. If the cluster does not answer, it gets the `configuration`.
+        kubeadm reads the lifetime from the cluster, or from `configuration` if the API is unreachable.
         """
         argv, text = ["kubeadm", "certs", "renew", "all"], None
-        if configuration and not self._cluster_answers():
+        if configuration and not self._api_is_reachable():
             on_disk = disk_facts.read(self._disk)
             argv.append("--config=/dev/stdin")
             text = documents.to_text([documents.of_node(on_disk.node_name, on_disk.api), configuration])
         result = self._runner.run(argv, stdin=text, timeout=RENEW_SECONDS)
         if not result.ok:
-            raise QuorumError("E2542", f"{' '.join(argv)} failed: {result.reason()}", "run it by hand to see why")
+            raise QuorumError(
+                "E2542",
+                f"{' '.join(argv)} failed: {result.reason()}",
+                "run the command on this host to see its full output",
+            )
 
     def restart(self, timeout: int) -> None:
-        """Restart the static pods that use older certificates, and wait until they run.
+        """Restart the static pods that use old certificates, and wait until they are running.
 
-        If a component does not run, the kubelet is restarted too. This resets its waiting time for pods that failed.
+        If a component is not running, the kubelet is restarted too, which resets its restart backoff.
         """
-        found = kubeadm_certificates.read(self._disk)
+        host_certs = certificates.read(self._disk)
         started = self._started()
-        stale = kubeadm_certificates.to_restart(found, started)
-        absent = kubeadm_certificates.missing_components(found, started)
+        stale = certificates.to_restart(host_certs, started)
+        absent = certificates.missing_components(host_certs, started)
         if not (stale or absent):
             return
         for name in stale:
@@ -167,61 +181,57 @@ class Certs:
             self._containers.stop([name], static_pods.API_SERVER_SECONDS if is_api_server else STOP_SECONDS)
         if absent:
             kubelet.restart(self._runner)
-        wait_until(
-            self._started,
-            lambda seen: [
-                f"{name} does not run with its new certificate"
-                for name in [
-                    *kubeadm_certificates.to_restart(found, seen),
-                    *kubeadm_certificates.missing_components(found, seen),
-                ]
-            ],
-            timeout,
-            "E2543",
-            "look at the kubelet and the containers there (journalctl -u kubelet, crictl ps -a) and run again",
-            interval=1.0,
-            clock=self._clock,
-            sleep=self._sleep,
-        )
 
-    def _cluster_answers(self) -> bool:
+        def pending(running: dict[str, float]) -> list[str]:
+            names = [
+                *certificates.to_restart(host_certs, running),
+                *certificates.missing_components(host_certs, running),
+            ]
+            return [f"{name} is not running with its new certificate" for name in names]
+
+        fix = "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
+        wait_until(self._started, pending, timeout, "E2543", fix, interval=1.0, clock=self._clock, sleep=self._sleep)
+
+    def _api_is_reachable(self) -> bool:
         try:
             return bool(cluster_facts.configured_version(Kubectl(self._runner, retry_seconds=0)))
         except QuorumError:
             return False
 
     def _started(self) -> dict[str, float]:
-        return static_pods.started(self._containers.running(), kubeadm_certificates.COMPONENTS)
+        return static_pods.started(self._containers.running(), certificates.COMPONENTS)
 
 
-def refuse_old(before: Json, after: Json) -> None:
+def verify_renewed(before: Status, after: Status) -> None:
     """Raise QuorumError if a certificate was not renewed: kubeadm exits with 0 even if it cannot sign."""
-    ends = {one["name"]: one["not_after"] for one in after["certificates"]}
-    due = [one for one in before["certificates"] if one["name"] in before["renew"]]
-    old = [one["name"] for one in due if one["not_after"] == ends.get(one["name"])]
+    expiry = {one.name: one.not_after for one in after.certificates}
+    old = [
+        one.name for one in before.certificates if one.name in before.renew and one.not_after == expiry.get(one.name)
+    ]
     if old:
-        fix = "renew them on a host with the key of their CA"
-        raise QuorumError(
-            "E2542", f"kubeadm did not renew {', '.join(old)}: the key of the CA is not on this host", fix
-        )
+        problem = f"kubeadm did not renew {', '.join(old)}: the CA key is not on this host"
+        raise QuorumError("E2542", problem, "renew them on a host that has the CA key")
 
 
-def run(params: Json, check_mode: bool, certs: Certs) -> Json:
+def run(params: Params, check_mode: bool, certs: Certs) -> Result:
     """Report, or renew and restart; return the module's result."""
-    before = certs.look(params["days"])
-    due = bool(before["renew"] or before["restart"]) and params["state"] == "renewed"
-    result = dict(before, changed=due)
-    if due:
-        if not check_mode:
-            if before["renew"]:
-                certs.renew(documents.find(params["documents"], "ClusterConfiguration"))
-            certs.restart(params["timeout"])
-            after = certs.look(0)
-            refuse_old(before, after)
-            result.update({key: after[key] for key in ("certificates", "report")})
-        steps = [f"renew {name}" for name in before["renew"]] + [f"start {name} again" for name in before["restart"]]
-        result["diff"] = {"prepared": "".join(f"+ {step}\n" for step in steps)}
-    return result
+    before = after = certs.status(params["days"])
+    steps = [*(f"renew {name}" for name in before.renew), *(f"restart {name}" for name in before.restart)]
+    due = bool(steps) and params["state"] == "renewed"
+    if due and not check_mode:
+        if before.renew:
+            certs.renew(documents.find(params["documents"], "ClusterConfiguration"))
+        certs.restart(params["timeout"])
+        after = certs.status(0)
+        verify_renewed(before, after)
+    return {
+        **changed(steps if due else []),
+        "certificates": [one.as_dict(after.now) for one in after.certificates],
+        "report": certificates.lines(after.certificates, after.now),
+        "expired": certificates.expired(before.certificates, before.now),
+        "renew": before.renew,
+        "restart": before.restart,
+    }
 
 
 def main() -> None:
@@ -237,7 +247,7 @@ def main() -> None:
     )
     runner = SubprocessRunner()
 
-    def work() -> Json:
+    def work() -> Result:
         if module.params["state"] == "renewed":
             LongCommand(runner).wait_for_running(module.params["timeout"])
         return run(module.params, module.check_mode, Certs(runner, Disk()))

@@ -8,28 +8,24 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_init
-short_description: Make a host the first control plane of a cluster
+short_description: Initialize the first control plane node of a cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A second call waits for a running
-    one.
-  - Does nothing on a complete control plane.
-  - Continues an interrupted init if O(clean) allows it. etcd's data and the CAs stay, certificates and kubeconfigs are
-    made again. A host that has etcd's data but not the CAs is refused.
+  - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A second call waits for that unit.
+  - Does nothing on a control plane that is already initialized.
+  - Resumes an interrupted init if O(clean=true). etcd's data and the CAs are preserved; other certificates and the
+    kubeconfigs are regenerated. Fails on a host that has etcd data but no CAs.
+extends_documentation_fragment:
+  - quorum.kubernetes.kubeadm
 options:
   documents:
-    description: The documents that P(quorum.kubernetes.kubeadm_documents#filter) makes for C(init).
+    description: The kubeadm configuration from P(quorum.kubernetes.kubeadm_documents#filter) with C(kind=init).
     type: list
     elements: dict
     required: true
-  ignore_preflight_errors:
-    description: Names of kubeadm's preflight checks whose errors are warnings only.
-    type: list
-    elements: str
-    default: []
   clean:
-    description: Whether to continue an interrupted init on this host.
+    description: Whether to resume an interrupted init on this host.
     type: bool
     default: false
   timeout:
@@ -39,14 +35,14 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says whether C(kubeadm init) would run.
+    description: Reports whether C(kubeadm init) would run.
   diff_mode:
     support: full
-    description: Shows the documents that C(kubeadm init) would get.
+    description: Shows the configuration that is passed to C(kubeadm init).
 """
 
 EXAMPLES = r"""
-- name: Initialise the cluster
+- name: Initialize the cluster
   quorum.kubernetes.kubeadm_init:
     documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='init') }}"
     clean: true
@@ -54,21 +50,21 @@ EXAMPLES = r"""
 
 RETURN = r"""
 cluster:
-  description: What others need to join.
+  description: What other nodes need in order to join.
   returned: always
   type: dict
   contains:
     ca_cert_hash:
-      description: The hash of the cluster's CA, null in check mode if there is no CA yet.
+      description: The hash of the cluster's CA certificate. Null in check mode if there is no CA yet.
       type: str
       sample: sha256:397d8c73d83962ccbbc759e8fefba1ddf51f3175a90f40503a09a32349f1f734
 state:
-  description: The state of the host before.
+  description: The state of the host before the task, V(none), V(partial) or V(complete).
   returned: always
   type: str
   sample: none
 reasons:
-  description: Why it was not complete.
+  description: Why the host was not complete.
   returned: always
   type: list
   elements: str
@@ -79,22 +75,28 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand, failure
-from ..module_utils.core.module import Json, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.core.module import Result
+from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import lost_data
 from ..module_utils.facts import gather
 from ..module_utils.host import network
 from ..module_utils.kubeadm import disk_facts, documents, host_state
 from ..module_utils.kubeadm import init as kubeadm_init
+from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
 
 TITLE = "kubeadm init"
 
 
-def initialise(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Json:
-    """Make this host the first control plane, if it is not complete yet."""
+class Params(CommonParams):
+    documents: list[documents.Document]
+    clean: bool
+
+
+def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
+    """Initialize this host as the first control plane, unless it is already complete."""
     init, cluster = (documents.find(params["documents"], f"{kind}Configuration") for kind in ("Init", "Cluster"))
     if init is None or cluster is None:
-        raise QuorumError("E2151", "documents must hold an InitConfiguration and a ClusterConfiguration")
+        raise QuorumError("E2151", "documents must contain an InitConfiguration and a ClusterConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     current = gather.state_now(runner, disk, on_disk, init["nodeRegistration"]["name"])
@@ -103,30 +105,28 @@ def initialise(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_
     plan = kubeadm_init.plan(on_disk.seen, current, ports, local_etcd, params["clean"])
     if plan.run and local_etcd and current.state == host_state.NONE:
         lost_data.refuse_other_files(disk, params["ignore_preflight_errors"])
-    result: Json = {
+    if plan.run and not check_mode:
+        run(params, plan, disk, long_command, local_etcd)
+    return {
         "changed": plan.run or waited,
         "state": current.state,
         "reasons": list(current.reasons),
         "diff": {"before": "", "after": documents.to_text(params["documents"]) if plan.run else ""},
+        "cluster": {"ca_cert_hash": disk_facts.read(disk).ca_sha256},
     }
-    if plan.run and not check_mode:
-        run(params, plan, disk, long_command, local_etcd)
-    result["cluster"] = {"ca_cert_hash": disk_facts.read(disk).ca_sha256}
-    return result
 
 
-def run(params: Json, plan: kubeadm_init.InitPlan, disk: Disk, long_command: LongCommand, local_etcd: bool) -> None:
-    """Remove the files that are made again and run kubeadm; QuorumError with its reason if it fails."""
+def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: LongCommand, local_etcd: bool) -> None:
+    """Remove the files that kubeadm regenerates, then run kubeadm; QuorumError if it fails."""
     for path in plan.remove:
         disk.remove(path)
-    wanted = params["documents"]
     if local_etcd:
         lost_data.prepare(disk)
-    wanted = lost_data.with_existing_patches(disk, wanted)
+    config = lost_data.with_existing_patches(disk, params["documents"])
     ignore = lost_data.ignored(params["ignore_preflight_errors"], plan.ignore)
     for argv, content in (
-        (kubeadm_init.command(long_command.config_path, ignore), wanted),
-        (kubeadm_init.last_command(long_command.config_path), lost_data.of_living_cluster(wanted)),
+        (kubeadm_init.command(long_command.config_path, ignore), config),
+        (kubeadm_init.last_command(long_command.config_path), lost_data.of_living_cluster(config)),
     ):
         outcome = long_command.run(TITLE, argv, params["timeout"], config=documents.to_text(content))
         if not outcome.ok:
@@ -135,17 +135,12 @@ def run(params: Json, plan: kubeadm_init.InitPlan, disk: Disk, long_command: Lon
 
 def main() -> None:
     """Entry point."""
-    module = AnsibleModule(
-        argument_spec={
-            "documents": {"type": "list", "elements": "dict", "required": True},
-            "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
-            "clean": {"type": "bool", "default": False},
-            "timeout": {"type": "int", "default": 900},
-        },
-        supports_check_mode=True,
-    )
-    runner = SubprocessRunner()
-    finish(module, lambda: initialise(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
+    options = {
+        "documents": {"type": "list", "elements": "dict", "required": True},
+        "clean": {"type": "bool", "default": False},
+    }
+    module = AnsibleModule(argument_spec={**options, **common_options(timeout=900)}, supports_check_mode=True)
+    run_module(module, initialize)
 
 
 if __name__ == "__main__":

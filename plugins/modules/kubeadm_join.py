@@ -8,24 +8,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_join
-short_description: Join a host to a cluster as worker or control plane
+short_description: Join a host to a cluster as a worker or control plane node
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A second call waits for a running
-    one.
-  - Every join checks the hash of the cluster's CA.
-  - Does nothing on a complete host. If only the bootstrap kubeconfig is left over, removes it.
-  - After an interrupted join, cleans the host and joins again if O(clean) allows it. An etcd member that the
-    interrupted join has left must be removed before, with M(quorum.kubernetes.etcd_member). A host whose etcd member
-    still votes is refused, and so is a host with etcd's data but without this cluster's CA.
-  - Cleaning renames etcd's data to C(member.before-TIME) and never deletes it. Files in C(/etc/kubernetes/pki) that
-    kubeadm does not write are preserved.
-  - If the cluster still has a Ready node of this name, waits until it is NotReady.
-  - Token and certificate key are in a file that only root can read. It is removed when kubeadm ends.
+  - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A second call waits for that unit.
+  - Every join verifies the hash of the cluster's CA certificate.
+  - Does nothing on a host that has already joined, except remove a leftover bootstrap kubeconfig.
+  - After an interrupted join, resets the host and joins again if O(clean=true). First remove any etcd member that the
+    interrupted join left, with M(quorum.kubernetes.etcd_member). The module fails on a host that is still a voting etcd
+    member, and on one that has etcd data but not this cluster's CA.
+  - The reset renames etcd's data to C(member.before-TIME) and never deletes it. Files in C(/etc/kubernetes/pki) that
+    kubeadm does not manage are preserved.
+  - If the cluster still has a Ready node with the same name, waits until that node is NotReady.
+  - The token and the certificate key are written to a file that only root can read and that is removed when kubeadm
+    exits.
+extends_documentation_fragment:
+  - quorum.kubernetes.kubeadm
 options:
   documents:
-    description: The document that P(quorum.kubernetes.kubeadm_documents#filter) makes for C(join), without secrets.
+    description: The kubeadm configuration from P(quorum.kubernetes.kubeadm_documents#filter) with C(kind=join).
     type: list
     elements: dict
     required: true
@@ -34,41 +36,37 @@ options:
     type: str
     default: ''
   ca_cert_hashes:
-    description: Hashes of the cluster's CA, C(sha256:) and 64 hexadecimal digits. May be empty in check mode.
+    description: Hashes of the cluster's CA certificate, as C(sha256:HEX). May be empty in check mode.
     type: list
     elements: str
     default: []
   certificate_key:
-    description: For control planes, the key of the uploaded certificates.
+    description: The key that decrypts the uploaded certificates. Only for control planes.
     type: str
     default: ''
   endpoint:
-    description: The endpoint of the API as C(host:port).
+    description: The API endpoint as C(host:port).
     type: str
     required: true
-  ignore_preflight_errors:
-    description: Names of kubeadm's preflight checks whose errors are warnings only.
-    type: list
-    elements: str
-    default: []
   clean:
-    description: Whether to clean this host first after an interrupted join.
+    description: Whether to reset this host first after an interrupted join.
     type: bool
     default: false
   forgotten:
     description:
-      - Whether the members of etcd agree that this control plane is not one of them. Then it joins again, although no
-        file is missing.
+      - Whether the etcd cluster agrees that this control plane is not a member. The host then rejoins even though its
+        files are complete.
     type: bool
     default: false
   local_etcd:
-    description: Whether kubeadm runs etcd on the control planes.
+    description: Whether the cluster uses stacked etcd.
     type: bool
     default: true
   after:
     description:
-      - Addresses of control planes whose members of etcd come before this one; the first is asked about all. This host
-        makes its certificates meanwhile. It fails if one of them does not vote after five minutes.
+      - Addresses of the control planes whose etcd members must join before this one. The first is queried for the
+        member list. This host generates its certificates while it waits, and fails if one of them is not a voting
+        member within five minutes.
     type: list
     elements: str
     default: []
@@ -79,10 +77,10 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says whether C(kubeadm join) would run.
+    description: Reports whether C(kubeadm join) would run.
   diff_mode:
     support: full
-    description: Shows the document that C(kubeadm join) would get, without secrets.
+    description: Shows the configuration that is passed to C(kubeadm join), without secrets.
 """
 
 EXAMPLES = r"""
@@ -97,12 +95,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 state:
-  description: The state of the host before.
+  description: The state of the host before the task, V(none), V(partial) or V(complete).
   returned: always
   type: str
   sample: none
 reasons:
-  description: Why it was not complete.
+  description: Why the host was not complete.
   returned: always
   type: list
   elements: str
@@ -112,7 +110,7 @@ removed:
   type: list
   elements: str
 kept:
-  description: The new path of the etcd data that the host had. Empty if it had none, and in check mode.
+  description: The path to which the host's old etcd data was moved. Empty if there was none, and in check mode.
   returned: always
   type: str
 """
@@ -127,34 +125,47 @@ from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand, Outcome, failure
-from ..module_utils.core.module import Json, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.core.module import Result
+from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import data_directory, lost_data
 from ..module_utils.facts import gather
 from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, kubelet, turns
+from ..module_utils.kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils.kubeadm.discovery import explained
 
 TITLE = "kubeadm join"
 
-# kubeadm's error if a node of this name is still Ready (cmd/phases/join/kubelet.go), and how long to wait. The cluster
-# marks a silent node after kube-controller-manager's node-monitor-grace-period, 50 s by default.
-PREDECESSOR = 'and status "Ready" already exists'
-PREDECESSOR_SECONDS = 120.0
+# kubeadm's error if a node with this name is still Ready (cmd/phases/join/kubelet.go), and how long to retry. The node
+# becomes NotReady after kube-controller-manager's node-monitor-grace-period, 50 s by default.
+NODE_EXISTS = 'and status "Ready" already exists'
+NODE_EXISTS_SECONDS = 120.0
 PAUSE_SECONDS = 5.0
 
 
-def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Json:
-    """Join this host to the cluster, if it is not complete yet."""
+class Params(CommonParams):
+    documents: list[documents.Document]
+    token: str
+    ca_cert_hashes: list[str]
+    certificate_key: str
+    endpoint: str
+    clean: bool
+    forgotten: bool
+    local_etcd: bool
+    after: list[str]
+
+
+def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
+    """Join this host to the cluster, unless it is already complete."""
     document = documents.find(params["documents"], "JoinConfiguration")
     if document is None:
-        raise QuorumError("E2151", "documents must hold a JoinConfiguration")
+        raise QuorumError("E2151", "documents must contain a JoinConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     current = gather.state_now(runner, disk, on_disk, document["nodeRegistration"]["name"])
     if params["forgotten"] and current.state == host_state.COMPLETE:
-        current = replace(current, state=host_state.PARTIAL, reasons=("etcd has no member of this host",))
-    result: Json = {
+        current = replace(current, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
+    result: Result = {
         "changed": waited or current.state != host_state.COMPLETE,
         "state": current.state,
         "reasons": list(current.reasons),
@@ -170,14 +181,15 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
         return result
     has_member = params["local_etcd"] and "controlPlane" in document
     if has_member and current.state == host_state.NONE:
-        # An interrupted rejoin has left copies of the old data.
+        # An interrupted rejoin may have left copies of the old data.
         copies = data_directory.own(disk.names(paths.ETCD_DATA))
         lost_data.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
-    found = cleanup.Found()
     if current.state == host_state.PARTIAL:
-        found = interrupted(params, check_mode, current, on_disk, runner, disk)
-    result["removed"] = found.described()
-    result["diff"]["after"] = documents.to_text(params["documents"])
+        host_state.allow_interrupted(current, params["clean"])
+        refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)
+        cleanup.refuse_voting_member(disk)
+        result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()
+    result["diff"] = {"before": "", "after": documents.to_text(params["documents"])}
     if not check_mode:
         if current.state == host_state.PARTIAL:
             result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
@@ -189,30 +201,15 @@ def join(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_comman
     return result
 
 
-def interrupted(
-    params: Json,
-    check_mode: bool,
-    current: host_state.State,
-    on_disk: disk_facts.OnDisk,
-    runner: Runner,
-    disk: Disk,
-) -> cleanup.Found:
-    """What has to be removed after an interrupted join; QuorumError if that is not allowed."""
-    host_state.allow_interrupted(current, params["clean"])
-    pins = params["ca_cert_hashes"]
-    unknown = on_disk.ca_sha256 not in pins and not (check_mode and not pins)
-    if on_disk.seen.etcd_data and unknown:
-        raise QuorumError(
-            "E2114",
-            f"{paths.ETCD_DATA} has etcd's data, which may belong to another cluster",
-            "save it if it is needed, empty the directory and run again",
-        )
-    cleanup.refuse_living_member(disk)
-    return cleanup.find_for_rejoin(runner, disk)
+def refuse_foreign_etcd_data(on_disk: disk_facts.OnDisk, ca_cert_hashes: list[str], check_mode: bool) -> None:
+    """Raise QuorumError if the host has etcd data but not this cluster's CA. Check mode may have no hashes."""
+    if on_disk.seen.etcd_data and on_disk.ca_sha256 not in ca_cert_hashes and (ca_cert_hashes or not check_mode):
+        problem = f"{paths.ETCD_DATA} contains etcd data that may belong to another cluster"
+        raise QuorumError("E2114", problem, "back up the data if you need it, empty the directory, and run again")
 
 
 def run(
-    params: Json,
+    params: Params,
     runner: Runner,
     disk: Disk,
     long_command: LongCommand,
@@ -221,47 +218,39 @@ def run(
     sleep: Callable[[float], None] = time.sleep,
     meanwhile: Callable[[], None] = lambda: None,
 ) -> None:
-    """Run kubeadm; QuorumError with its reason if it fails.
+    """Run kubeadm join; QuorumError if it fails.
 
-    After a host was cleaned, its old Node object stays Ready until the cluster notices that the kubelet is silent.
-    Until then kubeadm refuses the join, before it changes the cluster. So the host is cleaned and the join is tried
-    again.
+    After a host is reset, its old Node stays Ready until the cluster notices the missing heartbeats. Until then kubeadm
+    rejects the join without changing the cluster, so the host is reset again and the join retried.
     """
-    wanted = documents.with_discovery(
-        params["documents"],
-        params["token"],
-        params["ca_cert_hashes"],
-        params["endpoint"],
-        params["certificate_key"],
+    config = documents.with_discovery(
+        params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
     )
     patched = has_member or (bool(params["certificate_key"]) and disk.exists(lost_data.PATCHES))
-    text = documents.to_text(lost_data.with_patches(wanted) if patched else wanted)
-    more = [lost_data.PREFLIGHT_CHECK] if has_member else []
-    ignore = lost_data.ignored(params["ignore_preflight_errors"], more)
-    argv = ["kubeadm", "join", f"--config={long_command.config_path}"]
-    if ignore:
-        argv.append(f"--ignore-preflight-errors={','.join(ignore)}")
+    text = documents.to_text(lost_data.with_patches(config) if patched else config)
+    ignore = lost_data.ignored(params["ignore_preflight_errors"], [lost_data.PREFLIGHT_CHECK] if has_member else [])
+    argv = ["kubeadm", "join", f"--config={long_command.config_path}", *ignore_flag(ignore)]
 
     def attempt() -> Outcome:
         if has_member:
             lost_data.prepare(disk)
         return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
 
-    deadline = clock() + PREDECESSOR_SECONDS
-    with long_command.sequence(params["timeout"]):  # a next run must not clean this host while it waits
+    deadline = clock() + NODE_EXISTS_SECONDS
+    with long_command.sequence(params["timeout"]):  # a later run must not reset this host while it waits
         if has_member and params["after"]:
             await_turn(params, long_command, text)
         outcome = attempt()
     while not outcome.ok:
-        if PREDECESSOR not in outcome.log or clock() > deadline:
+        if NODE_EXISTS not in outcome.log or clock() > deadline:
             raise explained(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
         sleep(PAUSE_SECONDS)
         cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         outcome = attempt()
 
 
-def await_turn(params: Json, long_command: LongCommand, configuration: str) -> None:
-    """Make this host's certificates, and wait for the control planes before it."""
+def await_turn(params: Params, long_command: LongCommand, configuration: str) -> None:
+    """Generate this host's certificates, then wait for the control planes that join before it."""
     for phase in turns.EARLY_PHASES:
         argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]
         outcome = long_command.run(TITLE, argv, params["timeout"], configuration)
@@ -272,24 +261,19 @@ def await_turn(params: Json, long_command: LongCommand, configuration: str) -> N
 
 def main() -> None:
     """Entry point."""
-    module = AnsibleModule(
-        argument_spec={
-            "documents": {"type": "list", "elements": "dict", "required": True},
-            "token": {"type": "str", "default": "", "no_log": True},
-            "ca_cert_hashes": {"type": "list", "elements": "str", "default": []},
-            "certificate_key": {"type": "str", "default": "", "no_log": True},
-            "endpoint": {"type": "str", "required": True},
-            "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
-            "clean": {"type": "bool", "default": False},
-            "forgotten": {"type": "bool", "default": False},
-            "local_etcd": {"type": "bool", "default": True},
-            "after": {"type": "list", "elements": "str", "default": []},
-            "timeout": {"type": "int", "default": 900},
-        },
-        supports_check_mode=True,
-    )
-    runner = SubprocessRunner()
-    finish(module, lambda: join(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
+    options = {
+        "documents": {"type": "list", "elements": "dict", "required": True},
+        "token": {"type": "str", "default": "", "no_log": True},
+        "ca_cert_hashes": {"type": "list", "elements": "str", "default": []},
+        "certificate_key": {"type": "str", "default": "", "no_log": True},
+        "endpoint": {"type": "str", "required": True},
+        "clean": {"type": "bool", "default": False},
+        "forgotten": {"type": "bool", "default": False},
+        "local_etcd": {"type": "bool", "default": True},
+        "after": {"type": "list", "elements": "str", "default": []},
+    }
+    module = AnsibleModule(argument_spec={**options, **common_options(timeout=900)}, supports_check_mode=True)
+    run_module(module, join)
 
 
 if __name__ == "__main__":

@@ -8,24 +8,24 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_repair
-short_description: Restore API objects that kubeadm installed and that were deleted
+short_description: Restore deleted API objects that kubeadm installed
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Restores CoreDNS, kube-proxy, the ConfigMaps C(kubeadm-config), C(kubelet-config) and
     C(cluster-info), and their RBAC objects, with the phases of C(kubeadm init).
-  - Of CoreDNS and kube-proxy only the missing objects are created, so a customised Corefile or Deployment stays.
-    ConfigMaps that exist keep their settings. The RBAC objects for joins that belong to the same phase as a missing one
-    are reset to kubeadm's defaults.
-  - C(kubelet-config) is restored from this host's kubelet. C(kubeadm-config) is restored from O(documents), with the
-    version, endpoint, subnets and external etcd that this control plane runs with.
-  - If the API server refuses C(admin.conf), the ClusterRoleBinding C(kubeadm:cluster-admins) is created with
-    C(super-admin.conf), or else with a client certificate that the cluster's CA signs for ten minutes.
+  - For CoreDNS and kube-proxy only the missing objects are created, so a customized Corefile or Deployment is
+    preserved. Existing ConfigMaps keep their settings. If an RBAC object for joins is missing, the others of the same
+    kubeadm phase are reset to their defaults.
+  - C(kubelet-config) is restored from this host's kubelet configuration. C(kubeadm-config) is restored from
+    O(documents), with this control plane's current version, endpoint, subnets and external etcd.
+  - If C(admin.conf) is not authorized, the ClusterRoleBinding C(kubeadm:cluster-admins) is created with
+    C(super-admin.conf), or else with a ten-minute client certificate signed by the cluster's CA.
 options:
   documents:
     description:
-      - kubeadm's documents, as P(quorum.kubernetes.kubeadm_documents#filter) makes them for C(init).
-      - An add-on that C(dns.disabled) or C(proxy.disabled) turns off is not restored.
+      - The kubeadm configuration from P(quorum.kubernetes.kubeadm_documents#filter) with C(kind=init).
+      - An add-on that is disabled with C(dns.disabled) or C(proxy.disabled) is not restored.
     type: list
     elements: dict
     required: true
@@ -38,20 +38,20 @@ options:
   joins:
     description:
       - Whether a node is about to join. Otherwise anonymous access to C(cluster-info) and automatic approval of new
-        nodes stay turned off, unless another object of the phase C(bootstrap-token) is missing.
+        nodes stay disabled, unless another object of the C(bootstrap-token) phase is missing.
     type: bool
     default: false
 attributes:
   check_mode:
     support: full
-    description: Says what would be restored. If the API server refuses C(admin.conf), that is only the binding.
+    description: Reports what would be restored; only the ClusterRoleBinding if C(admin.conf) is not authorized.
   diff_mode:
     support: full
-    description: Names each object.
+    description: Lists the restored objects.
 """
 
 EXAMPLES = r"""
-- name: Restore what was deleted
+- name: Restore deleted kubeadm objects
   quorum.kubernetes.kubeadm_repair:
     documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='init') }}"
 """
@@ -65,30 +65,39 @@ restored:
   sample: ["Deployment kube-system/coredns"]
 """
 
+from typing import TypedDict
+
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Json, changed, finish
+from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.kubeadm import cluster_objects, drift
 from ..module_utils.kubeadm.cluster_objects import ADMIN_BINDING
+from ..module_utils.kubeadm.documents import Document
 from ..module_utils.kubeadm.repair import Repair
 
 
-def run(params: Json, check_mode: bool, runner: Runner, disk: Disk) -> Json:
+class Params(TypedDict):
+    documents: list[Document]
+    unmanaged_network: bool
+    joins: bool
+
+
+def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
     """Restore what is missing and return the module's result."""
-    wanted = drift.of_documents(params["documents"])
-    repair = Repair(runner, disk, wanted)
-    found = [ADMIN_BINDING] if repair.is_locked_out() else []
-    if found and not check_mode:
+    desired = drift.of_documents(params["documents"])
+    repair = Repair(runner, disk, desired)
+    restored = [ADMIN_BINDING] if repair.is_locked_out() else []
+    if restored and not check_mode:
         repair.restore_access()
-    if not (found and check_mode):
-        turned_off = cluster_objects.disabled(wanted.cluster)
-        others = cluster_objects.to_restore(repair.missing(), turned_off, params["unmanaged_network"], params["joins"])
-        if others and not check_mode:
-            repair.restore(others)
-        found += others
-    names = [str(one) for one in found]
+    if not (restored and check_mode):
+        disabled = cluster_objects.disabled(desired.cluster)
+        missing = cluster_objects.to_restore(repair.missing(), disabled, params["unmanaged_network"], params["joins"])
+        if missing and not check_mode:
+            repair.restore(missing)
+        restored += missing
+    names = [str(one) for one in restored]
     return {**changed(names), "restored": names}
 
 

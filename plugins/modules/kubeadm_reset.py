@@ -12,19 +12,19 @@ short_description: Remove Kubernetes from a host
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs C(kubeadm reset) as a systemd unit, so that it survives a lost connection. Then removes what C(kubeadm) leaves
-    - configuration and state of network plugins, interfaces, rules of iptables, nftables and IPVS, mounts, control
-    groups and logs of pods, etcd's data. Also works without C(kubeadm). Firewall rules and files of others stay.
-  - Gives the host its swap back, if M(quorum.kubernetes.host_config) has turned it off.
-  - Starts containerd first if it is down, because its containers still run. Fails if a process still uses etcd's data,
-    which then stays, and if a pod still listens on a port at the end.
+  - Runs C(kubeadm reset) as a systemd unit, so that it survives a lost connection. Also works without C(kubeadm).
+  - Then removes what kubeadm leaves behind, namely CNI configuration and state, network interfaces, iptables, nftables
+    and IPVS rules, pod mounts, cgroups and logs, and etcd's data. Unrelated firewall rules and files are preserved.
+  - Re-enables swap if M(quorum.kubernetes.host_config) disabled it.
+  - Starts containerd first if it is down, because its containers keep running. Fails without deleting etcd's data if a
+    process still uses it. Also fails if a pod still listens on a port at the end.
   - Does not change the cluster. First remove the etcd member with M(quorum.kubernetes.etcd_member) and the Node object
     with C(kubectl).
 options:
   leave_cluster:
     description:
-      - Whether the cluster continues without this host. Then a host whose etcd member still votes is refused.
-      - Set it to V(false) to remove the whole cluster.
+      - Whether the cluster continues without this host. The module then fails if the host is a voting etcd member.
+      - Set it to V(false) to reset the whole cluster.
     type: bool
     default: true
   timeout:
@@ -41,7 +41,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Clean the host
+- name: Reset the host
   quorum.kubernetes.kubeadm_reset:
     leave_cluster: false
 """
@@ -55,33 +55,41 @@ removed:
   sample: [contents of /etc/kubernetes/pki, interface cni0, chain iptables nat/KUBE-SERVICES]
 """
 
+from typing import TypedDict
+
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import tools
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.core.module import Result
+from ..module_utils.core.runner import Runner
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.kubeadm import cleanup, kubelet_certificates
+from ..module_utils.kubeadm.command import run_module
 
 
-def clean(params: Json, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Json:
+class Params(TypedDict):
+    leave_cluster: bool
+    timeout: int
+
+
+def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
     """Reset this host, or list what there is to remove."""
     long_command.wait_for_running(params["timeout"])
-    found = cleanup.find(runner, disk)
-    described = found.described()
-    if described and params["leave_cluster"]:
-        cleanup.refuse_living_member(disk)
-    if described and not check_mode:
-        cleanup.reset(runner, disk, long_command, found, params["timeout"])
+    leftovers = cleanup.find(runner, disk)
+    removed = leftovers.describe()
+    if removed and params["leave_cluster"]:
+        cleanup.refuse_voting_member(disk)
+    if removed and not check_mode:
+        cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
     host.give_swap_back()
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
-    described += host.changes + tools.remove(disk, check_mode)
-    before = "".join(f"{line}\n" for line in described)
-    return {"changed": bool(described), "removed": described, "diff": {"before": before, "after": ""}}
+    removed += host.changes + tools.remove(disk, check_mode)
+    before = "".join(f"{line}\n" for line in removed)
+    return {"changed": bool(removed), "removed": removed, "diff": {"before": before, "after": ""}}
 
 
 def main() -> None:
@@ -93,8 +101,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    runner = SubprocessRunner()
-    finish(module, lambda: clean(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
+    run_module(module, reset)
 
 
 if __name__ == "__main__":

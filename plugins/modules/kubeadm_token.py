@@ -12,9 +12,9 @@ short_description: Create and delete bootstrap tokens
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Creates a token for C(kubeadm join), deletes one by its public id, or deletes all tokens of this collection.
-  - Runs on a control plane. The token goes through standard input and is never an argument of a process.
-  - Tasks that create a token must have C(no_log), because they return it.
+  - Creates a token for C(kubeadm join), deletes one by its public ID, or deletes all tokens of this collection.
+  - Runs on a control plane. The token is passed on standard input and never appears on a command line.
+  - Set C(no_log) on a task that creates a token, because it returns the token.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -22,8 +22,8 @@ options:
     description:
       - V(present) creates a new token each time.
       - V(absent) deletes the token O(token_id), if it exists.
-      - V(cleanup) deletes all tokens of this collection, the uploaded certificates, and the tokens that C(kubeadm) made
-        for these.
+      - V(cleanup) deletes all tokens of this collection, the uploaded certificates, and the tokens that C(kubeadm)
+        created for them.
     type: str
     choices: [present, absent, cleanup]
     default: present
@@ -32,11 +32,11 @@ options:
     type: str
     default: 30m
   description:
-    description: Text for the description of the token, such as an id of the run.
+    description: Text to add to the token's description, such as a run ID.
     type: str
     default: ''
   token_id:
-    description: The public id, the first six characters of a token.
+    description: The public ID, the first six characters of a token.
     type: str
 attributes:
   check_mode:
@@ -64,20 +64,20 @@ token:
   returned: when state is present, not in check mode
   type: str
 token_id:
-  description: Its public id.
+  description: Its public ID.
   returned: when state is present, not in check mode
   type: str
 expires:
-  description: When it expires, RFC 3339 in UTC.
+  description: The expiry time in RFC 3339 format, in UTC.
   returned: when state is present, not in check mode
   type: str
   sample: '2026-11-29T02:00:00Z'
 ca_cert_hash:
-  description: The hash of the cluster's CA.
+  description: The hash of the cluster's CA certificate.
   returned: when state is present
   type: str
 deleted:
-  description: Public ids of the tokens that were deleted, or would be.
+  description: Public IDs of the tokens that were deleted, or would be.
   returned: when state is absent or cleanup
   type: list
   elements: str
@@ -86,6 +86,7 @@ deleted:
 import os
 import re
 import time
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -93,33 +94,43 @@ from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.kubeadm import disk_facts, tokens
 
-LONGEST_SECONDS = 30 * 60
+MAX_TTL_SECONDS = 30 * 60
 UNITS = {"s": 1, "m": 60}
 
 
+class Params(TypedDict):
+    state: str
+    ttl: str
+    description: str
+    token_id: str | None
+    kubeconfig: str
+
+
 def seconds(ttl: str) -> int:
-    """``90s`` or ``30m`` in seconds. More than 30 minutes are refused."""
-    found = re.fullmatch(r"(\d+)([sm])", ttl)
-    if not found:
-        raise QuorumError("E2153", f"ttl '{ttl}' is not a number with s or m, such as 30m")
-    value = int(found.group(1)) * UNITS[found.group(2)]
-    if not 0 < value <= LONGEST_SECONDS:
-        raise QuorumError("E2153", f"ttl '{ttl}' is not between 1s and 30m")
+    """Convert ``90s`` or ``30m`` to seconds; QuorumError above 30 minutes."""
+    match = re.fullmatch(r"(\d+)([sm])", ttl)
+    if not match:
+        raise QuorumError("E2153", f"ttl '{ttl}' must be a number followed by s or m, such as 30m")
+    value = int(match.group(1)) * UNITS[match.group(2)]
+    if not 0 < value <= MAX_TTL_SECONDS:
+        raise QuorumError("E2153", f"ttl '{ttl}' must be between 1s and 30m")
     return value
 
 
-def create(kubectl: Kubectl, disk: Disk, params: Json, check_mode: bool, now: float) -> Json:
-    """A new token."""
+def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: float) -> Result:
+    """Create a token and return the module's result."""
     lifetime = seconds(params["ttl"])
-    pin = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
+    ca_cert_hash = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
     if check_mode:
-        return {"changed": True, "ca_cert_hash": pin}
-    if not pin:
-        raise QuorumError("E2154", f"{paths.CA_CERTIFICATE} is not there", "run this on a control plane")
+        return {"changed": True, "ca_cert_hash": ca_cert_hash}
+    if not ca_cert_hash:
+        raise QuorumError(
+            "E2154", f"{paths.CA_CERTIFICATE} is missing or not a valid certificate", "run this on a control plane"
+        )
     token_id, secret = tokens.new_token()
     expires = tokens.expiration(now, lifetime)
     tokens.create(kubectl, tokens.token_object(token_id, secret, expires, tokens.describe(params["description"])))
@@ -128,27 +139,27 @@ def create(kubectl: Kubectl, disk: Disk, params: Json, check_mode: bool, now: fl
         "token": f"{token_id}.{secret}",
         "token_id": token_id,
         "expires": expires,
-        "ca_cert_hash": pin,
+        "ca_cert_hash": ca_cert_hash,
     }
 
 
-def delete(kubectl: Kubectl, params: Json, check_mode: bool) -> Json:
-    """Delete one token, or all of this collection."""
+def delete(kubectl: Kubectl, params: Params, check_mode: bool) -> Result:
+    """Delete one token, or all tokens of this collection."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
         # There is no cluster yet. kubeadm init always creates a token, so a cleanup will find one.
         return {"changed": params["state"] == "cleanup", "deleted": []}
     certificates = False
     if params["state"] == "absent":
-        # Whoever made it: the caller has given its id.
-        doomed = [params["token_id"]] if tokens.exists(kubectl, params["token_id"] or "") else []
+        token_id = params["token_id"] or ""  # an explicit ID may also name a token that another tool created
+        token_ids = [token_id] if tokens.exists(kubectl, token_id) else []
     else:
-        doomed = tokens.ours(kubectl)
+        token_ids = tokens.ours(kubectl)
         certificates = tokens.certificates_uploaded(kubectl)
     if not check_mode:
-        tokens.delete(kubectl, doomed)
+        tokens.delete(kubectl, token_ids)
         if certificates:
             tokens.delete_certificates(kubectl)
-    return {"changed": bool(doomed or certificates), "deleted": doomed}
+    return {"changed": bool(token_ids or certificates), "deleted": token_ids}
 
 
 def main() -> None:
@@ -165,7 +176,7 @@ def main() -> None:
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
 
-    def work() -> Json:
+    def work() -> Result:
         if module.params["state"] == "present":
             return create(kubectl, Disk(), module.params, module.check_mode, time.time())
         return delete(kubectl, module.params, module.check_mode)

@@ -13,31 +13,28 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm upgrade apply) on the first control plane and C(kubeadm upgrade node) on every other host, as a
-    systemd unit, so that it survives a lost connection. A second call waits for a running one.
-  - Decides by the manifests, the cluster's configuration and the kubelet's version whether there is anything to do.
-    C(kubeadm) of the new version must be installed. The kubelet is upgraded afterwards.
-  - Before the upgrade kubeadm copies etcd's data directory, which needs enough disk space. This module removes these
-    copies, also those of earlier upgrades, but only while the etcd member is healthy.
-  - On a control plane kubeadm applies the patches in C(/etc/kubernetes/patches). The module fails if the new manifest
-    would start etcd on another data directory.
+    systemd unit, so that it survives a lost connection. A second call waits for that unit.
+  - Does nothing if the static pod manifests, the stored ClusterConfiguration and the kubelet have the new version.
+  - The new version of C(kubeadm) must be installed. Upgrade the kubelet afterwards.
+  - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these
+    backups, including those of earlier upgrades, but only while the etcd member is healthy.
+  - On a control plane, kubeadm applies the patches in C(/etc/kubernetes/patches). The module fails if the new manifest
+    would start etcd on a different data directory.
+extends_documentation_fragment:
+  - quorum.kubernetes.kubeadm
 options:
   version:
-    description: The new version of Kubernetes.
+    description: The Kubernetes version to upgrade to.
     type: str
     required: true
-  ignore_preflight_errors:
-    description: Names of kubeadm's preflight checks whose errors are warnings only.
-    type: list
-    elements: str
-    default: []
   timeouts:
     description: kubeadm's C(timeouts) (v1beta4).
     type: dict
     default: {}
   drained:
     description:
-      - Whether load balancers send no new requests to this host's API server. If etcd is upgraded too, the API server
-        then ends before it, and so closes the connections that clients have kept.
+      - Whether this host's API server has been drained from the load balancers. With stacked etcd, the API server is
+        then stopped before etcd, so that it closes its clients' keep-alive connections gracefully.
     type: bool
     default: false
   timeout:
@@ -47,10 +44,10 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says whether C(kubeadm upgrade) would run, and why.
+    description: Reports whether C(kubeadm upgrade) would run, and why.
   diff_mode:
     support: full
-    description: Shows the components with an old version.
+    description: Shows the outdated components.
 """
 
 EXAMPLES = r"""
@@ -70,17 +67,19 @@ reasons:
 
 import re
 from collections.abc import Callable
+from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import nodes
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.api.schema import Node
 from ..module_utils.core import long_command, paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.core.module import Result
+from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import kubeadm_copies, lost_data
 from ..module_utils.host import writeback
@@ -95,6 +94,7 @@ from ..module_utils.kubeadm import (
     upgrade_plan,
 )
 from ..module_utils.kubeadm import upgrade as kubeadm_upgrade
+from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
 from ..module_utils.kubeadm.journal import Journal
 from ..module_utils.kubeadm.static_pods import Containers
 from ..module_utils.kubeadm.upgrade_help import UpgradeHelp
@@ -102,34 +102,41 @@ from ..module_utils.kubeadm.upgrade_help import UpgradeHelp
 Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
 TITLE = "kubeadm upgrade"
-TRIES = 2
-# A new API server serves nodes before it has written the roles of its version, which can take half a minute.
+ATTEMPTS = 2
+# A new API server serves nodes before it has reconciled the default RBAC roles, which can take half a minute.
 SERVES_NODES = "/readyz?exclude=poststarthook/rbac/bootstrap-roles"
 
-_KUBELET = re.compile(r"Kubernetes v(\S+)")
+_KUBELET_VERSION = re.compile(r"Kubernetes v(\S+)")
 
 
-def look(runner: Runner, disk: Disk) -> kubeadm_upgrade.Seen:
+class Params(CommonParams):
+    version: str
+    timeouts: dict[str, str]
+    drained: bool
+
+
+def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
     """The versions on this host."""
     manifests = {
         name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
         for name in host_state.static_pods(disk.filled)
     }
-    kubelet = _KUBELET.search(runner.run(["kubelet", "--version"], timeout=20).stdout)
-    own = kubelet.group(1) if kubelet else ""
+    kubelet = _KUBELET_VERSION.search(runner.run(["kubelet", "--version"], timeout=20).stdout)
+    kubelet_version = kubelet.group(1) if kubelet else ""
     if paths.API_SERVER not in manifests:
-        return kubeadm_upgrade.Seen(manifests, own)
+        return kubeadm_upgrade.Versions(manifests, kubelet_version)
     kubectl = Kubectl(runner)
-    control_planes = kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL)
-    versions = tuple(nodes.summary(one)["version"] for one in control_planes)
-    return kubeadm_upgrade.Seen(manifests, own, cluster_facts.configured_version(kubectl), versions)
+    control_planes = cast("list[Node]", kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
+    kubelets = tuple(nodes.summary(one)["version"] for one in control_planes)
+    return kubeadm_upgrade.Versions(manifests, kubelet_version, cluster_facts.configured_version(kubectl), kubelets)
 
 
 def check_kubeadm(runner: Runner, version: str) -> None:
-    """Raise QuorumError unless kubeadm has the new version. It can only upgrade to its own."""
-    found = runner.run(["kubeadm", "version", "--output=short"], timeout=20).stdout.strip().lstrip("v")
-    if found != version:
-        raise QuorumError("E2560", f"kubeadm here is {found or 'not installed'}, not {version}", "install it first")
+    """Raise QuorumError unless kubeadm has the new version, because it can only upgrade to its own version."""
+    installed = runner.run(["kubeadm", "version", "--output=short"], timeout=20).stdout.strip().lstrip("v")
+    if installed != version:
+        problem = f"kubeadm {version} is required, but this host has {installed or 'no kubeadm'}"
+        raise QuorumError("E2560", problem, f"install kubeadm {version} first")
 
 
 def refuse_moved_data(runner: Runner, disk: Disk) -> None:
@@ -140,7 +147,7 @@ def refuse_moved_data(runner: Runner, disk: Disk) -> None:
 
 
 def remove_copies(disk: Disk, connect: Connect) -> None:
-    """Remove kubeadm's copies of etcd's data if this host's member is healthy."""
+    """Remove kubeadm's backups of etcd's data if this host's member is healthy."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
     if connection is None:
         return
@@ -154,62 +161,66 @@ def remove_copies(disk: Disk, connect: Connect) -> None:
 
 
 def upgrade(
-    params: Json,
+    params: Params,
     check_mode: bool,
     runner: Runner,
     disk: Disk,
     command: LongCommand,
     connect: Connect = etcd_client.HttpGateway,
-) -> Json:
+) -> Result:
     """Run ``kubeadm upgrade`` if this host needs it; return the module's result."""
     version = params["version"]
     waited = command.wait_for_running(params["timeout"])
-    seen = look(runner, disk)
-    reasons = kubeadm_upgrade.reasons(seen, version)
-    result: Json = {"changed": waited or bool(reasons), "reasons": reasons}
+    versions = read_versions(runner, disk)
+    reasons = kubeadm_upgrade.reasons(versions, version)
+    result: Result = {"changed": waited or bool(reasons), "reasons": reasons}
     if reasons:
         result["diff"] = {"before": "".join(f"{one}\n" for one in reasons), "after": f"{version}\n"}
-        if upgrade_plan.ETCD in seen.manifests:
+        if upgrade_plan.ETCD in versions.manifests:
             refuse_moved_data(runner, disk)
             kubeadm_copies.refuse_full_disk(disk)
         if not check_mode:
             check_kubeadm(runner, version)
-            run(params, runner, disk, command, seen, connect)
+            run(params, runner, disk, command, versions, connect)
     return result
 
 
 def run(
-    params: Json, runner: Runner, disk: Disk, command: LongCommand, seen: kubeadm_upgrade.Seen, connect: Connect
+    params: Params,
+    runner: Runner,
+    disk: Disk,
+    command: LongCommand,
+    versions: kubeadm_upgrade.Versions,
+    connect: Connect,
 ) -> None:
-    """Run kubeadm, with a second try after a lost connection; QuorumError with its reason if it fails.
+    """Run kubeadm, and retry once after a transient error; QuorumError if it fails.
 
-    ``seen`` are the versions before. They are read again before the second try, because part of the work may be done.
+    The `versions` are read again before the retry, because part of the work may be done.
     """
-    document = kubeadm_upgrade.configuration(params["version"], params["ignore_preflight_errors"], params["timeouts"])
-    wanted = [document]
-    if upgrade_plan.ETCD in seen.manifests:
+    config = [kubeadm_upgrade.configuration(params["version"], params["ignore_preflight_errors"], params["timeouts"])]
+    if upgrade_plan.ETCD in versions.manifests:
         lost_data.protect(disk)
-        if params["drained"] and len(seen.control_planes) > 1:  # kubeadm needs an API server
-            Containers(runner).close_connections()
-    text = documents.to_text(lost_data.with_existing_patches(disk, wanted) if seen.control_plane else wanted)
+        if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
+            Containers(runner).drain_api_server()
+    text = documents.to_text(lost_data.with_existing_patches(disk, config) if versions.control_plane else config)
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
-        journal.end(part)  # a later rollback must not bring back a file of the old version
-    for attempt in range(1, TRIES + 1):
+        journal.end(part)  # a later rollback must not restore a file of the old version
+    for attempt in range(1, ATTEMPTS + 1):
         remove_copies(disk, connect)
-        argv = kubeadm_upgrade.command(seen, params["version"], command.config_path)
+        argv = kubeadm_upgrade.command(versions, params["version"], command.config_path)
         with writeback.in_portions(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
             outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_help(runner, disk))
         if outcome.ok:
             remove_copies(disk, connect)
             return
-        if attempt == TRIES or not kubeadm_upgrade.passes(long_command.reason(outcome)):
+        if attempt == ATTEMPTS or not kubeadm_upgrade.is_transient(long_command.reason(outcome)):
             raise long_command.failure(" ".join(argv[:3]), outcome, command.log_path, "E2561")
-        seen = look(runner, disk)
+        versions = read_versions(runner, disk)
 
 
 def upgrade_help(runner: Runner, disk: Disk) -> UpgradeHelp:
-    """For the static pods of this host. On a worker it finds no manifest, and does nothing."""
+    """The UpgradeHelp for this host. On a worker it finds no manifests and does nothing."""
     api = disk_facts.read(disk).api or ("", "")
     ca_path = disk.path(paths.CA_CERTIFICATE)
 
@@ -221,18 +232,13 @@ def upgrade_help(runner: Runner, disk: Disk) -> UpgradeHelp:
 
 def main() -> None:
     """Entry point."""
-    module = AnsibleModule(
-        argument_spec={
-            "version": {"type": "str", "required": True},
-            "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
-            "timeouts": {"type": "dict", "default": {}},
-            "drained": {"type": "bool", "default": False},
-            "timeout": {"type": "int", "default": 1800},
-        },
-        supports_check_mode=True,
-    )
-    runner = SubprocessRunner()
-    finish(module, lambda: upgrade(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
+    options = {
+        "version": {"type": "str", "required": True},
+        "timeouts": {"type": "dict", "default": {}},
+        "drained": {"type": "bool", "default": False},
+    }
+    module = AnsibleModule(argument_spec={**options, **common_options(timeout=1800)}, supports_check_mode=True)
+    run_module(module, upgrade)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Stop the static pods of a control plane, and let them run again."""
+"""Module quorum.kubernetes.static_pods."""
 
 from __future__ import annotations
 
@@ -11,10 +11,9 @@ module: static_pods
 short_description: Stop and start the static pods of a control plane
 version_added: 0.1.0
 description:
-  - Stops the kubelet, then the containers of the given components. Other pods of the host keep running.
-  - Or starts the kubelet, which starts the static pods again.
-author:
-  - quorum.kubernetes contributors (@quorum-kubernetes)
+  - V(stopped) stops the kubelet, then the containers of the given components. Other pods of the host keep running.
+  - V(started) starts the kubelet, which starts the static pods again.
+author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
     description: Whether the static pods are stopped or started.
@@ -33,7 +32,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Says what would be stopped or started.
+    description: Reports what would be stopped or started.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -53,24 +52,31 @@ steps:
   elements: str
 """
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import finish
+from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.facts.gather import kubelet_runs
 from ..module_utils.kubeadm import static_pods
 
 
+class Params(TypedDict):
+    state: str
+    components: list[str]
+    grace: int
+
+
 def act_on_kubelet(runner: Runner, verb: str) -> None:
     """Start or stop the kubelet."""
-    run_checked(runner, ["systemctl", verb, "kubelet"], "E2360", "Look at: journalctl -u kubelet", timeout=120)
+    run_checked(
+        runner, ["systemctl", verb, "kubelet"], "E2360", "check the kubelet's log: journalctl -u kubelet", timeout=120
+    )
 
 
-def stop(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> list[str]:
+def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
     """Stop the kubelet first, because it would restart the containers."""
     steps = ["stop the kubelet"] if kubelet_runs(runner) else []
     containers = static_pods.Containers(runner)
@@ -80,9 +86,9 @@ def stop(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> list[st
         if steps:
             act_on_kubelet(runner, "stop")
         containers.stop(names, params["grace"])
-        left = static_pods.started(containers.running(), params["components"])
-        if left:
-            raise QuorumError("E2361", f"{', '.join(sorted(left))} cannot be stopped", static_pods.FIX)
+        remaining = static_pods.started(containers.running(), params["components"])
+        if remaining:
+            raise QuorumError("E2361", f"could not stop {', '.join(sorted(remaining))}", static_pods.FIX)
     return steps + [f"stop {name}" for name in names]
 
 
@@ -95,8 +101,8 @@ def start(runner: Runner, check_mode: bool) -> list[str]:
     return ["start the kubelet"]
 
 
-def run(params: Mapping[str, Any], runner: Runner, check_mode: bool) -> dict[str, Any]:
-    """Bring the host to the wanted state and return the module's result."""
+def run(params: Params, runner: Runner, check_mode: bool) -> Result:
+    """Bring the host to the desired state and return the module's result."""
     steps = stop(params, runner, check_mode) if params["state"] == "stopped" else start(runner, check_mode)
     return {"changed": bool(steps), "steps": steps}
 

@@ -1,89 +1,92 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Settings of a cluster that was built without this collection, and that the inventory does not have; pure.
+"""Find the settings of an adopted cluster that are missing from the inventory.
 
-`drift` removes what is no longer in the inventory. Before the first run that would be what administrators set by hand.
+`drift` removes every setting that the inventory lacks. In the first run on a cluster that was built without this
+collection, that would discard what its administrators had configured.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
-from ..core.module import Json
 from . import drift, manual_changes
 from .defaults import value_of, with_default_items
-from .documents import find
+from .documents import Document, find
 from .drift import Configuration, Running
+from .manual_changes import CLUSTER_VARIABLE
 
-CLUSTER = manual_changes.CLUSTER_VARIABLE
+#: The inventory variable that configures each part.
 VARIABLES = {
-    drift.ETCD: CLUSTER,
+    drift.ETCD: CLUSTER_VARIABLE,
     **manual_changes.FLAG_VARIABLES,
     drift.CERTIFICATE: "kube_cert_extra_sans",
     drift.KUBELET: "kube_kubelet_config",
     drift.KUBELET_FLAGS: "kube_kubelet_extra_args",
     drift.PROXY_MAP: "kube_proxy_config",
 }
-"""The variable for the settings of each part."""
 
-# Fields that this collection always writes, whatever the inventory says.
-_ALWAYS = ("mode", "cgroupDriver")
-_FILES = ("/etc/kubernetes/", "/var/lib/etcd")
+# These fields are in every generated document, so their presence does not show that the user chose the value.
+_ALWAYS_GENERATED = ("mode", "cgroupDriver")
+_KUBEADM_DIRECTORIES = ("/etc/kubernetes/", "/var/lib/etcd")
 
 
 def settings(
-    running: Running, kept: Configuration, documents: Sequence[Json], args: Sequence[Json]
+    running: Running, stored: Configuration, documents: Sequence[Document], kubelet_args: Sequence[Mapping[str, object]]
 ) -> dict[str, list[str]]:
-    """What a host or the cluster's ConfigMaps have and the inventory does not, by variable.
+    """The running and stored settings that the inventory lacks, by the variable that would preserve them.
 
-    `documents` are those of the inventory, `args` the flags that it has for this host's kubelet.
+    `documents` and `kubelet_args` are the inventory's kubeadm configuration and its kubelet flags for this host.
     """
-    wanted = drift.of_documents(documents)
-    flags = {drift.meaning(one) for one in drift.flag_lines(args)}
-    found = {
-        drift.KUBELET_FLAGS: [
-            one for one in drift.changeable_flags(running.kubelet_flags) if drift.meaning(one) not in flags
-        ],
-    }
-    for name in drift.COMPONENTS:
-        said = {drift.meaning(one) for one in drift.component_settings(wanted.cluster, name)}
-        edited = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
-        set_before = [*drift.component_settings(kept.cluster, name), *filter(is_added_flag, edited)]
-        found[name] = [one for one in dict.fromkeys(set_before) if not said & {drift.meaning(one), _completed(one)}]
-    names = drift.certificate_names(wanted.cluster)
-    found[drift.CERTIFICATE] = [name for name in drift.certificate_names(kept.cluster) if name not in names]
-    for part, seen, kind, whole in (
-        (drift.KUBELET, kept.kubelet, "KubeletConfiguration", wanted.kubelet),
-        (drift.KUBELET, running.kubelet, "KubeletConfiguration", wanted.kubelet),
-        (drift.PROXY_MAP, kept.proxy, "KubeProxyConfiguration", wanted.proxy),
-    ):
-        found.setdefault(part, []).extend(_unsaid(seen, find(documents, kind) or {}, whole))
-    texts: dict[str, dict[str, None]] = {}
-    for part, lines in found.items():
-        for line in lines:
-            texts.setdefault(CLUSTER if line.startswith("mount ") else VARIABLES[part], {})[line] = None
-    return {name: list(lines) for name, lines in texts.items()}
-
-
-def _completed(setting: str) -> str:
-    """The meaning of a flag once the inventory has it: a list gets kubeadm's defaults."""
-    name, _equals, value = setting.removeprefix("--").partition("=")
-    return drift.meaning(next(drift.flag_lines(with_default_items([{"name": name, "value": value}]))))
+    by_variable: dict[str, list[str]] = {}
+    for part, setting in _unmanaged(running, stored, documents, kubelet_args):
+        variable = CLUSTER_VARIABLE if setting.startswith("mount ") else VARIABLES[part]
+        by_variable.setdefault(variable, []).append(setting)
+    return {variable: list(dict.fromkeys(lines)) for variable, lines in by_variable.items()}
 
 
 def is_added_flag(setting: str) -> bool:
-    """Whether a setting of a manifest is a flag that kubeadm never writes, and that names none of its directories."""
+    """Whether a setting is a flag that kubeadm never writes and whose value is not a path in kubeadm's directories."""
     is_flag = setting.startswith("--") and not manual_changes.is_default_flag(setting)
-    return is_flag and not setting.partition("=")[2].startswith(_FILES)
+    return is_flag and not setting.partition("=")[2].startswith(_KUBEADM_DIRECTORIES)
 
 
-def _unsaid(seen: Mapping[str, Any], said: Json, whole: Json) -> Iterator[str]:
-    """Settings of a document that differ from kubeadm's defaults, and of which the inventory says nothing."""
-    asked, kubeadms = dict(drift.leaves(said)), dict(drift.leaves(whole))
-    for path, value in drift.leaves(seen):
-        is_set = not (drift.undecided(value) or path in drift.HOSTS_OWN or (path in asked and path not in _ALWAYS))
-        if is_set and not drift.same(value, value_of(kubeadms, path)):
-            yield f"{path}: {json.dumps(value)}"
+def _unmanaged(
+    running: Running, stored: Configuration, documents: Sequence[Document], kubelet_args: Sequence[Mapping[str, object]]
+) -> Iterator[tuple[str, str]]:
+    """Yield each setting that the inventory lacks, as (part, setting)."""
+    desired = drift.of_documents(documents)
+    desired_flags = set(map(drift.meaning, drift.flag_lines(kubelet_args)))
+    for flag in drift.changeable_flags(running.kubelet_flags):
+        if drift.meaning(flag) not in desired_flags:
+            yield drift.KUBELET_FLAGS, flag
+
+    for name in drift.COMPONENTS:
+        desired_settings = set(map(drift.meaning, drift.component_settings(desired.cluster, name)))
+        unpatched = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
+        for setting in (*drift.component_settings(stored.cluster, name), *filter(is_added_flag, unpatched)):
+            if desired_settings.isdisjoint((drift.meaning(setting), drift.meaning(_with_defaults(setting)))):
+                yield name, setting
+
+    desired_sans = drift.certificate_names(desired.cluster)
+    yield from ((drift.CERTIFICATE, san) for san in drift.certificate_names(stored.cluster) if san not in desired_sans)
+
+    for part, kind, current, with_defaults in (
+        (drift.KUBELET, "KubeletConfiguration", stored.kubelet, desired.kubelet),
+        (drift.KUBELET, "KubeletConfiguration", running.kubelet, desired.kubelet),
+        (drift.PROXY_MAP, "KubeProxyConfiguration", stored.proxy, desired.proxy),
+    ):
+        in_inventory = dict(drift.leaves(find(documents, kind) or {})).keys() - set(_ALWAYS_GENERATED)
+        defaults = dict(drift.leaves(with_defaults))
+        for path, value in drift.leaves(current):
+            ignored = path in in_inventory or path in drift.HOSTS_OWN or drift.is_unset(value)
+            if not (ignored or drift.equivalent(value, value_of(defaults, path))):
+                yield part, f"{path}: {json.dumps(value)}"
+
+
+def _with_defaults(setting: str) -> str:
+    """The flag as it would be generated from the inventory, where a list flag gains kubeadm's default items."""
+    name, _equals, value = setting.removeprefix("--").partition("=")
+    return next(drift.flag_lines(with_default_items([{"name": name, "value": value}])))

@@ -1,31 +1,31 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Certificates of a host, when they expire, and which static pods still use an older certificate.
+"""Read a host's certificates and their expiry, and find static pods that still use a replaced certificate.
 
-The names are those of ``kubeadm certs check-expiration`` (kubernetes/cmd/kubeadm/app/phases/certs).
+Certificates are named as in ``kubeadm certs check-expiration`` (kubernetes/cmd/kubeadm/app/phases/certs).
 """
 
 from __future__ import annotations
 
 import base64
 import binascii
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 
 from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
+from ..core.module import Result
 from ..host import x509
+from . import kubeconfigs
 
 DAY = 86400.0
 
 AUTHORITY = "authority"
 KUBELET = "kubelet"
 
-# In the order in which they are stopped: a component stops before those that it depends on.
+# In stop order: each component stops before its dependencies.
 COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd")
 
 # Name, path, and the component that must restart to use a new certificate ("" if none must).
@@ -48,8 +48,6 @@ _FILES = (
     ("kubelet-server", f"{paths.KUBELET}/pki/kubelet-server-current.pem", KUBELET),
 )
 
-_EMBEDDED = re.compile(r"^\s*client-certificate-data:\s*(\S+)", re.MULTILINE)
-
 
 @dataclass(frozen=True)
 class Certificate:
@@ -70,14 +68,14 @@ class Certificate:
         """Whether kubeadm renews it: CAs are never renewed in place, and the kubelet renews its own."""
         return self.holder not in (AUTHORITY, KUBELET)
 
-    def as_dict(self, now: float) -> Json:
+    def as_dict(self, now: float) -> Result:
         """The certificate as the module returns it."""
         return {**asdict(self), "days_left": self.days_left(now), "renewable": self.renewable}
 
 
 def read(disk: Disk) -> list[Certificate]:
-    """Every certificate of this host. A missing one is left out, a damaged one is an error."""
-    found = []
+    """Every certificate of this host. A missing file is skipped; a corrupt one raises QuorumError."""
+    certificates = []
     for name, path, holder in _FILES:
         text = disk.read(path)
         if not text:
@@ -85,18 +83,16 @@ def read(disk: Disk) -> list[Certificate]:
         try:
             not_after = x509.not_after(_pem(text) if path.endswith(".conf") else text)
         except QuorumError as error:
-            raise QuorumError(
-                "E2540", f"{path}: {error.seen}", "put it back from a backup, or let kubeadm make it"
-            ) from error
-        found.append(Certificate(name, path, holder, not_after, disk.modified(path)))
-    return found
+            fix = "restore the file from a backup, or regenerate it with kubeadm"
+            raise QuorumError("E2540", f"{path}: {error.seen}", fix) from error
+        certificates.append(Certificate(name, path, holder, not_after, disk.modified(path)))
+    return certificates
 
 
 def _pem(kubeconfig: str) -> str:
     """The client certificate inside a kubeconfig."""
-    embedded = _EMBEDDED.search(kubeconfig)
     try:
-        return base64.b64decode(embedded.group(1), validate=True).decode() if embedded else ""
+        return base64.b64decode(kubeconfigs.certificate_data(kubeconfig), validate=True).decode()
     except (binascii.Error, UnicodeDecodeError):
         return ""
 
@@ -125,16 +121,16 @@ def to_restart(certificates: Sequence[Certificate], started: Mapping[str, float]
 
 def missing_components(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:
     """Components that have certificates on this host but do not run."""
-    held = {one.holder for one in certificates}
-    return [name for name in COMPONENTS if name in held and name not in started]
+    holders = {one.holder for one in certificates}
+    return [name for name in COMPONENTS if name in holders and name not in started]
 
 
 def lines(certificates: Sequence[Certificate], now: float) -> list[str]:
-    """The report as aligned lines. The certificate that expires first is on top."""
+    """Format the report as aligned lines, sorted by expiry."""
     width = max((len(one.name) for one in certificates), default=0)
     ordered = sorted(certificates, key=lambda one: one.not_after)
-    return [f"{one.name:<{width}}  {_left(one.days_left(now))}  {one.path}" for one in ordered]
+    return [f"{one.name:<{width}}  {_validity(one.days_left(now))}  {one.path}" for one in ordered]
 
 
-def _left(days: int) -> str:
+def _validity(days: int) -> str:
     return "expired        " if days < 0 else f"{days:>5} days left"

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Remove Kubernetes from one host: list what is there, then remove it.
+"""Remove Kubernetes from one host: list what exists, then remove it.
 
-``kubeadm reset`` stops the kubelet and the containers and empties its directories. It must not change etcd's members
-(the module etcd_member does that, under the quorum rule), nor ask the API, which may be gone already.
+``kubeadm reset`` stops the kubelet and the containers, and empties its directories. It must not change the etcd
+membership (the etcd_member module does that, with a quorum check), nor call the API, which may already be gone.
 """
 
 from __future__ import annotations
@@ -16,26 +16,26 @@ import re
 import shutil
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
+from typing import TypedDict
 
 from ..api import charts
 from ..core import paths as core_paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.long_command import LongCommand, failure
-from ..core.module import Json
 from ..core.runner import Runner, run_checked
 from ..etcd import client as etcd_client
 from ..etcd import data_directory, lost_data
 from ..host import firewall as host_firewall
 from ..host import network, pod_networks
+from ..host.runtime import CONTAINERD
 from . import cluster_facts, disk_facts, host_state
-from .documents import CRI_SOCKET
 from .static_pods import CRICTL
 
 TITLE = "kubeadm reset"
 
 CNI_STATE = "/var/lib/cni"
-# During a rejoin: the files in the PKI directory that are not kubeadm's, such as an EncryptionConfiguration.
+# Holds the unmanaged files of the PKI directory, such as an EncryptionConfiguration, during a rejoin.
 SAVED_PKI = f"{core_paths.PKI}.rejoin"
 
 # These directories are emptied and not removed, because they belong to packages or are mounts.
@@ -48,9 +48,9 @@ DIRECTORIES = (
     "/var/lib/kube-proxy",
     "/var/log/pods",
     "/var/log/containers",
-    "/root/.kube/cache",  # of the kubectl that the playbooks run
+    "/root/.kube/cache",  # created when the playbooks run kubectl
 )
-# By name, because others have files beside them, such as a cloud provider's cloud.conf.
+# Listed one by one, because their directories may hold unmanaged files, such as a cloud provider's cloud.conf.
 FILES = (
     *core_paths.CONTROL_PLANE_CONFS,
     core_paths.SUPER_ADMIN_CONF,
@@ -71,15 +71,23 @@ POD_GROUP = "kubepods"
 POD_SLICE = f"{POD_GROUP}.slice"
 # systemd kills processes that have not stopped after 90 s.
 STOP_SECONDS = 120.0
-# The network of a pod that does not use its node's (NamespaceMode of the CRI).
-_OWN_NETWORK = re.compile(r'"network"\s*:\s*"POD"')
+# Matches a pod that does not use the host network (NamespaceMode in the CRI).
+_POD_NETWORK_MODE = re.compile(r'"network"\s*:\s*"POD"')
 NETWORK_SECONDS = 60.0
 _NETWORK_NAME = re.compile(r'"name"\s*:\s*"([^"]+)"')
 
 
+class _Link(TypedDict, total=False):
+    """An entry of `ip -json link` or `ip -json address`."""
+
+    ifname: str
+    master: str
+    addr_info: list[dict[str, str]]
+
+
 @dataclass(frozen=True)
-class Found:
-    """What there is to remove. `firewall` has scripts for iptables-restore and ip6tables-restore, `kernel` commands."""
+class Leftovers:
+    """Everything to remove. `firewall` has input for iptables-restore and ip6tables-restore; `kernel` has commands."""
 
     etcd: tuple[str, ...] = ()
     directories: tuple[str, ...] = ()
@@ -93,8 +101,8 @@ class Found:
     ipvs: tuple[tuple[str, ...], ...] = ()
     kernel: tuple[tuple[str, ...], ...] = ()
 
-    def described(self) -> list[str]:
-        """Everything as a list of lines."""
+    def describe(self) -> list[str]:
+        """One line per item."""
         return [
             *self.etcd,
             *(f"contents of {path}" for path in self.directories),
@@ -105,11 +113,11 @@ class Found:
             *(f"chain {name}" for name in self.chains),
             *(f"nftables table {family} {name}" for family, name in self.nft_tables),
             *(f"IPVS service {service[-1]}" for service in self.ipvs),
-            *(f"what this removes: {' '.join(command)}" for command in self.kernel),
+            *(f"kernel state: {' '.join(command)}" for command in self.kernel),
         ]
 
 
-def find(runner: Runner, disk: Disk) -> Found:
+def find(runner: Runner, disk: Disk) -> Leftovers:
     """List what Kubernetes has left on this host."""
     interfaces, others = _interfaces(runner), _other_networks(disk)
     saved = {program: runner.run([f"{program}-save"], timeout=30).stdout for program in ("iptables", "ip6tables")}
@@ -117,7 +125,7 @@ def find(runner: Runner, disk: Disk) -> Found:
     if IPVS_INTERFACE in interfaces:
         services = runner.run(["ipvsadm", "--save", "--numeric"], timeout=30).stdout
         ipvs = host_firewall.own_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
-    return Found(
+    return Leftovers(
         etcd=tuple(_etcd(disk)),
         directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (others and path == CNI_STATE)),
         files=(*_files(disk), *(_cni_state(disk, others) if others else [])),
@@ -136,10 +144,10 @@ def find(runner: Runner, disk: Disk) -> Found:
     )
 
 
-def refuse_living_member(disk: Disk) -> None:
-    """Raise if the other members of etcd still count this host's vote: the member must be removed before its data.
+def refuse_voting_member(disk: Disk) -> None:
+    """Raise QuorumError if this host is still a voting etcd member. The member must be removed before its data.
 
-    If the local etcd does not answer, nothing is refused here. The caller has asked the other members.
+    If the local etcd is unreachable, the check passes: the caller has already queried the other members.
     """
     manifest = disk.read(core_paths.API_SERVER_MANIFEST)
     on_disk = disk_facts.read(disk)
@@ -147,29 +155,29 @@ def refuse_living_member(disk: Disk) -> None:
     if not (on_disk.seen.local_etcd and on_disk.seen.etcd_data and connection and on_disk.api):
         return
     members = etcd_client.describe(*connection, timeout=3.0)["members"]
-    own = cluster_facts.own_member(members, on_disk.node_name, on_disk.api[0])
-    if len(members) > 1 and own == host_state.MEMBER_VOTER:
+    membership = cluster_facts.own_member(members, on_disk.node_name, on_disk.api[0])
+    if len(members) > 1 and membership == host_state.MEMBER_VOTER:
         raise QuorumError(
             "E2113",
-            f"etcd on this host is a voter of a cluster of {len(members)} members",
-            "use remove_node.yml, which takes it out of etcd so that the others keep their quorum",
+            f"this host is a voting member of an etcd cluster with {len(members)} members",
+            "use remove_node.yml, which removes the etcd member first so that the cluster keeps its quorum",
         )
 
 
-def find_for_rejoin(runner: Runner, disk: Disk) -> Found:
+def find_for_rejoin(runner: Runner, disk: Disk) -> Leftovers:
     """List what is removed before a host joins again: everything except etcd's data and the administrator's files."""
-    found = find(runner, disk)
-    return replace(found, etcd=(), files=tuple(path for path in found.files if path != SAVED_PKI))
+    leftovers = find(runner, disk)
+    return replace(leftovers, etcd=(), files=tuple(path for path in leftovers.files if path != SAVED_PKI))
 
 
 def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, timeout: float) -> str:
-    """Reset a host that joins again. Its etcd data may be the newest that exists, so it is renamed and not deleted.
+    """Reset a host before it rejoins. Its etcd data may be the newest copy, so it is renamed instead of deleted.
 
-    Returns the new path of that data, "" if there was none. It is renamed first, for the reason that `reset` gives.
+    Returns the new path of that data, or "" if there was none. The data is handled first, as in `reset`.
     """
     copy = ""
     if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd(disk):
-        runner.run(["systemctl", "start", "containerd.service"], timeout=120)
+        runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
         _stop_etcd(runner, disk, timeout)
         copy = data_directory.set_aside(disk, core_paths.ETCD_DATA)
     _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
@@ -179,13 +187,13 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
 
 
 def restore_saved_pki(disk: Disk) -> None:
-    """Put back the files that `reset_for_rejoin` saved, also after it was interrupted."""
+    """Restore the files that `reset_for_rejoin` saved, even if it was interrupted."""
     _move_unmanaged(disk, SAVED_PKI, core_paths.PKI)
     disk.clear(SAVED_PKI)
 
 
 def _move_unmanaged(disk: Disk, source: str, target: str) -> None:
-    """Move the files below a directory that kubeadm does not write."""
+    """Recursively move the files that kubeadm does not manage."""
     for name in disk.names(source):
         path = disk.path(f"{source}/{name}")
         if os.path.isdir(path) and not os.path.islink(path):
@@ -200,9 +208,9 @@ def reset(
     runner: Runner,
     disk: Disk,
     long_command: LongCommand,
-    found: Found,
+    leftovers: Leftovers,
     timeout: float,
-    find_again: Callable[[Runner, Disk], Found] = find,
+    find_again: Callable[[Runner, Disk], Leftovers] = find,
 ) -> None:
     """Remove what was found: first with kubeadm, then what it leaves behind.
 
@@ -210,31 +218,31 @@ def reset(
     interruption could not tell which cluster the data belongs to.
     """
     # Containers keep running when containerd is down, and only containerd can stop them.
-    runner.run(["systemctl", "start", "containerd.service"], timeout=120)
-    if found.etcd:
+    runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
+    if leftovers.etcd:
         _stop_etcd(runner, disk, timeout)
-        for path in found.etcd:
+        for path in leftovers.etcd:
             disk.clear(path)
-    _end_pods_with_a_network(runner)
+    _remove_networked_pods(runner)
     if runner.run(["kubeadm", "version", "--output=short"], timeout=20).ok:
         outcome = long_command.run(TITLE, command(), timeout)
         if not outcome.ok:
             raise failure(TITLE, outcome, long_command.log_path, "E2115")
     else:
         runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
-    _end_pods(runner, disk, timeout)
-    found = find_again(runner, disk)  # once more, because networks changed their rules until they ended
+    _remove_remaining_pods(runner, disk, timeout)
+    leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
     # Deepest first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
-        run_checked(runner, ["umount", path], "E2116", "see who uses it: fuser -vm " + path)
-    for path in found.directories:
+        run_checked(runner, ["umount", path], "E2116", f"find the processes that use the mount: fuser -vm {path}")
+    for path in leftovers.directories:
         disk.empty(path)
-    for path in found.files:
+    for path in leftovers.files:
         disk.clear(path)
     for path in (lost_data.PATCHES, lost_data.KUBELET_SETTINGS, "/sys/fs/bpf/tc/globals", "/sys/fs/bpf/tc"):
         disk.remove_if_empty(path)
-    _remove_cgroups([disk.path(path) for path in found.cgroups])
-    _remove_network(runner, found)
+    _remove_cgroups([disk.path(path) for path in leftovers.cgroups])
+    _remove_network(runner, leftovers)
 
 
 def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
@@ -250,137 +258,129 @@ def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
     data_directory.refuse_in_use(disk.path(core_paths.ETCD_DATA))
 
 
-def _end_pods_with_a_network(runner: Runner) -> None:
-    """Remove the pods with a network of their own while that of the node still runs, and can clean up after each.
+def _remove_networked_pods(runner: Runner) -> None:
+    """Remove the pods that do not use the host network while the CNI pods still run and can clean up after them.
 
-    What it does not clean is removed at the end: it may wait for an API server that is gone.
+    The CNI plugin may hang on an API server that is gone. Anything it leaves behind is removed at the end of the reset.
     """
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     pods = runner.run([*CRICTL, "pods", "--quiet"], timeout=30).stdout.split()
-    told = {pod: runner.run([*CRICTL, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
-    own = [pod for pod, text in told.items() if _OWN_NETWORK.search(text)]
-    if own:
-        runner.run([*CRICTL, "rmp", "--force", *own], timeout=NETWORK_SECONDS)
+    details = {pod: runner.run([*CRICTL, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
+    networked = [pod for pod, text in details.items() if _POD_NETWORK_MODE.search(text)]
+    if networked:
+        runner.run([*CRICTL, "rmp", "--force", *networked], timeout=NETWORK_SECONDS)
 
 
-def _end_pods(runner: Runner, disk: Disk, timeout: float) -> None:
-    """Remove pods that kubeadm could not remove (it only warns); raise QuorumError if one still listens on a port.
+def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:
+    """Remove the pods that kubeadm only warned about, and raise QuorumError if one still listens on a port.
 
-    systemd stops the processes that containerd does not reach.
+    systemd stops the processes that containerd cannot stop.
     """
     runner.run([*CRICTL, "rmp", "--all", "--force"], timeout=timeout)
     runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
     listening = network.parse_listening(runner.run(["ss", "-Hltnp"], timeout=10).stdout)
-    left = [
+    remaining = [
         f"{owner['process']} on port {port}"
         for port, owner in listening.items()
         if POD_GROUP in disk.read(f"/proc/{owner['pid']}/cgroup")
     ]
-    if left:
-        fix = "look at: systemctl status containerd, crictl pods; end what is left, then run again"
-        raise QuorumError("E2120", f"pods still run after {TITLE}: {', '.join(left)}", fix)
+    if remaining:
+        fix = f"check systemctl status {CONTAINERD.service} and crictl pods, stop these processes, and run again"
+        raise QuorumError("E2120", f"pods are still running after {TITLE}: {', '.join(remaining)}", fix)
 
 
 def command() -> list[str]:
     """``kubeadm reset`` without its calls to the API and to etcd."""
-    return [
-        "kubeadm",
-        "reset",
-        "--force",
-        f"--cri-socket={CRI_SOCKET}",
-        "--skip-phases=remove-etcd-member",
-        "--kubeconfig=/nonexistent",
-        "--cleanup-tmp-dir",
-    ]
+    offline = ["--skip-phases=remove-etcd-member", "--kubeconfig=/nonexistent"]
+    return ["kubeadm", "reset", "--force", f"--cri-socket={CONTAINERD.cri_socket}", *offline, "--cleanup-tmp-dir"]
 
 
 def _remove_cgroups(paths: Sequence[str]) -> None:
-    """Remove the control groups of pods.
-
-    A group that still has a process cannot be removed. It does no harm and is gone after the next boot.
-    """
+    """Remove the pod cgroups. One that still has a process remains; it is harmless and disappears on reboot."""
     for path in paths:
-        for folder, _folders, _files in os.walk(path, topdown=False):
+        for directory, _directories, _files in os.walk(path, topdown=False):
             with contextlib.suppress(OSError):
-                os.rmdir(folder)
+                os.rmdir(directory)
 
 
-def _remove_network(runner: Runner, found: Found) -> None:
-    for program, script in found.firewall:
+def _remove_network(runner: Runner, leftovers: Leftovers) -> None:
+    for program, script in leftovers.firewall:
         run_checked(runner, [f"{program}-restore", "--noflush"], "E2118", stdin=script, timeout=60)
-    for family, name in found.nft_tables:
+    for family, name in leftovers.nft_tables:
         run_checked(runner, ["nft", "delete", "table", family, name], "E2118")
-    for arguments in found.ipvs:
+    for arguments in leftovers.ipvs:
         run_checked(runner, ["ipvsadm", *arguments], "E2118")
-    for command in found.kernel:
+    for command in leftovers.kernel:
         run_checked(runner, command, "E2118")
-    # Some interfaces disappear together with their pods, or with the other end.
-    for name in found.interfaces:
+    # Some interfaces disappear together with their pods, or with their veth peer.
+    for name in leftovers.interfaces:
         if name in _interfaces(runner):
             run_checked(runner, ["ip", "link", "delete", name], "E2119")
 
 
 def _etcd(disk: Disk) -> list[str]:
-    """The data of kubeadm's own etcd member. If etcd runs as a systemd unit, the data is not kubeadm's."""
+    """The data of the stacked etcd member. Data of an etcd that runs as a systemd unit is not included."""
     names = [] if any(map(disk.exists, disk_facts.ETCD_UNITS)) else disk.names(core_paths.ETCD_DATA)
     return [f"{core_paths.ETCD_DATA}/{name}" for name in data_directory.own(names)]
 
 
 def _files(disk: Disk) -> list[str]:
-    cni = [f"{CNI_DIRECTORY}/{name}" for name in disk.names(CNI_DIRECTORY) if _is_of_pods(name)]
+    cni = [f"{CNI_DIRECTORY}/{name}" for name in disk.names(CNI_DIRECTORY) if _is_pod_network(name)]
     return [*(path for path in FILES if disk.exists(path)), *pod_networks.paths(disk), *cni]
 
 
-def _is_of_pods(name: str) -> bool:
-    """Whether a file in CNI_DIRECTORY is of a network that runs as pods; those of podman or CRI-O stay."""
+def _is_pod_network(name: str) -> bool:
+    """Whether a file in CNI_DIRECTORY belongs to a Kubernetes pod network rather than to podman or CRI-O."""
     return bool(pod_networks.matching([name], "cni_files"))
 
 
 def _mounts(disk: Disk) -> list[str]:
-    """What is mounted for pods, or for their network."""
-    places = [core_paths.KUBELET, *(path for path in pod_networks.paths(disk) if not path.startswith("/sys/"))]
-    return [point for place in places for point in disk.mounted_below(place)]
+    """The mounts of pods and of the pod network."""
+    roots = [core_paths.KUBELET, *(path for path in pod_networks.paths(disk) if not path.startswith("/sys/"))]
+    return [point for root in roots for point in disk.mounted_below(root)]
 
 
 def _other_networks(disk: Disk) -> list[str]:
-    """Names of networks that are not Kubernetes', such as podman's. They stay."""
-    texts = [disk.read(f"{CNI_DIRECTORY}/{name}") for name in disk.names(CNI_DIRECTORY) if not _is_of_pods(name)]
-    return [found.group(1) for found in map(_NETWORK_NAME.search, texts) if found]
+    """The names of CNI networks outside Kubernetes, such as podman's. They are preserved."""
+    texts = [disk.read(f"{CNI_DIRECTORY}/{name}") for name in disk.names(CNI_DIRECTORY) if not _is_pod_network(name)]
+    return [match.group(1) for match in map(_NETWORK_NAME.search, texts) if match]
 
 
 def _cni_state(disk: Disk, others: Sequence[str]) -> list[str]:
-    """The state of CNI plugins, without that of these other networks, whose containers still run."""
-    noted = [
-        f"{CNI_STATE}/{folder}/{name}"
-        for folder in disk.names(CNI_STATE)
-        for name in disk.names(f"{CNI_STATE}/{folder}")
+    """The CNI state files, except those of the `others` networks, whose containers still run."""
+    state_files = [
+        f"{CNI_STATE}/{directory}/{name}"
+        for directory in disk.names(CNI_STATE)
+        for name in disk.names(f"{CNI_STATE}/{directory}")
     ]
-    return [path for path in noted if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in others)]
+    return [
+        path for path in state_files if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in others)
+    ]
 
 
 def _cgroups(disk: Disk) -> list[str]:
-    """The control groups of pods: one with cgroup v2, one for each controller with cgroup v1."""
+    """The pod cgroups: one with cgroup v2, or one per controller with cgroup v1."""
     hierarchies = [CGROUPS, *(f"{CGROUPS}/{name}" for name in disk.names(CGROUPS))]
-    return [path for path in (f"{place}/{POD_SLICE}" for place in hierarchies) if disk.exists(path)]
+    return [path for path in (f"{root}/{POD_SLICE}" for root in hierarchies) if disk.exists(path)]
 
 
 def _interfaces(runner: Runner) -> list[str]:
     """The interfaces of pod networks, and the ports of the pods' bridge."""
-    links = _json_list(runner.run(["ip", "-json", "link", "show"], timeout=10).stdout)
+    links = _parse_links(runner.run(["ip", "-json", "link", "show"], timeout=10).stdout)
     ports = [link["ifname"] for link in links if link.get("master") == BRIDGE]
     names = [str(link.get("ifname")) for link in links]
-    own = {BRIDGE, IPVS_INTERFACE, *pod_networks.matching(names, "interfaces")}
-    return ports + [name for name in names if name in own]
+    pod_interfaces = {BRIDGE, IPVS_INTERFACE, *pod_networks.matching(names, "interfaces")}
+    return ports + [name for name in names if name in pod_interfaces]
 
 
 def _addresses(runner: Runner, interface: str) -> list[str]:
-    found = _json_list(runner.run(["ip", "-json", "address", "show", "dev", interface], timeout=10).stdout)
-    return [address.get("local", "") for link in found for address in link.get("addr_info", [])]
+    links = _parse_links(runner.run(["ip", "-json", "address", "show", "dev", interface], timeout=10).stdout)
+    return [address.get("local", "") for link in links for address in link.get("addr_info", [])]
 
 
-def _json_list(text: str) -> list[Json]:
+def _parse_links(text: str) -> list[_Link]:
     try:
-        parsed = json.loads(text)
+        parsed: list[_Link] = json.loads(text)
     except ValueError:
         return []
     return [item for item in parsed if isinstance(item, dict)]

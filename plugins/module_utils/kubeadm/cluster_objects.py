@@ -10,7 +10,6 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from ..api.kubectl import Kubectl
-from ..core.module import Json
 from .drift import KEPT, KUBEADM_MAP, KUBELET_MAP
 
 #: The phases of kubeadm init that create them.
@@ -30,7 +29,7 @@ _MANAGED_BY = "app.kubernetes.io/managed-by"
 
 
 class ClusterObject(NamedTuple):
-    """One object. kubeadm's documentation says how to delete an `optional` one for hardening; only joins need it."""
+    """One API object. An `optional` one is needed only for joins, and kubeadm documents deleting it for hardening."""
 
     phase: str
     kind: str
@@ -47,8 +46,8 @@ class ClusterObject(NamedTuple):
         return self.kind in _WORKLOADS
 
     @property
-    def reference(self) -> Json:
-        """The least manifest with which kubectl finds it."""
+    def reference(self) -> dict[str, object]:
+        """The minimal manifest that identifies the object to kubectl."""
         version = "apps/v1" if self.is_workload else _RBAC if "Role" in self.kind else "v1"
         metadata = {"name": self.name, **({"namespace": self.namespace} if self.namespace else {})}
         return {"apiVersion": version, "kind": self.kind, "metadata": metadata}
@@ -61,7 +60,7 @@ CLUSTER_INFO = ClusterObject(BOOTSTRAP_TOKEN, "ConfigMap", "cluster-info", PUBLI
 _PROXY_MAP = ClusterObject(KUBE_PROXY, "ConfigMap", "kube-proxy", SYSTEM)
 _PROXY_PODS = ClusterObject(KUBE_PROXY, "DaemonSet", "kube-proxy", SYSTEM)
 
-#: In the order of creation: a workload comes after what its pods need.
+#: In creation order: each workload follows the objects that its pods need.
 OBJECTS = (
     KUBEADM_CONFIG_MAP,
     ClusterObject(KUBEADM_CONFIG, "Role", "kubeadm:nodes-kubeadm-config", SYSTEM),
@@ -95,47 +94,44 @@ OBJECTS = (
 def missing(kubectl: Kubectl) -> list[str]:
     """The objects that do not exist; QuorumError if the query fails.
 
-    An add-on whose workload another tool manages, such as Helm, has other objects than kubeadm's and lacks none.
+    If another tool such as Helm manages an add-on's workload, the add-on has different objects, and none is reported.
     """
-    listed = {(found["kind"], *_place(found)): found for found in kubectl.get_all([one.reference for one in OBJECTS])}
+    items = kubectl.get_all([one.reference for one in OBJECTS])
+    listed = {(item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"]): item for item in items}
     present = {one: listed.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
-    replaced = {
+    unmanaged = {
         one.phase
-        for one, found in present.items()
-        if one.is_workload and found and _MANAGED_BY in (found["metadata"].get("labels") or {})
+        for one, item in present.items()
+        if one.is_workload and item and _MANAGED_BY in (item["metadata"].get("labels") or {})
     }
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
         if not ((present[one] or {}).get("data") or {}).get(KEPT[one.name]):
             present[one] = None
-    return [str(one) for one, found in present.items() if found is None and one.phase not in replaced]
-
-
-def _place(found: Json) -> tuple[str, str]:
-    return found["metadata"].get("namespace", ""), found["metadata"]["name"]
+    return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged]
 
 
 def disabled(configuration: Mapping[str, object]) -> list[str]:
-    """The phases of the add-ons that this ClusterConfiguration turns off."""
+    """The phases of the add-ons that this ClusterConfiguration disables."""
     settings = {phase: configuration.get(key) for phase, key in ADDONS.items()}
     return [phase for phase, one in settings.items() if isinstance(one, Mapping) and one.get("disabled") is True]
 
 
 def to_restore(
-    absent: Collection[str], turned_off: Collection[str], unmanaged_network: bool, joins: bool = False
+    absent: Collection[str], disabled_phases: Collection[str], unmanaged_network: bool, joins: bool = False
 ) -> list[ClusterObject]:
-    """Those of the `absent` objects that the cluster needs. `joins`: a node is about to join.
+    """The `absent` objects that the cluster needs. `joins` is true if a node is about to join.
 
-    Deleting both the DaemonSet and the ConfigMap is how kube-proxy is removed for a CNI that replaces it. So with a CNI
-    that this collection does not manage, it stays removed.
+    Deleting both the DaemonSet and the ConfigMap is the usual way to remove kube-proxy for a CNI that replaces it. With
+    an unmanaged CNI, kube-proxy is therefore not restored in that case.
     """
     removed = unmanaged_network and str(_PROXY_PODS) in absent and str(_PROXY_MAP) in absent
-    skipped = {*turned_off, *([KUBE_PROXY] if removed else [])}
-    found = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped]
+    skipped = {*disabled_phases, *([KUBE_PROXY] if removed else [])}
+    candidates = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped]
     # A phase creates all of its objects, also the optional ones.
-    phases = {one.phase for one in found if joins or not one.optional}
-    return [one for one in found if one.phase in phases]
+    phases = {one.phase for one in candidates if joins or not one.optional}
+    return [one for one in candidates if one.phase in phases]
 
 
 def is_forbidden(reasons: Iterable[str]) -> bool:
-    """Whether the API server authenticated admin.conf, and refused one of the queries that failed for these reasons."""
+    """Whether one of these errors shows that admin.conf was authenticated but not authorized."""
     return any(map(_FORBIDDEN.search, reasons))

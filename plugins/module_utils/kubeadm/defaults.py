@@ -1,25 +1,24 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Defaults of kubeadm, the kubelet and kube-proxy, and how they are kept when a setting would replace them."""
+"""Defaults of kubeadm, the kubelet and kube-proxy, and how to preserve those that a user's setting would replace."""
 
 from __future__ import annotations
 
 import ipaddress
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from ..core.module import Json
 from ..core.paths import CA_CERTIFICATE, MANIFESTS
 
-# They are on unless a document says false: defaults.go of the components' APIs.
-_ON = """
+# Fields that default to true (defaults.go in each component's API package).
+_TRUE_BY_DEFAULT = """
 authentication.webhook.enabled cgroupsPerQOS cpuCFSQuota enableControllerAttachDetach enableDebugFlagsHandler
 enableDebuggingHandlers enableProfilingHandler enableServer enableSystemLogHandler failCgroupV1 failSwapOn
 localStorageCapacityIsolation makeIPTablesUtilChains registerNode serializeImagePulls iptables.localhostNodePorts
 """
 
-#: kubeadm's values for flags that take a list (phases/controlplane/manifests.go). extraArgs replace them as a whole.
+#: kubeadm's defaults for list flags (phases/controlplane/manifests.go). An entry in extraArgs replaces the whole list.
 LIST_FLAGS = {
     "enable-admission-plugins": ("NodeRestriction",),
     "controllers": ("*", "bootstrapsigner", "tokencleaner"),
@@ -28,7 +27,7 @@ LIST_FLAGS = {
     "requestheader-group-headers": ("X-Remote-Group",),
     "requestheader-username-headers": ("X-Remote-User",),
 }
-#: The kubelet drops all of these as soon as evictionHard has one signal (pkg/kubelet/eviction/defaults_linux.go).
+#: The kubelet drops all of these if evictionHard sets any signal (pkg/kubelet/eviction/defaults_linux.go).
 EVICTION_HARD = {
     "memory.available": "100Mi",
     "nodefs.available": "10%",
@@ -38,7 +37,7 @@ EVICTION_HARD = {
 }
 MERGE_EVICTION = "mergeDefaultEvictionSettings"
 
-# The short alias of each controller that is looked for by name (cmd/kube-controller-manager/names).
+# The short alias of each controller that this collection looks up (cmd/kube-controller-manager/names).
 _CONTROLLER_ALIASES = {
     "bootstrap-signer-controller": "bootstrapsigner",
     "certificatesigningrequest-approving-controller": "csrapproving",
@@ -48,9 +47,10 @@ _CONTROLLER_ALIASES = {
 }
 
 
-def list_items(args: Sequence[Any], name: str) -> list[str]:
-    """The items of a list flag in extraArgs, where it may be repeated. Controllers get their short alias."""
-    items = (item.strip() for arg in args if _is_flag(arg, name) for item in str(arg.get("value", "")).split(","))
+def list_items(args: Sequence[object], name: str) -> list[str]:
+    """The items of a list flag in extraArgs, which may repeat the flag. Controller names become their short alias."""
+    flags = [arg for arg in args if isinstance(arg, Mapping) and str(arg.get("name")).replace("_", "-") == name]
+    items = (item.strip() for flag in flags for item in str(flag.get("value", "")).split(","))
     return ["-" * item.startswith("-") + _alias(item.removeprefix("-")) for item in items if item]
 
 
@@ -58,21 +58,17 @@ def _alias(name: str) -> str:
     return _CONTROLLER_ALIASES.get(name, name)
 
 
-def _is_flag(arg: Any, name: str) -> bool:
-    return isinstance(arg, Mapping) and str(arg.get("name")).replace("_", "-") == name
-
-
-def omitted_items(args: Sequence[Any], name: str) -> list[str]:
-    """kubeadm's items that a list flag neither names nor disables. An empty value disables all of them."""
+def omitted_items(args: Sequence[object], name: str) -> list[str]:
+    """kubeadm's default items that a list flag neither names nor disables. An empty flag disables them all."""
     items = list_items(args, name)
-    decided = {item.removeprefix("-") for item in items} | set(list_items(args, "disable-admission-plugins"))
+    explicit = {item.removeprefix("-") for item in items} | set(list_items(args, "disable-admission-plugins"))
     if "deployment" in items:  # only a list that enumerates all controllers names this one
-        decided.add("*")
-    return [item for item in LIST_FLAGS[name] if item not in decided] if items else []
+        explicit.add("*")
+    return [item for item in LIST_FLAGS[name] if item not in explicit] if items else []
 
 
-def with_default_items(args: Sequence[Any]) -> list[Any]:
-    """extraArgs whose list flags start with the items that they would otherwise remove."""
+def with_default_items(args: Sequence[Mapping[str, object]]) -> list[Mapping[str, object]]:
+    """Prepend the omitted default items to each list flag in extraArgs."""
     completed = list(args)
     for name in LIST_FLAGS:
         if omitted := omitted_items(args, name):
@@ -81,27 +77,28 @@ def with_default_items(args: Sequence[Any]) -> list[Any]:
     return completed
 
 
-def omitted_thresholds(config: Mapping[str, Any]) -> dict[str, str]:
-    """Default thresholds that evictionHard would remove, unless mergeDefaultEvictionSettings decides that."""
-    given = config.get("evictionHard")
-    if not (given and isinstance(given, Mapping)) or config.get(MERGE_EVICTION) is not None:
+def omitted_thresholds(config: Mapping[str, object]) -> dict[str, str]:
+    """The default thresholds that evictionHard would drop; none if mergeDefaultEvictionSettings is set."""
+    configured = config.get("evictionHard")
+    if not (configured and isinstance(configured, Mapping)) or config.get(MERGE_EVICTION) is not None:
         return {}
-    return {signal: limit for signal, limit in EVICTION_HARD.items() if signal not in given}
+    return {signal: limit for signal, limit in EVICTION_HARD.items() if signal not in configured}
 
 
-def with_default_thresholds(config: Mapping[str, Any]) -> Json:
-    """A KubeletConfiguration whose evictionHard has the default for each signal that it omits."""
+def with_default_thresholds(config: Json) -> dict[str, object]:
+    """Add the omitted default thresholds to evictionHard in a KubeletConfiguration."""
     omitted = omitted_thresholds(config)
     return {**config, "evictionHard": {**omitted, **config["evictionHard"]}} if omitted else dict(config)
 
 
-def value_of(settings: Mapping[str, Any], path: str) -> Any:
-    """The value of a setting, also of one that is on because nobody wrote it."""
-    return settings.get(path, True if path in _ON.split() else None)
+def value_of(settings: Mapping[str, object], path: str) -> object:
+    """The value of a setting. A missing one is True if that is its default, and otherwise None."""
+    return settings.get(path, True if path in _TRUE_BY_DEFAULT.split() else None)
 
 
-def kubelet(network: Json) -> Json:
-    """kubeadm's defaults for the kubelet: Default in its componentconfigs/kubelet.go."""
+def kubelet(network: Mapping[str, str]) -> dict[str, object]:
+    """kubeadm's defaults for the kubelet (componentconfigs/kubelet.go). `network` is the networking section."""
+    service_cidr = ipaddress.ip_network(network["serviceSubnet"].split(",")[0].strip())
     return {
         "authentication": {
             "anonymous": {"enabled": False},
@@ -110,7 +107,7 @@ def kubelet(network: Json) -> Json:
         },
         "authorization": {"mode": "Webhook"},
         "cgroupDriver": "systemd",
-        "clusterDNS": [_dns_address(network)],
+        "clusterDNS": [str(service_cidr[10])],
         "clusterDomain": network["dnsDomain"],
         "healthzBindAddress": "127.0.0.1",
         "healthzPort": 10248,
@@ -118,13 +115,8 @@ def kubelet(network: Json) -> Json:
     }
 
 
-def _dns_address(network: Json) -> str:
-    """The tenth address of the first range of services."""
-    return str(ipaddress.ip_network(network["serviceSubnet"].split(",")[0].strip())[10])
-
-
-def proxy(network: Json) -> Json:
-    """kubeadm's defaults for kube-proxy: Default in its componentconfigs/kubeproxy.go."""
+def proxy(network: Mapping[str, str]) -> dict[str, object]:
+    """kubeadm's defaults for kube-proxy (componentconfigs/kubeproxy.go)."""
     return {
         "bindAddressHardFail": False,
         "clientConnection": {"kubeconfig": "/var/lib/kube-proxy/kubeconfig.conf"},

@@ -13,12 +13,12 @@ _NO_RESPONSE = re.compile(r'failed to request the cluster-info ConfigMap: Get "h
 
 
 def explained(error: QuorumError, log: str) -> QuorumError:
-    """The error of a failed `kubeadm join`, with advice on the endpoint if its log shows that it did not respond."""
+    """Add advice to the error of a failed `kubeadm join` if its log shows that the endpoint was unreachable."""
     found = _NO_RESPONSE.search(log)
     if found is None:
         return error
     fix = (
-        f"the API endpoint {found[1]} did not respond to this host: check the load balancer, routes and firewalls. "
-        f"Most clouds do not deliver kube_api_vip, which moves by ARP; use kube_api_endpoint there. Then {error.fix}"
+        f"the API endpoint {found[1]} is unreachable from this host: check the load balancer, routes and firewalls. "
+        f"kube_api_vip relies on ARP, which most clouds do not support; use kube_api_endpoint there. Then {error.fix}"
     )
     return QuorumError(error.code, error.seen, fix)

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""kubeadm's documents (kubeadm.k8s.io/v1beta4), made from settings. The user's dicts are merged last.
+"""Build kubeadm's configuration (kubeadm.k8s.io/v1beta4), for the plan and for the kubeadm_documents filter.
 
-Lists that add to defaults keep them: certSANs, evictionHard and the flags in `defaults.LIST_FLAGS`.
+v1beta4 is the only API version that kubeadm 1.31 to 1.37 and later share. The user's dicts are merged last. Lists that
+extend defaults keep those defaults: certSANs, evictionHard and the flags in `defaults.LIST_FLAGS`.
 
-v1beta4 is the only version that kubeadm 1.31 to 1.37 and later share. The documents have no secrets: kubeadm_join adds
-the token and the certificate key on the host (see `with_discovery`).
+The plan's documents contain no secrets: kubeadm_join adds the token and the certificate key on the host.
 """
 
 from __future__ import annotations
@@ -14,19 +14,21 @@ from __future__ import annotations
 import ipaddress
 import json
 import re
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple, TypedDict
 
 from ..core.errors import QuorumError
 from ..core.module import Json
+from ..core.paths import EXTERNAL_ETCD_PKI
+from ..host.runtime import CONTAINERD
 from . import defaults
 
 API_VERSION = "kubeadm.k8s.io/v1beta4"
-#: Where the role etcd puts the API server's certificate: not in /etc/kubernetes, which kubeadm reset empties.
-ETCD_CLIENT_PKI = "/etc/etcd/pki"
-CRI_SOCKET = "unix:///run/containerd/containerd.sock"
+#: Where the etcd role puts the API server's client certificate. kubeadm reset would delete it from /etc/kubernetes.
+ETCD_CLIENT_PKI = EXTERNAL_ETCD_PKI
+CRI_SOCKET = CONTAINERD.cri_socket
 TOKEN_DESCRIPTION = "quorum.kubernetes"  # noqa: S105 - the description of a token, not a token
-# The keys are those of Kubernetes' LeaderElectionConfiguration.
+#: The flag for each field of Kubernetes' LeaderElectionConfiguration.
 LEADER_ELECTION_FLAGS = {
     "leaseDuration": "leader-elect-lease-duration",
     "renewDeadline": "leader-elect-renew-deadline",
@@ -34,241 +36,257 @@ LEADER_ELECTION_FLAGS = {
 }
 DUAL_STACK_MASKS = {4: "node-cidr-mask-size-ipv4", 6: "node-cidr-mask-size-ipv6"}
 
-KINDS = ("init", "join")
-
 _DURATION = re.compile(r"(?:\d+(?:\.\d+)?(?:ns|us|ms|s|m|h))+", re.ASCII)
 _NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
 
+Document = dict[str, object]
+"""A document that is only built and serialized, never read back."""
+
+
+class ExtraArg(TypedDict):
+    name: str
+    value: str
+
+
+class NodeSettings(TypedDict, total=False):
+    name: str
+    ip: str
+    ips: Sequence[str]  # one address per IP family, `ip` first
+    control_plane: bool
+    taints: Sequence[object] | None  # None keeps kubeadm's default
+    cri_socket: str
+
+
+class ExternalEtcd(TypedDict, total=False):
+    endpoints: Sequence[str]
+    ca_file: str
+    cert_file: str
+    key_file: str
+
+
+class Settings(NamedTuple):
+    """The input of the builder, with its defaults. A subnet is one CIDR, or two separated by a comma."""
+
+    version: str = ""
+    cluster_name: str = "kubernetes"
+    pod_subnet: str = "10.244.0.0/16"
+    service_subnet: str = "10.96.0.0/12"
+    dns_domain: str = "cluster.local"
+    node_cidr_mask: int | None = None
+    node_cidr_mask_ipv6: int | None = None
+    api_port: int = 6443
+    image_repository: str = "registry.k8s.io"
+    apiserver_extra_args: Sequence[ExtraArg] = ()
+    controller_manager_extra_args: Sequence[ExtraArg] = ()
+    scheduler_extra_args: Sequence[ExtraArg] = ()
+    leader_election: Mapping[str, str] | None = None
+    kubelet_config: object = None
+    proxy_mode: str = "iptables"  # always set: kube-proxy 1.37 warns without it, and 1.40 changes it (KEP-5343)
+    proxy_config: object = None
+    cluster_configuration: object = None
+    timeouts: Mapping[str, object] | None = None
+    kubelet_extra_args: Sequence[ExtraArg] = ()
+    endpoint: str = ""
+    api_server_sans: Sequence[str] = ()
+    external_etcd: ExternalEtcd | None = None
+
+
+def _parse(values: Json) -> Settings:
+    """Empty values select the default, and unknown keys are ignored."""
+    return Settings(**{name: values[name] for name in Settings._fields if values.get(name)})
+
 
 def seconds(duration: object) -> float | None:
-    """The seconds of a duration in Go's form, such as ``1m30s``; None if it has another form."""
+    """Convert a Go duration such as ``1m30s`` to seconds; None for any other value."""
     if not isinstance(duration, str) or not _DURATION.fullmatch(duration):
         return None
     parts = re.findall(r"([\d.]+)(ns|us|ms|s|m|h)", duration)
     return sum(float(number) * _NANOSECONDS[unit] for number, unit in parts) / 1e9
 
 
-def merge(base: Any, over: Any) -> Any:
-    """Merge `over` into a copy of `base`: dicts key by key; all other values, also lists, are replaced.
+def merge(base: object, override: object) -> Any:
+    """Merge `override` into a copy of `base`. Dicts are merged recursively; other values, even lists, are replaced.
 
-    Null, as under a key whose lines are commented out, leaves what is there.
+    None keeps the base value, because YAML yields it for a key whose children are commented out.
     """
-    if over is None:
+    if override is None:
         return _copy(base)
-    if not (isinstance(base, dict) and isinstance(over, dict)):
-        return _copy(over)
-    merged: Json = _copy(base)
-    for key, value in over.items():
-        merged[key] = merge(base[key], value) if key in base else _copy(value)
-    return merged
+    if not (isinstance(base, dict) and isinstance(override, dict)):
+        return _copy(override)
+    return {key: merge(base.get(key), override.get(key)) for key in (*base, *override)}
 
 
-def _copy(value: Any) -> Any:
-    """A copy in plain dicts and lists. copy.deepcopy would also copy the engine behind Ansible's lazy containers."""
+def _copy(value: object) -> object:
+    """Copy into plain dicts and lists. copy.deepcopy would also copy the engine behind Ansible's lazy containers."""
     if isinstance(value, dict):
-        return {key: _copy(each) for key, each in value.items()}
+        return {key: _copy(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [_copy(each) for each in value]
+        return [_copy(item) for item in value]
     return value
 
 
-def kubeadm_documents(settings: Json, kind: str) -> list[Json]:
-    """The documents of ``kubeadm init`` (four) or ``kubeadm join`` (one).
+def kubeadm_documents(values: Json, kind: str) -> list[Document]:
+    """The four documents of ``kubeadm init``, or the one of ``kubeadm join``.
 
-    Settings (only `version` and `node` are required): version ``1.37.1``, cluster_name, endpoint ``host:port``,
-    pod_subnet and service_subnet (one range or two with a comma), node_cidr_mask (IPv4) and node_cidr_mask_ipv6,
-    dns_domain, image_repository, api_port, api_server_sans, apiserver_extra_args, controller_manager_extra_args,
-    scheduler_extra_args, kubelet_extra_args (lists of ``{name, value}``), kubelet_config, proxy_mode, proxy_config,
-    leader_election (of controller manager and scheduler, with the keys of `LEADER_ELECTION_FLAGS`),
-    cluster_configuration (merged last), external_etcd (``endpoints, ca_file, cert_file, key_file``), timeouts (v1beta4
-    `timeouts`), and node: ``{name, ip, ips, control_plane, taints, cri_socket}``. There ips are all addresses of
-    the node, ip first. Without taints kubeadm sets its default.
+    `values` has the fields of `Settings`, and `NodeSettings` under `node`. Only `version` and `node` are required.
     """
-    if kind not in KINDS:
-        raise QuorumError("E2151", f"kubeadm_documents: kind '{kind}' is neither init nor join")
+    if kind not in ("init", "join"):
+        raise QuorumError("E2151", f"kubeadm_documents: kind must be init or join, not '{kind}'")
     for key in ("version", "node"):
-        if not settings.get(key):
-            raise QuorumError("E2151", f"kubeadm_documents: the settings have no '{key}'")
-    if kind == "join":
-        return [_join(settings)]
-    return [_init(settings), *cluster_documents(settings)]
+        if not values.get(key):
+            raise QuorumError("E2151", f"kubeadm_documents: the required setting '{key}' is missing")
+    settings = _parse(values)
+    node: NodeSettings = values["node"]
+    document = _document(f"{kind.title()}Configuration", nodeRegistration=_node_registration(settings, node))
+    if kind == "init":
+        document["localAPIEndpoint"] = _local_api_endpoint(node["ip"], settings.api_port)
+        document["bootstrapTokens"] = short_lived_tokens("init")
+    elif node.get("control_plane"):
+        document["controlPlane"] = {"localAPIEndpoint": _local_api_endpoint(node["ip"], settings.api_port)}
+    if settings.timeouts:
+        document["timeouts"] = dict(settings.timeouts)
+    return [document, *cluster_documents(values)] if kind == "init" else [document]
 
 
-def cluster_documents(settings: Json) -> list[Json]:
-    """The documents of ``kubeadm init`` that are the same for all nodes."""
-    return [_cluster(settings), _kubelet(settings), _proxy(settings)]
+def cluster_documents(values: Mapping[str, object]) -> list[Document]:
+    """The ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration, which all nodes share."""
+    settings = _parse(dict(values))
+    kubelet = _document("KubeletConfiguration", "kubelet.config.k8s.io/v1beta1", cgroupDriver="systemd")
+    proxy = _document("KubeProxyConfiguration", "kubeproxy.config.k8s.io/v1alpha1", mode=settings.proxy_mode)
+    return [
+        _cluster(settings),
+        defaults.with_default_thresholds(merge(kubelet, settings.kubelet_config)),
+        merge(proxy, settings.proxy_config),
+    ]
 
 
-def to_text(documents: Sequence[Json]) -> str:
-    """The documents as text for kubeadm. JSON is valid YAML, so the host needs no YAML library."""
-    return "---\n".join(json.dumps(document, sort_keys=True) + "\n" for document in documents)
+def extra_args(values: Mapping[str, object]) -> dict[str, list[ExtraArg]]:
+    """The extraArgs of each ClusterConfiguration section, before `cluster_configuration` is merged."""
+    return _extra_args(_parse(dict(values)))
 
 
-def of_node(name: str, api: tuple[str, str] | None) -> Json:
-    """InitConfiguration for a phase of ``kubeadm init`` on an existing node: its name and its API server's address."""
-    document = _document("InitConfiguration")
-    document["nodeRegistration"] = {"name": name, "criSocket": CRI_SOCKET}
+def of_node(name: str, api: tuple[str, str] | None) -> Document:
+    """The InitConfiguration for running a ``kubeadm init`` phase on an existing node."""
+    document = _document("InitConfiguration", nodeRegistration={"name": name, "criSocket": CRI_SOCKET})
     if api:
-        document["localAPIEndpoint"] = {"advertiseAddress": api[0], "bindPort": int(api[1])}
+        document["localAPIEndpoint"] = _local_api_endpoint(*api)
     return document
 
 
-def find(documents: Sequence[Json], kind: str) -> Json | None:
+def short_lived_tokens(purpose: str) -> list[Document]:
+    """A value for bootstrapTokens. The token is never used, but by default kubeadm creates one for 24 hours."""
+    return [{"ttl": "1m0s", "description": f"{TOKEN_DESCRIPTION} {purpose}"}]
+
+
+def with_discovery(
+    documents: Sequence[Document], token: str, ca_cert_hashes: Sequence[str], endpoint: str, certificate_key: str = ""
+) -> list[Document]:
+    """Add the join secrets and the mandatory CA certificate hash to the JoinConfiguration.
+
+    Only control planes get the certificate key. It goes into the file because kubeadm rejects the flag with --config.
+    """
+    if not ca_cert_hashes:
+        raise QuorumError("E2152", "ca_cert_hashes is empty", "pass the ca_cert_hash that kubeadm_token returns")
+    bootstrap = {"token": token, "apiServerEndpoint": endpoint, "caCertHashes": list(ca_cert_hashes)}
+
+    def completed(join: Document) -> Document:
+        key = (
+            {"controlPlane": {"certificateKey": certificate_key}} if certificate_key and "controlPlane" in join else {}
+        )
+        merged: Document = merge(join, {"discovery": {"bootstrapToken": bootstrap}, **key})
+        return merged
+
+    return [completed(one) if one.get("kind") == "JoinConfiguration" else one for one in documents]
+
+
+def to_text(documents: Sequence[Mapping[str, object]]) -> str:
+    """Serialize the documents for kubeadm. JSON is valid YAML, so the host needs no YAML library."""
+    return "---\n".join(json.dumps(document, sort_keys=True) + "\n" for document in documents)
+
+
+def find(documents: Sequence[Document], kind: str) -> Json | None:
     """The document of this kind, or None."""
     return next((document for document in documents if document.get("kind") == kind), None)
 
 
-def with_discovery(
-    documents: Sequence[Json], token: str, ca_cert_hashes: Sequence[str], endpoint: str, certificate_key: str = ""
-) -> list[Json]:
-    """JoinConfiguration with its secrets. The hash of the CA is required.
-
-    Only control planes get the certificate key. It must be in the file, because kubeadm does not accept it as a flag
-    together with a file.
-    """
-    if not ca_cert_hashes:
-        raise QuorumError("E2152", "a join needs the CA's hash (ca_cert_hashes)", "pass kubeadm_token's ca_cert_hash")
-    discovery = {
-        "bootstrapToken": {"token": token, "apiServerEndpoint": endpoint, "caCertHashes": list(ca_cert_hashes)},
-    }
-    result = []
-    for document in documents:
-        if document.get("kind") == "JoinConfiguration":
-            document = merge(document, {"discovery": discovery})
-            if certificate_key and "controlPlane" in document:
-                document["controlPlane"]["certificateKey"] = certificate_key
-        result.append(document)
-    return result
+def _document(kind: str, api_version: str = API_VERSION, **fields: object) -> Document:
+    return {"apiVersion": api_version, "kind": kind, **fields}
 
 
-def _document(kind: str, api_version: str = API_VERSION) -> Json:
-    return {"apiVersion": api_version, "kind": kind}
+def _unless_overridden(generated: Sequence[ExtraArg], user: Sequence[ExtraArg]) -> list[ExtraArg]:
+    names = {argument.get("name") for argument in user}
+    return [argument for argument in generated if argument["name"] not in names]
 
 
-def _init(settings: Json) -> Json:
-    document = _document("InitConfiguration")
-    document["nodeRegistration"] = _node_registration(settings)
-    document["localAPIEndpoint"] = _local_api_endpoint(settings)
-    # Without an entry kubeadm creates a token that lives for 24 hours. This one is not used.
-    document["bootstrapTokens"] = [{"ttl": "1m0s", "description": f"{TOKEN_DESCRIPTION} init"}]
-    if settings.get("timeouts"):
-        document["timeouts"] = dict(settings["timeouts"])
-    return document
-
-
-def _join(settings: Json) -> Json:
-    document = _document("JoinConfiguration")
-    document["nodeRegistration"] = _node_registration(settings)
-    if settings["node"].get("control_plane"):
-        document["controlPlane"] = {"localAPIEndpoint": _local_api_endpoint(settings)}
-    if settings.get("timeouts"):
-        document["timeouts"] = dict(settings["timeouts"])
-    return document
-
-
-def _node_registration(settings: Json) -> Json:
-    node = settings["node"]
-    user_args = list(settings.get("kubelet_extra_args") or [])
-    addresses = node.get("ips") or [node.get("ip")]  # one of each family, the API server's first
-    own_args = [{"name": "node-ip", "value": ",".join(addresses)}] if node.get("ip") else []
-    names = {argument.get("name") for argument in user_args}
-    registration = {
+def _node_registration(settings: Settings, node: NodeSettings) -> Document:
+    node_ip = [ExtraArg(name="node-ip", value=",".join(node.get("ips") or [node["ip"]]))] if node.get("ip") else []
+    registration: Document = {
         "name": node["name"],
         "criSocket": node.get("cri_socket") or CRI_SOCKET,
         "imagePullPolicy": "IfNotPresent",
-        "kubeletExtraArgs": [argument for argument in own_args if argument["name"] not in names] + user_args,
+        "kubeletExtraArgs": [*_unless_overridden(node_ip, settings.kubelet_extra_args), *settings.kubelet_extra_args],
     }
-    if node.get("taints") is not None:
-        registration["taints"] = list(node["taints"])
+    if (taints := node.get("taints")) is not None:
+        registration["taints"] = list(taints)
     return registration
 
 
-def _local_api_endpoint(settings: Json) -> Json:
-    return {"advertiseAddress": settings["node"]["ip"], "bindPort": int(settings.get("api_port") or 6443)}
+def _local_api_endpoint(address: str, port: int | str) -> Document:
+    return {"advertiseAddress": address, "bindPort": int(port)}
 
 
-def _cluster(settings: Json) -> Json:
-    document = _document("ClusterConfiguration")
-    document.update(
-        {
-            "clusterName": settings.get("cluster_name") or "kubernetes",
-            "kubernetesVersion": "v" + str(settings["version"]).lstrip("v"),
-            "networking": {
-                "podSubnet": settings.get("pod_subnet") or "10.244.0.0/16",
-                "serviceSubnet": settings.get("service_subnet") or "10.96.0.0/12",
-                "dnsDomain": settings.get("dns_domain") or "cluster.local",
-            },
-            "imageRepository": settings.get("image_repository") or "registry.k8s.io",
-            **{section: {"extraArgs": args} for section, args in extra_args(settings).items()},
-        }
+def _cluster(settings: Settings) -> Document:
+    document = _document(
+        "ClusterConfiguration",
+        clusterName=settings.cluster_name,
+        kubernetesVersion="v" + str(settings.version).lstrip("v"),
+        networking={
+            "podSubnet": settings.pod_subnet,
+            "serviceSubnet": settings.service_subnet,
+            "dnsDomain": settings.dns_domain,
+        },
+        imageRepository=settings.image_repository,
     )
-    sans = document["apiServer"]["certSANs"] = list(settings.get("api_server_sans") or [])
-    if settings.get("endpoint"):
-        document["controlPlaneEndpoint"] = settings["endpoint"]
-    if settings.get("external_etcd"):
-        document["etcd"] = {"external": _external_etcd(settings["external_etcd"])}
-    merged: Json = merge(document, settings.get("cluster_configuration") or {})
+    sections: dict[str, Document] = {name: {"extraArgs": args} for name, args in _extra_args(settings).items()}
+    sections["apiServer"]["certSANs"] = list(settings.api_server_sans)
+    document.update(sections)
+    if settings.endpoint:
+        document["controlPlaneEndpoint"] = settings.endpoint
+    if settings.external_etcd:
+        document["etcd"] = {"external": _external_etcd(settings.external_etcd)}
+    merged: Json = merge(document, settings.cluster_configuration)
     for section in (merged["apiServer"], merged["controllerManager"]):
         section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
-    # The collection's names stay in front: `sans.of_endpoints` relies on the order.
-    merged["apiServer"]["certSANs"] = list(dict.fromkeys([*sans, *merged["apiServer"]["certSANs"]]))
+    # The generated SANs stay first: `sans.of_endpoints` relies on the order.
+    merged["apiServer"]["certSANs"] = list(dict.fromkeys([*settings.api_server_sans, *merged["apiServer"]["certSANs"]]))
     return merged
 
 
-def extra_args(settings: Json) -> dict[str, list[Json]]:
-    """The extraArgs of each section of ClusterConfiguration, before `cluster_configuration` is merged."""
+def _extra_args(settings: Settings) -> dict[str, list[ExtraArg]]:
+    durations = settings.leader_election or {}
+    election = [
+        ExtraArg(name=flag, value=durations[key]) for key, flag in LEADER_ELECTION_FLAGS.items() if key in durations
+    ]
+    masks = _unless_overridden(_node_cidr_masks(settings), settings.controller_manager_extra_args)
     return {
-        "apiServer": _args(settings, "apiserver_extra_args"),
-        "controllerManager": _controller_manager_args(settings),
-        "scheduler": [*_leader_election_args(settings), *_args(settings, "scheduler_extra_args")],
+        "apiServer": list(settings.apiserver_extra_args),
+        "controllerManager": [*masks, *election, *settings.controller_manager_extra_args],
+        "scheduler": [*election, *settings.scheduler_extra_args],
     }
 
 
-def _args(settings: Json, key: str) -> list[Json]:
-    return list(settings.get(key) or [])
-
-
-def _controller_manager_args(settings: Json) -> list[Json]:
-    """The controller manager's arguments: size of a node's pod range, leader election, and the user's, which win.
-
-    With one address family the size is ``node-cidr-mask-size``; dual stack has an argument for each family.
-    """
-    user = _args(settings, "controller_manager_extra_args")
-    masks = {4: settings.get("node_cidr_mask"), 6: settings.get("node_cidr_mask_ipv6")}
-    families = [ipaddress.ip_network(part.strip()).version for part in _pod_ranges(settings)]
+def _node_cidr_masks(settings: Settings) -> list[ExtraArg]:
+    """Single-stack clusters use ``node-cidr-mask-size``; dual-stack clusters have one flag per IP family."""
+    masks = {4: settings.node_cidr_mask, 6: settings.node_cidr_mask_ipv6}
+    families = [ipaddress.ip_network(cidr.strip()).version for cidr in str(settings.pod_subnet).split(",")]
     names = {families[0]: "node-cidr-mask-size"} if len(families) == 1 else DUAL_STACK_MASKS
-    own = [{"name": names[family], "value": str(masks[family])} for family in families if masks[family]]
-    taken = {argument.get("name") for argument in user}
-    return [argument for argument in own if argument["name"] not in taken] + _leader_election_args(settings) + user
+    return [ExtraArg(name=names[family], value=str(masks[family])) for family in families if masks[family]]
 
 
-def _leader_election_args(settings: Json) -> list[Json]:
-    times = settings.get("leader_election") or {}
-    return [{"name": flag, "value": times[key]} for key, flag in LEADER_ELECTION_FLAGS.items() if key in times]
-
-
-def _pod_ranges(settings: Json) -> list[str]:
-    return str(settings.get("pod_subnet") or "10.244.0.0/16").split(",")
-
-
-def _external_etcd(etcd: Json) -> Json:
+def _external_etcd(etcd: ExternalEtcd) -> Document:
     return {
         "endpoints": list(etcd["endpoints"]),
         "caFile": etcd.get("ca_file") or f"{ETCD_CLIENT_PKI}/ca.crt",
         "certFile": etcd.get("cert_file") or f"{ETCD_CLIENT_PKI}/apiserver.crt",
         "keyFile": etcd.get("key_file") or f"{ETCD_CLIENT_PKI}/apiserver.key",
     }
-
-
-def _kubelet(settings: Json) -> Json:
-    document = _document("KubeletConfiguration", "kubelet.config.k8s.io/v1beta1")
-    document["cgroupDriver"] = "systemd"
-    return defaults.with_default_thresholds(merge(document, settings.get("kubelet_config") or {}))
-
-
-def _proxy(settings: Json) -> Json:
-    document = _document("KubeProxyConfiguration", "kubeproxy.config.k8s.io/v1alpha1")
-    # Always set: kube-proxy 1.37 warns without it, and the default changes in 1.40 (KEP-5343).
-    document["mode"] = settings.get("proxy_mode") or "iptables"
-    merged: Json = merge(document, settings.get("proxy_config") or {})
-    return merged

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which settings of a living cluster differ from the wanted ones, and what has to change on each host; pure.
+"""Detect configuration drift in a running cluster, and compute what must change on each host.
 
 Three configurations are compared:
 
-- the wanted one, from the inventory
-- the stored one, in the cluster's ConfigMaps, which joins and upgrades read
-- the running one of each host: manifests of static pods, a certificate, the kubelet's files
+- desired: from the inventory
+- stored: in the cluster's ConfigMaps, which joins and upgrades read
+- running: each host's static pod manifests, API server certificate and kubelet files
 
-A host changes if its running configuration differs, so an interrupted change can be continued. The stored configuration
-is updated last. Until then it shows, with each host's journal, which arguments and names were set earlier and have to
-be removed. For kubelet and kube-proxy this is not needed: every setting that is neither wanted nor a default of kubeadm
-was set earlier.
+A host changes if its running configuration differs from the desired one, so an interrupted change can be resumed. The
+stored configuration is updated last. Until then, it and each host's journal show which flags and SANs were set earlier
+and must be removed. The kubelet and kube-proxy need no such record: any of their settings that is neither desired nor a
+kubeadm default must be removed.
 """
 
 from __future__ import annotations
@@ -25,12 +25,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
+from ..api.schema import Pod
 from ..core.addresses import canonical
 from ..core.module import Json
 from ..core.paths import API_SERVER
 from ..etcd import lost_data
 from . import defaults, kubeconfigs
-from .documents import find, merge, seconds
+from .documents import Document, find, merge, seconds
 
 KUBELET = "kubelet"
 KUBELET_FLAGS = "kubeadm-flags.env"
@@ -45,7 +46,6 @@ COMPONENTS: Mapping[str, tuple[str, ...]] = {
     "kube-scheduler": ("scheduler",),
 }
 ARGUMENTS = "extraArgs"
-# The path of the external etcd's URLs.
 EXTERNAL_ETCD, ENDPOINTS = ("etcd", "external"), "endpoints"
 VOLUMES = "extraVolumes"
 SANS = "certSANs"
@@ -54,7 +54,7 @@ SANS = "certSANs"
 KUBEADM_MAP, KUBELET_MAP, PROXY_MAP = "kubeadm-config", "kubelet-config", "kube-proxy"
 KEPT = {KUBEADM_MAP: "ClusterConfiguration", KUBELET_MAP: "kubelet", PROXY_MAP: "config.conf"}
 
-# Flags of the kubelet that are set when a node joins and never change.
+# Kubelet flags that are set when a node joins and never change.
 JOIN_FLAGS = (
     "node-ip",
     "hostname-override",
@@ -64,9 +64,9 @@ JOIN_FLAGS = (
 )
 _FLAGS_VARIABLE = "KUBELET_KUBEADM_ARGS"
 
-# Arguments that this collection always writes, with the value that a component has without them.
+# Flags that this collection always writes, with the component's default value.
 _DEFAULTS = ("--node-cidr-mask-size=24", "--node-cidr-mask-size-ipv4=24", "--node-cidr-mask-size-ipv6=64")
-# Arguments with a list whose order does not matter.
+# List flags whose order does not matter.
 _UNORDERED = ("feature-gates", "admission-plugins", "runtime-config", "cipher-suites", "--controllers")
 
 # Settings that kubeadm always overwrites.
@@ -87,34 +87,33 @@ class Mount(NamedTuple):
 
 @dataclass(frozen=True)
 class Configuration:
-    """kubeadm's documents, wanted or stored. `proxy` is empty without kube-proxy.
+    """A desired or stored kubeadm configuration. `proxy` is empty without kube-proxy.
 
-    `kubelet_args` are the flags of one host's kubelet (``{name, value}``). They are not stored in the cluster.
-    `servers` are the API servers that the stored kubeconfigs name: that for joins, and kube-proxy's. `addons` are the
-    names of the add-ons that the cluster has.
+    `kubelet_args`: one host's kubelet flags (``{name, value}``), which the cluster does not store. `servers`: the API
+    server URLs in the cluster-info and kube-proxy kubeconfigs. `addons`: the names of the installed add-ons.
     """
 
     cluster: Json = field(default_factory=dict)
     kubelet: Json = field(default_factory=dict)
     proxy: Json = field(default_factory=dict)
-    kubelet_args: Sequence[Json] = ()
+    kubelet_args: Sequence[Mapping[str, object]] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
     addons: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
 class Running:
-    """What a host runs with.
+    """The running configuration of one host.
 
-    `components`: the settings of each static pod (see `pod_settings`). `sans`: names in the API server's certificate.
-    `servers`: the API servers that its kubeconfigs name. `applied`: the settings that this collection wrote into each
-    manifest. `patched`: those that come from kubeadm's patches. `unverified`: parts whose change was interrupted.
-    `shutdown_limit`: the file of systemd-logind that overrides the kubelet's InhibitDelayMaxSec, with its seconds.
+    `components`: the settings of each static pod (see `pod_settings`). `sans`: the SANs of the API server certificate.
+    `servers`: the API server URL in each kubeconfig. `applied`: the settings that this collection wrote into each
+    manifest. `patched`: the settings that come from kubeadm patches. `unverified`: parts whose change was interrupted.
+    `shutdown_limit`: the systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, and its seconds.
     """
 
     components: Mapping[str, Sequence[str]] = field(default_factory=dict)
     sans: Sequence[str] = ()
-    kubelet: Mapping[str, Any] = field(default_factory=dict)
+    kubelet: Json = field(default_factory=dict)
     kubelet_flags: Sequence[str] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
     applied: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -123,8 +122,8 @@ class Running:
     shutdown_limit: Mapping[str, int] = field(default_factory=dict)
 
 
-def of_documents(documents: Sequence[Json]) -> Configuration:
-    """The wanted configuration: kubeadm's documents, with the defaults that kubeadm adds."""
+def of_documents(documents: Sequence[Document]) -> Configuration:
+    """The desired configuration: the documents plus the defaults that kubeadm adds."""
     cluster, kubelet, proxy = (find(documents, f"{kind}Configuration") for kind in ("Cluster", "Kubelet", "KubeProxy"))
     network = (cluster or {}).get("networking") or {}
     return Configuration(
@@ -134,70 +133,72 @@ def of_documents(documents: Sequence[Json]) -> Configuration:
     )
 
 
-def host_changes(running: Running, kept: Configuration, wanted: Configuration) -> dict[str, list[str]]:
-    """For each part of a host that has to change, the settings to add (`+ x`) and to remove (`- x`)."""
-    found: dict[str, list[str]] = {}
+def host_changes(running: Running, stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
+    """The settings to add (`+ x`) and to remove (`- x`), for each part of a host that must change."""
+    changes: dict[str, list[str]] = {}
     for name in COMPONENTS:
         if name in running.components:
-            before, after = (component_settings(one.cluster, name) for one in (kept, wanted))
+            before, after = (component_settings(one.cluster, name) for one in (stored, desired))
             before = list(dict.fromkeys([*before, *running.applied.get(name, ())]))
             if name == ETCD:
-                before, after = _of_member(before, after, running.components[name])
-            found[name] = _differences(running.components[name], before, after)
+                before, after = _etcd_settings(before, after, running.components[name])
+            changes[name] = _differences(running.components[name], before, after)
     if API_SERVER in running.components:
-        found[CERTIFICATE] = _differences(
-            running.sans, certificate_names(kept.cluster), certificate_names(wanted.cluster)
-        )
+        before, after = certificate_names(stored.cluster), certificate_names(desired.cluster)
+        changes[CERTIFICATE] = _differences(running.sans, before, after)
     if running.kubelet:
-        found[KUBELET] = _deviations(running.kubelet, wanted.kubelet)
-        there, asked = changeable_flags(running.kubelet_flags), changeable_flags(flag_lines(wanted.kubelet_args))
-        found[KUBELET_FLAGS] = _differences(there, there, asked)
-    if API_SERVER not in running.components:  # control planes follow when all of them have the endpoint's certificate
-        found.update(kubeconfigs.differences(running.servers, wanted.cluster))
-    return {name: lines for name, lines in found.items() if lines}
+        changes[KUBELET] = _field_differences(running.kubelet, desired.kubelet)
+        current, target = changeable_flags(running.kubelet_flags), changeable_flags(flag_lines(desired.kubelet_args))
+        changes[KUBELET_FLAGS] = _differences(current, current, target)
+    if API_SERVER not in running.components:  # control planes switch later, once all have the new endpoint as a SAN
+        changes.update(kubeconfigs.differences(running.servers, desired.cluster))
+    return {name: lines for name, lines in changes.items() if lines}
 
 
-def _of_member(before: list[str], after: list[str], running: Sequence[str]) -> tuple[list[str], list[str]]:
-    """The settings of an etcd member, with the mount that keeps it from starting without its data, if that is missing.
+def _etcd_settings(before: list[str], after: list[str], running: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Adjust an etcd member's settings: add the mount that prevents a start without data, if it is missing.
 
-    The flag initial-cluster-state is left out: it matters only at the first start, and no member restarts for it.
+    --initial-cluster-state is ignored. It only matters at the first start, so it never justifies a restart.
     """
     before, after = ([one for one in each if not one.startswith(lost_data.STATE)] for each in (before, after))
     return before, after if lost_data.is_protected(running) else [*after, lost_data.MOUNT]
 
 
-def kept_changes(kept: Configuration, wanted: Configuration) -> dict[str, list[str]]:
-    """The same for the stored configuration, by ConfigMap; nothing if that is not known."""
-    if not (kept.cluster and kept.kubelet):
+def kept_changes(stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
+    """The settings to add and to remove in each ConfigMap; empty if the stored configuration is unknown."""
+    if not (stored.cluster and stored.kubelet):
         return {}
-    before, after = _kept_lines(kept.cluster), _kept_lines(wanted.cluster)
-    found = {KUBEADM_MAP: _differences(before, before, after), KUBELET_MAP: _deviations(kept.kubelet, wanted.kubelet)}
-    if kept.proxy:
-        found[PROXY_MAP] = _deviations(kept.proxy, wanted.proxy)
-    servers = {KUBEADM_MAP: kubeconfigs.url(kept.cluster), **kept.servers}
-    for name, lines in kubeconfigs.differences(servers, wanted.cluster).items():
-        found.setdefault(name, []).extend(lines)
-    return {name: lines for name, lines in found.items() if lines}
+    before, after = _cluster_lines(stored.cluster), _cluster_lines(desired.cluster)
+    changes = {
+        KUBEADM_MAP: _differences(before, before, after),
+        KUBELET_MAP: _field_differences(stored.kubelet, desired.kubelet),
+    }
+    if stored.proxy:
+        changes[PROXY_MAP] = _field_differences(stored.proxy, desired.proxy)
+    servers = {KUBEADM_MAP: kubeconfigs.url(stored.cluster), **stored.servers}
+    for name, lines in kubeconfigs.differences(servers, desired.cluster).items():
+        changes.setdefault(name, []).extend(lines)
+    return {name: lines for name, lines in changes.items() if lines}
 
 
-def to_store(kept: Configuration, wanted: Configuration) -> Configuration:
-    """The configuration to store: the stored one, with the wanted values of settings that can change."""
-    cluster = copy.deepcopy(kept.cluster)
+def to_store(stored: Configuration, desired: Configuration) -> Configuration:
+    """The stored configuration with the desired values of all changeable settings."""
+    cluster = copy.deepcopy(stored.cluster)
     for path, setting in _changeable():
-        value = at(wanted.cluster, (*path, setting))
+        value = at(desired.cluster, (*path, setting))
         if value:
-            holder = cluster
+            section = cluster
             for key in path:
-                holder = holder.setdefault(key, {})
-            holder[setting] = copy.deepcopy(value)
+                section = section.setdefault(key, {})
+            section[setting] = copy.deepcopy(value)
         else:
             (at(cluster, path) or {}).pop(setting, None)
-    if kubeconfigs.url(wanted.cluster):
-        cluster[kubeconfigs.ENDPOINT] = wanted.cluster[kubeconfigs.ENDPOINT]
-    return replace(wanted, cluster=cluster, proxy=wanted.proxy if kept.proxy else {})
+    if kubeconfigs.url(desired.cluster):
+        cluster[kubeconfigs.ENDPOINT] = desired.cluster[kubeconfigs.ENDPOINT]
+    return replace(desired, cluster=cluster, proxy=desired.proxy if stored.proxy else {})
 
 
-def component_settings(cluster: Json, name: str) -> list[str]:
+def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
     """The settings of one component in ClusterConfiguration, in the form of `pod_settings`."""
     path = COMPONENTS[name]
     volumes = (
@@ -206,17 +207,17 @@ def component_settings(cluster: Json, name: str) -> list[str]:
     )
     servers = [str(url) for url in _list(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
     flags = list(flag_lines(records(cluster, (*path, ARGUMENTS))))
-    found = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
-    return [*flags, *volumes, *found]
+    etcd_flag = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
+    return [*flags, *volumes, *etcd_flag]
 
 
-def certificate_names(cluster: Json) -> list[str]:
-    """Names in the API server's certificate, without those that kubeadm adds."""
+def certificate_names(cluster: Mapping[str, object]) -> list[str]:
+    """The SANs of the API server certificate, without those that kubeadm adds."""
     return [canonical(str(name)) for name in _list(cluster, (*COMPONENTS[API_SERVER], SANS))]
 
 
-def pod_settings(pod: Json) -> list[str]:
-    """The arguments and the mounts of a static pod's only container."""
+def pod_settings(pod: Pod) -> list[str]:
+    """The flags and mounts of a static pod's first container, one string each."""
     spec = pod.get("spec") or {}
     container = (spec.get("containers") or [{}])[0]
     paths = {one.get("name"): (one.get("hostPath") or {}).get("path") for one in spec.get("volumes") or []}
@@ -245,13 +246,13 @@ def flag_value(settings: Iterable[str], name: str) -> str:
 
 
 def mount(host_path: object, mount_path: object, read_only: object) -> str:
-    """A mount as a setting."""
+    """Format a mount as a setting."""
     source, target = (posixpath.normpath(str(one)) if one else "a volume" for one in (host_path, mount_path))
     return f"mount {source} at {target}{' read-only' if read_only else ''}"
 
 
 def parse_mount(setting: str) -> Mount | None:
-    """The reverse of `mount`; None for other settings."""
+    """Parse the result of `mount`; None for other settings."""
     found = _MOUNT.fullmatch(setting)
     return Mount(found[1] if found[1].startswith("/") else "", found[2], bool(found[3])) if found else None
 
@@ -262,15 +263,15 @@ def kubelet_flags(text: str) -> list[str]:
     return value.strip('"').split() if variable == _FLAGS_VARIABLE else []
 
 
-def flags_text(text: str, kubelet_args: Sequence[Json]) -> str:
-    """The new text of that file. Flags from the join stay, all others are replaced by these."""
-    there = kubelet_flags(text)
-    of_join = [one for one in there if one not in changeable_flags(there)]
-    flags = [*of_join, *changeable_flags(flag_lines(kubelet_args))]
+def flags_text(text: str, kubelet_args: Sequence[Mapping[str, object]]) -> str:
+    """The new content of kubeadm-flags.env: the JOIN_FLAGS are preserved, and all others replaced."""
+    current = kubelet_flags(text)
+    join_flags = [one for one in current if one not in changeable_flags(current)]
+    flags = [*join_flags, *changeable_flags(flag_lines(kubelet_args))]
     return f'{_FLAGS_VARIABLE}="{" ".join(flags)}"\n'
 
 
-def flag_lines(arguments: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+def flag_lines(arguments: Iterable[Mapping[str, object]]) -> Iterator[str]:
     return (f"--{one.get('name')}={one.get('value', '')}" for one in arguments)
 
 
@@ -279,7 +280,7 @@ def changeable_flags(flags: Iterable[str]) -> list[str]:
 
 
 def _changeable() -> Iterator[tuple[tuple[str, ...], str]]:
-    """Path and name of each setting of ClusterConfiguration that can change on a living cluster."""
+    """The path and name of each ClusterConfiguration field that can change in a running cluster."""
     for path in COMPONENTS.values():
         yield path, ARGUMENTS
         yield path, VOLUMES
@@ -287,22 +288,22 @@ def _changeable() -> Iterator[tuple[tuple[str, ...], str]]:
     yield EXTERNAL_ETCD, ENDPOINTS
 
 
-def _kept_lines(cluster: Json) -> list[str]:
+def _cluster_lines(cluster: Mapping[str, object]) -> list[str]:
     lines = [f"{name} {one}" for name in COMPONENTS for one in component_settings(cluster, name)]
     return [*lines, *(f"{CERTIFICATE} {name}" for name in certificate_names(cluster))]
 
 
-def _differences(seen: Iterable[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
-    """What has to be added, and what has to be removed: settings that were set earlier and are still there."""
-    there, wanted = ({meaning(one): one for one in each} for each in (seen, after))
-    names = {one.partition("=")[0] for one in there.values()}
-    gone = [f"- {one}" for one in before if meaning(one) in there and meaning(one) not in wanted]
-    new = [one for key, one in wanted.items() if key not in there]
-    return [*gone, *(f"+ {one}" for one in new if one.partition("=")[0] in names or not one.endswith(_DEFAULTS))]
+def _differences(settings: Iterable[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
+    """Diff lines: remove the settings of `before` that are still present, and add the missing ones of `after`."""
+    present, desired = ({meaning(one): one for one in each} for each in (settings, after))
+    names = {one.partition("=")[0] for one in present.values()}
+    removed = [f"- {one}" for one in before if meaning(one) in present and meaning(one) not in desired]
+    added = [one for key, one in desired.items() if key not in present]
+    return [*removed, *(f"+ {one}" for one in added if one.partition("=")[0] in names or not one.endswith(_DEFAULTS))]
 
 
 def meaning(setting: str) -> str:
-    """The same text for settings that mean the same: `2h` and `2h0m0s`, or a list in another order."""
+    """Normalize a setting, so that `2h` equals `2h0m0s` and the order of a list flag does not matter."""
     name, equals, value = setting.partition("=")
     if flag_name(setting):
         name, equals, value = f"--{flag_name(setting)}", "=", value if equals else "true"
@@ -314,30 +315,27 @@ def meaning(setting: str) -> str:
     return f"{name}{equals}{value}"
 
 
-def _deviations(seen: Mapping[str, Any], wanted: Json) -> list[str]:
-    """Settings of a component that are no longer wanted, and those with another value than the wanted one.
-
-    Nothing if there is no document about the component.
-    """
-    if not wanted:
+def _field_differences(current: Mapping[str, object], desired: Mapping[str, object]) -> list[str]:
+    """Diff lines for a kubelet or kube-proxy configuration; empty if there is no desired document."""
+    if not desired:
         return []
-    have, want = dict(leaves(seen)), dict(leaves(wanted))
-    gone = [
+    actual, target = dict(leaves(current)), dict(leaves(desired))
+    removed = [
         f"- {path}: {json.dumps(value)}"
-        for path, value in have.items()
-        if not (path in want or path in HOSTS_OWN or undecided(value))
+        for path, value in actual.items()
+        if not (path in target or path in HOSTS_OWN or is_unset(value))
     ]
-    changed = {path: value for path, value in want.items() if not same(defaults.value_of(have, path), value)}
-    return [*gone, *(f"+ {path}: {json.dumps(value)}" for path, value in changed.items())]
+    changed = {path: value for path, value in target.items() if not equivalent(defaults.value_of(actual, path), value)}
+    return [*removed, *(f"+ {path}: {json.dumps(value)}" for path, value in changed.items())]
 
 
-def undecided(value: Any) -> bool:
-    """Whether kubeadm writes this value for a setting that nobody has set. False is a value that somebody has set."""
+def is_unset(value: object) -> bool:
+    """Whether this is a zero value, which kubeadm writes for unset fields. False counts as set."""
     return value in (None, "", "0", "0s", []) or (value == 0 and value is not False)
 
 
-def leaves(data: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
-    """Path and value of each setting. A list counts as one value."""
+def leaves(data: Mapping[str, object], prefix: str = "") -> Iterator[tuple[str, object]]:
+    """The dotted path and the value of each setting. A list counts as one value."""
     for key, value in data.items():
         if isinstance(value, Mapping):
             yield from leaves(value, f"{prefix}{key}.")
@@ -345,21 +343,25 @@ def leaves(data: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any
             yield f"{prefix}{key}", value
 
 
-def same(have: Any, want: Any) -> bool:
-    """Whether two values mean the same: kubeadm leaves out empty ones and writes `5m` as `5m0s`."""
-    return have == want or not (have or want) or (seconds(want) is not None and seconds(have) == seconds(want))
+def equivalent(actual: object, desired: object) -> bool:
+    """Whether two values are equivalent: kubeadm omits empty values and writes `5m` as `5m0s`."""
+    return (
+        actual == desired
+        or not (actual or desired)
+        or (seconds(desired) is not None and seconds(actual) == seconds(desired))
+    )
 
 
-def records(data: Json, path: Sequence[str]) -> list[Mapping[str, Any]]:
+def records(data: object, path: Sequence[str]) -> list[Mapping[str, object]]:
     return [one for one in _list(data, path) if isinstance(one, Mapping)]
 
 
-def _list(data: Json, path: Sequence[str]) -> list[Any]:
+def _list(data: object, path: Sequence[str]) -> list[object]:
     value = at(data, path)
     return value if isinstance(value, list) else []
 
 
-def at(data: Any, path: Sequence[str]) -> Any:
+def at(data: object, path: Sequence[str]) -> Any:
     """The value at a path of keys, None if there is none."""
     for key in path:
         data = data.get(key) if isinstance(data, Mapping) else None

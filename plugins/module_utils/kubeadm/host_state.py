@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whether kubeadm has never run on a host, has finished, or was interrupted: none, complete or partial.
+"""Classify a host: kubeadm never ran (none), finished (complete), or was interrupted (partial).
 
-The files on disk show this, and on a control plane also the cluster, if its API server and etcd answer. No marker file
-is needed, because each phase of kubeadm leaves files of its own (kubernetes/cmd/kubeadm/app/cmd/{init,join}.go, in the
-order of AppendPhase).
+The state follows from the files on disk and, on a control plane, from the API server and etcd if they respond. No
+marker file is needed, because each kubeadm phase leaves its own files (see the order of AppendPhase in
+kubernetes/cmd/kubeadm/app/cmd/{init,join}.go).
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from ..core.errors import QuorumError
 from ..core.paths import (
@@ -37,34 +37,33 @@ COMPLETE = "complete"
 CONTROL_PLANE = "control_plane"
 WORKER = "worker"
 
-# A member that never started has an empty name in etcd.
 MEMBER_UNKNOWN = "unknown"
 MEMBER_ABSENT = "absent"
 MEMBER_LEARNER = "learner"
-MEMBER_UNSTARTED = "unstarted"
+MEMBER_UNSTARTED = "unstarted"  # etcd lists it with an empty name
 MEMBER_VOTER = "voter"
 
-NAMED_FILES = 4
+MAX_LISTED_FILES = 4
 
 
 def static_pods(filled: Callable[[str], bool]) -> list[str]:
-    """kubeadm's static pods with a manifest on this host; `filled` says whether a file exists and is not empty."""
+    """The kubeadm static pods that have a manifest. `filled` tests whether a file exists and is not empty."""
     return [name.rpartition(".")[0] for name in KUBEADM_MANIFESTS if filled(f"{MANIFESTS}/{name}")]
 
 
 @dataclass(frozen=True)
 class Seen:
-    """What was found on one host.
+    """The observations from which a host's state is derived.
 
-    - `files`: those of ALL_FILES that exist and are not empty
+    - `files`: the entries of ALL_FILES that exist and are not empty
     - `manifests`: file names in the manifest directory
-    - `kubelet_conf_embedded`: kubelet.conf contains the client certificate, as in the first phases of kubeadm init
-    - `rotates_certificates`: the kubelet's setting of this name, true by default
-    - `local_etcd`: the API server uses an etcd on this host, which is also assumed without a manifest
-    - `etcd_data`: there is data of an etcd member
-    - `data_loss`: what is wrong with the data of the member that runs here
-    - `node_exists`: None if the cluster did not answer
-    - `member`: what this host's member is in etcd's list, one of the MEMBER_* words
+    - `kubelet_conf_embedded`: kubelet.conf embeds the client certificate, as in the early phases of kubeadm init
+    - `rotates_certificates`: the kubelet's rotateCertificates
+    - `local_etcd`: the API server uses stacked etcd, which is also assumed if it has no manifest
+    - `etcd_data`: the host has etcd member data
+    - `data_loss`: the problem with the local member's data, if any
+    - `node_exists`: whether the host has a Node object; None if the API did not respond
+    - `member`: the host's status in the etcd member list, one of MEMBER_*
     """
 
     files: frozenset[str] = frozenset()
@@ -82,38 +81,38 @@ class Seen:
 class State:
     """The state of a host, and its role (None if unknown).
 
-    `reasons` say why it is not complete. `leftovers` are files that only have to be removed after a finished join.
-    `data_loss` says what is wrong with etcd's data on a control plane that was complete, "" if nothing is.
+    `reasons` explain why it is not complete. `leftovers` are files whose removal completes an otherwise finished join.
+    `data_loss` describes the problem with the etcd data of a control plane that was once complete.
     """
 
     state: str
     role: str | None = None
     reasons: tuple[str, ...] = ()
-    leftovers: tuple[str, ...] = field(default=())
+    leftovers: tuple[str, ...] = ()
     data_loss: str = ""
 
 
-def classify(seen: Seen) -> State:
-    """The state of one host; pure."""
-    if not (seen.files or seen.etcd_data or known_manifests(seen.manifests)):
+def classify(observed: Seen) -> State:
+    """Derive the state of one host."""
+    if not (observed.files or observed.etcd_data or known_manifests(observed.manifests)):
         return State(NONE)
-    role = _role(seen)
-    unfinished = [*_missing(seen, role), *_unfinished(seen)]
-    loss = seen.data_loss if seen.local_etcd else ""
-    reasons = [*unfinished, *([f"its member of etcd {loss}"] if loss else []), *_not_in_cluster(seen, role)]
-    leftovers = (BOOTSTRAP_CONF,) if BOOTSTRAP_CONF in seen.files and not reasons else ()
+    role = _role(observed)
+    unfinished = [*_missing(observed, role), *_unfinished(observed)]
+    loss = observed.data_loss if observed.local_etcd else ""
+    reasons = [*unfinished, *([f"its etcd member {loss}"] if loss else []), *_not_in_cluster(observed, role)]
+    leftovers = (BOOTSTRAP_CONF,) if BOOTSTRAP_CONF in observed.files and not reasons else ()
     if leftovers:
-        reasons.append(f"{BOOTSTRAP_CONF} is still there: kubeadm join did not finish")
+        reasons.append(f"{BOOTSTRAP_CONF} still exists: kubeadm join did not finish")
     return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else loss)
 
 
 def allow_interrupted(current: State, clean: bool) -> None:
-    """Raise QuorumError unless what kubeadm left on an unfinished host may be removed."""
+    """Raise QuorumError unless `clean` permits removing the remains of an interrupted kubeadm run."""
     if not clean:
         raise QuorumError(
             "E2110",
             f"kubeadm was interrupted on this host: {'; '.join(current.reasons)}",
-            "run cluster.yml, which removes what is left of it",
+            "run cluster.yml, which cleans up the host and tries again",
         )
 
 
@@ -127,46 +126,46 @@ def unknown_manifests(manifests: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in manifests if name not in KUBEADM_MANIFESTS and not name.startswith("."))
 
 
-def _role(seen: Seen) -> str | None:
+def _role(observed: Seen) -> str | None:
     control_plane = {*CONTROL_PLANE_CONFS, f"{PKI}/ca.key", f"{PKI}/apiserver.crt", f"{PKI}/sa.key"}
-    if known_manifests(seen.manifests) or seen.files & control_plane or seen.etcd_data:
+    if known_manifests(observed.manifests) or observed.files & control_plane or observed.etcd_data:
         return CONTROL_PLANE
     worker = {KUBELET_CONF, BOOTSTRAP_CONF, CA_CERTIFICATE}
-    return WORKER if seen.files & worker else None
+    return WORKER if observed.files & worker else None
 
 
-def _missing(seen: Seen, role: str | None) -> list[str]:
-    wanted = list(CONTROL_PLANE_FILES if role == CONTROL_PLANE else WORKER_FILES)
+def _missing(observed: Seen, role: str | None) -> list[str]:
+    required = list(CONTROL_PLANE_FILES if role == CONTROL_PLANE else WORKER_FILES)
     manifests = list(COMPONENT_MANIFESTS if role == CONTROL_PLANE else ())
-    if role == CONTROL_PLANE and seen.local_etcd:
-        wanted += LOCAL_ETCD_FILES
+    if role == CONTROL_PLANE and observed.local_etcd:
+        required += LOCAL_ETCD_FILES
         manifests.append(ETCD_MANIFEST)
     # Without rotation the certificate stays in kubelet.conf.
-    if seen.kubelet_conf_embedded and not seen.rotates_certificates:
-        wanted.remove(KUBELET_CERTIFICATE)
-    missing = [path for path in wanted if path not in seen.files]
-    missing += [f"{MANIFESTS}/{name}" for name in manifests if name not in seen.manifests]
+    if observed.kubelet_conf_embedded and not observed.rotates_certificates:
+        required.remove(KUBELET_CERTIFICATE)
+    missing = [path for path in required if path not in observed.files]
+    missing += [f"{MANIFESTS}/{name}" for name in manifests if name not in observed.manifests]
     if not missing:
         return []
-    named = ", ".join(missing[:NAMED_FILES])
-    more = f" and {len(missing) - NAMED_FILES} more" if len(missing) > NAMED_FILES else ""
-    return [f"missing: {named}{more}"]
+    listed = ", ".join(missing[:MAX_LISTED_FILES])
+    more = f" and {len(missing) - MAX_LISTED_FILES} more" if len(missing) > MAX_LISTED_FILES else ""
+    return [f"missing: {listed}{more}"]
 
 
-def _unfinished(seen: Seen) -> list[str]:
-    """The last phase of kubeadm init (see kubeadm_init) replaces the certificate in kubelet.conf by a path."""
-    if seen.kubelet_conf_embedded and seen.rotates_certificates:
-        return [f"{KUBELET_CONF} still has its first certificate: kubeadm init did not finish"]
+def _unfinished(observed: Seen) -> list[str]:
+    """The last phase of kubeadm init (see kubeadm_init) replaces the embedded certificate with a path."""
+    if observed.kubelet_conf_embedded and observed.rotates_certificates:
+        return [f"{KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
     return []
 
 
-def _not_in_cluster(seen: Seen, role: str | None) -> list[str]:
+def _not_in_cluster(observed: Seen, role: str | None) -> list[str]:
     reasons = []
-    if seen.node_exists is False:
-        reasons.append("the cluster has no Node object of this host")
-    if role == CONTROL_PLANE and seen.local_etcd:
-        if seen.member == MEMBER_ABSENT:
-            reasons.append("etcd has no member of this host")
-        elif seen.member in (MEMBER_LEARNER, MEMBER_UNSTARTED):
-            reasons.append(f"the etcd member of this host is {seen.member}")
+    if observed.node_exists is False:
+        reasons.append("the cluster has no Node object for this host")
+    if role == CONTROL_PLANE and observed.local_etcd:
+        if observed.member == MEMBER_ABSENT:
+            reasons.append("this host is not an etcd member")
+        elif observed.member in (MEMBER_LEARNER, MEMBER_UNSTARTED):
+            reasons.append(f"this host's etcd member is in the {observed.member} state")
     return reasons

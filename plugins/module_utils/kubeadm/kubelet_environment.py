@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The flags that an administrator gives the kubelet in /etc/default/kubelet. They override all other settings."""
+"""Read the kubelet flags that an administrator set in /etc/default/kubelet. They override all other settings."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SECRET = re.compile(r"(--manifest-url-header|--storage-driver-password)[=\s](?:
 
 
 def words(text: str) -> list[str]:
-    """The words of KUBELET_EXTRA_ARGS in the text of that file, without the values of flags that hold credentials."""
+    """Split KUBELET_EXTRA_ARGS in the file's text into words, omitting the values of flags that hold credentials."""
     found = _ASSIGNMENT.findall(text)
     value = _SECRET.sub(r"\1=", found[-1].replace("\\\n", "")) if found else ""
     return re.sub(r"""["'\\]""", "", value).split()

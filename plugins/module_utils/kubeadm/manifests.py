@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Replaces a static pod so that the new one starts as soon as the old one is gone.
+"""Replace a static pod so that the new pod starts as soon as the old one has terminated.
 
-A changed manifest makes the kubelet end the old pod. It finds that the new one cannot start yet, and looks again only
-10 to 15 s later (allowPodStart in the kubelet). So a stand-in does this waiting: the old manifest with one more line,
-which has no effect on the pod. The real manifest replaces it when the old pod is gone. After an interruption the
-stand-in runs as the old pod did, whereas a manifest that was moved away would stay missing.
+When a manifest changes, the kubelet terminates the old pod, finds that the new one cannot start yet, and retries only
+10 to 15 s later (allowPodStart in the kubelet). A stand-in manifest absorbs that delay: it is the old manifest plus one
+line without effect. The real manifest replaces it once the old pod is gone. After an interruption the stand-in runs
+just like the old pod, whereas a manifest that had been moved away would stay missing.
 """
 
 from __future__ import annotations
@@ -26,22 +26,22 @@ from .drift import ETCD
 from .static_pods import Containers
 
 WAIT_SECONDS, INTERVAL = 15.0, 0.2
-# The kubelet looks at containers once a second, and then unmounts the pod's volumes. It tells nobody when it is done.
+# The kubelet polls containers once a second and then unmounts the pod's volumes. It does not signal completion.
 CLEANUP_SECONDS = 2.0
 
-# Kubernetes ignores this field of an object that has a name. For the kubelet it makes another pod all the same.
+# Kubernetes ignores generateName if an object has a name, but the field changes the UID that the kubelet computes.
 _LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
-_LEFT = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
+_LEFTOVER_LINE = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
 _METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
 
 
 def stand_in_of(manifest: str, number: int) -> str:
-    """The manifest of another pod that does the same. A manifest that is not laid out as kubeadm's stays as it is."""
+    """An equivalent manifest that the kubelet treats as a new pod. Unchanged if it lacks kubeadm's layout."""
     return _METADATA.sub(lambda found: f"{found[0]}{found[1]}{_LINE.format(number)}\n", manifest, count=1)
 
 
 class Manifests:
-    """The static pods of this host. Whatever fails here only makes a change slower."""
+    """The static pod manifests of this host. A failure in this class only makes a change slower."""
 
     def __init__(
         self, disk: Disk, containers: Containers, sleep: Callable[[float], None], clock: Callable[[], float]
@@ -52,14 +52,14 @@ class Manifests:
         self._clock = clock
 
     def replace(self, name: str, write: Callable[[], None]) -> None:
-        """End the pod of a component, and `write` its new manifest. If that writes nothing, the old one is back.
+        """Stop a component's pod and `write` its new manifest. If nothing is written, the old manifest is restored.
 
-        The API server goes before etcd and comes back after it. It would hold all requests meanwhile, also the one that
-        the kubelet makes before it starts etcd.
+        The API server stops before etcd and starts after it. Otherwise it would block all requests, including the one
+        that the kubelet sends before it starts etcd.
         """
         if not all(map(self._takes_stand_in, [name, paths.API_SERVER] if name == ETCD else [name])):
             write()
-            self._containers.make_way(name)
+            self._containers.stop_api_server_for(name)
         elif name == ETCD:
             with self._stand_in(paths.API_SERVER):
                 self._replace(name, write)
@@ -68,19 +68,19 @@ class Manifests:
             self._replace(name, write)
 
     def _takes_stand_in(self, name: str) -> bool:
-        """A link does not, because the kubelet does not watch its target."""
+        """A symlinked manifest gets no stand-in, because the kubelet does not watch the link's target."""
         path = paths.manifest(name)
         return not os.path.islink(self._disk.path(path)) and bool(_METADATA.search(self._disk.read(path)))
 
     def _replace(self, name: str, write: Callable[[], None]) -> None:
         with self._stand_in(name):
-            self._await(lambda: not self._containers.runs(name))
+            self._await(lambda: not self._containers.is_running(name))
             self._sleep(CLEANUP_SECONDS)
             write()
 
     def _runs_alone(self, name: str) -> bool:
-        """Whether it runs. On a slow host the stand-in of the API server may have started, and has to go."""
-        if self._containers.runs(name):
+        """Whether the component is running. Until then, stop the API server stand-in, which a slow host may start."""
+        if self._containers.is_running(name):
             return True
         self._containers.stop([paths.API_SERVER], 1)
         return False
@@ -88,28 +88,28 @@ class Manifests:
     @contextlib.contextmanager
     def _stand_in(self, name: str) -> Iterator[None]:
         path = self._disk.path(paths.manifest(name))
-        own = _LEFT.sub("", self._disk.read(paths.manifest(name)))
-        stand_in = stand_in_of(own, time.time_ns())
+        original = _LEFTOVER_LINE.sub("", self._disk.read(paths.manifest(name)))
+        stand_in = stand_in_of(original, time.time_ns())
         _rewrite(path, stand_in)
         try:
             if name == paths.API_SERVER:
-                self._containers.close_connections()
+                self._containers.drain_api_server()
             yield
         finally:
             if self._disk.read(paths.manifest(name)) == stand_in:
-                _rewrite(path, own)
+                _rewrite(path, original)
 
     def _await(self, condition: Callable[[], bool]) -> None:
-        def lacks(holds: bool) -> list[str]:
-            return [] if holds else ["the kubelet is slow"]
+        def pending(done: bool) -> list[str]:
+            return [] if done else ["the kubelet has not applied the manifest yet"]
 
         with contextlib.suppress(QuorumError):
-            wait_until(condition, lacks, WAIT_SECONDS, "E2572", "", INTERVAL, self._clock, self._sleep)
+            wait_until(condition, pending, WAIT_SECONDS, "E2572", "", INTERVAL, self._clock, self._sleep)
 
 
 def _rewrite(path: str, text: str) -> None:
-    """Give a file another text in one step. Owner and mode stay."""
+    """Replace a file's content atomically, preserving its owner and mode."""
     with contextlib.suppress(OSError, QuorumError):
-        seen = files.read(path)
-        if seen.content:
-            files.put(files.WantedFile(path, text, seen.mode, seen.owner, seen.group), seen)
+        current = files.read(path)
+        if current.content:
+            files.put(files.WantedFile(path, text, current.mode, current.owner, current.group), current)

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Flags and mounts of static pods that somebody changed in the manifest, and the inventory that keeps them; pure.
+"""Find flags and mounts that were edited into static pod manifests, and the inventory settings that preserve them.
 
-kubeadm generates a manifest from its configuration and its patches alone, so every rewrite drops a manual change. A
-setting is manual if none of these explains it: kubeadm's defaults, the stored ClusterConfiguration, a patch, or what
-this collection last wrote on the host.
+kubeadm generates a manifest only from its configuration and its patches, so every rewrite drops manual changes. A
+setting is manual unless it comes from kubeadm's defaults, the stored ClusterConfiguration, a patch, or this
+collection's last change on the host.
 
-The defaults are a table and not a dry run of kubeadm: during an upgrade the installed kubeadm is not the one that wrote
-the manifests, and a broken control plane cannot read the stored configuration. Tests compare it with kubeadm's output.
+The defaults are a table rather than a kubeadm dry run: during an upgrade the installed kubeadm did not write the
+manifests, and a broken control plane cannot read the stored configuration. Tests compare the table with kubeadm.
 """
 
 from __future__ import annotations
@@ -18,15 +18,14 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from ..core import paths
-from ..core.addresses import etcd_client_url, etcd_peer_url
+from ..core.addresses import ETCD_CLIENT_PORT, etcd_client_url, etcd_peer_url
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..etcd import lost_data
 from . import drift
-from .documents import ETCD_CLIENT_PKI, merge
+from .documents import ETCD_CLIENT_PKI, Document, Settings, merge
 from .drift import ETCD, Configuration, Running
 
 API_SERVER, CONTROLLER_MANAGER, SCHEDULER = paths.COMPONENTS
@@ -38,7 +37,7 @@ FLAG_VARIABLES = {
     SCHEDULER: "kube_scheduler_extra_args",
 }
 
-# cmd/kubeadm/app/phases/{controlplane/manifests,etcd/local}.go. A flag without a value may have any: it is the host's.
+# cmd/kubeadm/app/phases/{controlplane/manifests,etcd/local}.go. A flag without a value here is host-specific.
 _KUBECONFIGS = "kubeconfig={kubeconfig} authentication-kubeconfig={kubeconfig} authorization-kubeconfig={kubeconfig}"
 _FLAGS = {
     API_SERVER: """
@@ -66,7 +65,7 @@ _FLAGS = {
         use-service-account-credentials=true
     """,
     SCHEDULER: _KUBECONFIGS + " bind-address=127.0.0.1 leader-elect=true",
-    # The experimental flags are those for etcd 3.5.
+    # The experimental flags are for etcd 3.5.
     ETCD: """
         name initial-cluster initial-cluster-state data-dir={data} client-cert-auth=true peer-client-cert-auth=true
         advertise-client-urls={client_url} listen-client-urls=https://{loopback}:2379,{client_url}
@@ -100,32 +99,32 @@ class MovedData:
     generated: str
 
 
-def find(running: Running, stored: Configuration, wanted: Configuration | None = None) -> dict[str, list[str]]:
-    """The manual settings of each static pod, without those that `wanted` has too. None if nothing is stored."""
-    found = {}
+def find(running: Running, stored: Configuration, desired: Configuration | None = None) -> dict[str, list[str]]:
+    """The manual settings of each static pod, except those in `desired`. Empty without a stored configuration."""
+    manual = {}
     for name, settings in running.components.items() if stored.cluster else ():
-        defaults = _defaults(name, running, stored.cluster)
+        defaults, host_specific = _defaults(name, running, stored.cluster)
         known = [
             *drift.component_settings(stored.cluster, name),
-            *(drift.component_settings(wanted.cluster, name) if wanted else ()),
+            *(drift.component_settings(desired.cluster, name) if desired else ()),
             *running.applied.get(name, ()),
             *running.patched.get(name, ()),
         ]
-        explained = {drift.meaning(one) for one in (*known, *defaults.settings)}
-        found[name] = [
+        explained = {drift.meaning(one) for one in (*known, *defaults)}
+        manual[name] = [
             one
             for one in dict.fromkeys(settings)
-            if drift.meaning(one) not in explained and drift.flag_name(one) not in defaults.any_value
+            if drift.meaning(one) not in explained and drift.flag_name(one) not in host_specific
         ]
-    return {name: settings for name, settings in found.items() if settings}
+    return {name: settings for name, settings in manual.items() if settings}
 
 
 def host_changes(
-    running: Running, stored: Configuration, wanted: Configuration, overwrite: bool
+    running: Running, stored: Configuration, desired: Configuration, overwrite: bool
 ) -> dict[str, list[str]]:
-    """`drift.host_changes`; with `overwrite` the manual settings are removed too, but etcd's data never moves."""
-    changes = drift.host_changes(running, stored, wanted)
-    manual = find(running, stored, wanted) if overwrite else {}
+    """Like `drift.host_changes`. `overwrite` also removes manual settings, unless that would move etcd's data."""
+    changes = drift.host_changes(running, stored, desired)
+    manual = find(running, stored, desired) if overwrite else {}
     if moved_data(running, stored):
         manual.pop(ETCD, None)
     for name, settings in manual.items():
@@ -134,28 +133,27 @@ def host_changes(
 
 
 def moved_data(running: Running, stored: Configuration) -> MovedData | None:
-    """Whether a manifest from the stored configuration would start the etcd member on another directory."""
+    """Both directories, if a regenerated manifest would start etcd on a different data or WAL directory."""
     settings, manual = running.components.get(ETCD, ()), find(running, stored).get(ETCD, ())
     if not manual:
         return None
-    # What is left after a rewrite. The last flag counts, and the last mount at a path.
+    # The settings after a rewrite. The last flag of a name wins, as does the last mount at a path.
     directory = data_directory(stored.cluster)
     rewritten = [f"--data-dir={directory}", drift.mount(directory, directory, False)]
     rewritten += [*drift.component_settings(stored.cluster, ETCD), *(one for one in settings if one not in manual)]
-    places = zip(etcd_directories(settings), etcd_directories(rewritten))
-    return next((MovedData(actual, generated) for actual, generated in places if actual != generated), None)
+    directories = zip(etcd_directories(settings), etcd_directories(rewritten))
+    return next((MovedData(actual, generated) for actual, generated in directories if actual != generated), None)
 
 
 def refuse_moved_data(moved: MovedData | None) -> None:
-    """Raise QuorumError if the data was moved. etcd would start on old data, or on none."""
+    """Raise QuorumError if the data was moved, because etcd would start with stale data or none."""
     if moved:
-        seen = f"etcd's data is in {moved.actual}, and kubeadm's new manifest would use {moved.generated}"
-        raise QuorumError(
-            "E2576", seen, f"keep the volume with a kubeadm patch in {lost_data.PATCHES}, or move the data"
-        )
+        problem = f"etcd's data is in {moved.actual}, but kubeadm's new manifest would use {moved.generated}"
+        fix = f"preserve the volume with a kubeadm patch in {lost_data.PATCHES}, or move the data"
+        raise QuorumError("E2576", problem, fix)
 
 
-def data_directory(cluster: Json) -> str:
+def data_directory(cluster: Mapping[str, object]) -> str:
     """etcd's `dataDir` in a ClusterConfiguration."""
     return posixpath.normpath(drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA)
 
@@ -178,28 +176,24 @@ def describe(manual: Mapping[str, Sequence[str]]) -> str:
     return "; ".join(f"{name}: {', '.join(settings)}" for name, settings in manual.items())
 
 
-@dataclass(frozen=True)
-class _Defaults:
-    settings: Sequence[str]
-    any_value: Sequence[str]
-
-
-def _defaults(name: str, running: Running, cluster: Json) -> _Defaults:
+def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], list[str]]:
+    """The default settings of a component, and the names of the flags that may have any value."""
     values = _values(name, running, cluster)
     flags = [one.format(**values) for one in _FLAGS[name].split()]
     any_value = [one for one in flags if "=" not in one]
     arguments = drift.records(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
     any_value += [str(one.get("name")) for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
     if values["etcd_ca"].startswith(ETCD_CLIENT_PKI):
-        any_value.append("etcd-servers")  # the inventory's group etcd decides
+        any_value.append("etcd-servers")  # follows the inventory's etcd group
     directories = _MOUNTS[name].format(**values).split()
     writable = [one for one in directories if name == ETCD or one == values["flex_volumes"]]
     mounts = [drift.mount(one, one, one not in writable) for one in directories]
-    return _Defaults([*(f"--{one}" for one in flags if "=" in one), *mounts, lost_data.MOUNT], any_value)
+    return [*(f"--{one}" for one in flags if "=" in one), *mounts, lost_data.MOUNT], any_value
 
 
 def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
-    """What the tables refer to."""
+    """The values of the placeholders in _FLAGS and _MOUNTS."""
+    fallback = Settings()
     pki = cluster.get("certificatesDir") or paths.PKI
     network, external = cluster.get("networking") or {}, drift.at(cluster, drift.EXTERNAL_ETCD) or {}
     address = drift.flag_value(running.components.get(API_SERVER, ()), "advertise-address")
@@ -210,16 +204,18 @@ def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
     return {
         "pki": pki,
         "kubeconfig": f"{paths.KUBERNETES}/{name.partition('-')[2]}.conf",
-        "name": cluster.get("clusterName") or "kubernetes",
+        "name": cluster.get("clusterName") or fallback.cluster_name,
         "pods": network.get("podSubnet") or "",
-        "services": network.get("serviceSubnet") or "10.96.0.0/12",
-        "domain": network.get("dnsDomain") or "cluster.local",
+        "services": network.get("serviceSubnet") or fallback.service_subnet,
+        "domain": network.get("dnsDomain") or fallback.dns_domain,
         "flex_volumes": flex_volumes or _FLEX_VOLUMES,
         "data": drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA,
         "loopback": loopback,
         "client_url": etcd_client_url(address),
         "peer_url": etcd_peer_url(address),
-        "etcd_servers": ",".join(external.get(drift.ENDPOINTS) or []) or local_url or f"https://{loopback}:2379",
+        "etcd_servers": ",".join(external.get(drift.ENDPOINTS) or [])
+        or local_url
+        or f"https://{loopback}:{ETCD_CLIENT_PORT}",
         "etcd_ca": files[0] or f"{pki}/etcd/ca.crt",
         "etcd_cert": files[1] or f"{pki}/apiserver-etcd-client.crt",
         "etcd_key": files[2] or f"{pki}/apiserver-etcd-client.key",
@@ -228,14 +224,16 @@ def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
 
 
 def needs_patch(name: str, setting: str) -> bool:
-    """Whether ClusterConfiguration cannot express a setting: it only has hostPath volumes, and none for etcd."""
+    """Whether a setting needs a kubeadm patch. ClusterConfiguration has only hostPath volumes, and none for etcd."""
     mount = drift.parse_mount(setting)
     return mount is not None and (name == ETCD or not mount.host_path)
 
 
-def inventory_lines(manual: Mapping[str, Sequence[str]], running: Running, variables: Mapping[str, Any]) -> list[str]:
-    """A line of YAML for each variable that keeps these settings. It includes what the variable has in `variables`."""
-    values: Json = {}
+def inventory_lines(
+    manual: Mapping[str, Sequence[str]], running: Running, variables: Mapping[str, object]
+) -> list[str]:
+    """One YAML line per inventory variable that preserves these settings, merged with its value in `variables`."""
+    values: dict[str, object] = {}
     for name, settings in manual.items():
         for key, identity, entries in _entries(name, settings, running.components[name]):
             path = (*drift.COMPONENTS[name], key)
@@ -245,25 +243,25 @@ def inventory_lines(manual: Mapping[str, Sequence[str]], running: Running, varia
             if key == drift.ARGUMENTS and name in FLAG_VARIABLES and present is None:
                 values[FLAG_VARIABLES[name]] = _replaced(variables.get(FLAG_VARIABLES[name]), entries, identity)
             else:
-                nested: Any = _replaced(present, entries, identity)
+                nested: object = _replaced(present, entries, identity)
                 for part in reversed(path):
                     nested = {part: nested}
                 values[CLUSTER_VARIABLE] = merge(cluster, nested)
     return [f"{name}: {json.dumps(value)}" for name, value in values.items()]
 
 
-def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Iterator[tuple[str, str, list[Json]]]:
-    """The list in ClusterConfiguration, the key that identifies its entries, and the entries for these settings."""
+def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Iterator[tuple[str, str, list[Document]]]:
+    """Yield the name of a ClusterConfiguration list, the key that identifies its entries, and the new entries."""
     # An entry replaces kubeadm's default, so a flag that is repeated needs all of its values.
     names = {drift.flag_name(one) for one in manual} - {""}
     flags = [one for one in settings if drift.flag_name(one) in names]
     if flags:
-        arguments = [
+        arguments: list[Document] = [
             {"name": drift.flag_name(one), "value": drift.flag_value([one], drift.flag_name(one))} for one in flags
         ]
         yield drift.ARGUMENTS, "name", arguments
     mounts = [drift.parse_mount(one) for one in manual if not needs_patch(name, one)]
-    volumes = [
+    volumes: list[Document] = [
         {"name": _volume_name(one.path), "hostPath": one.host_path, "mountPath": one.path, "readOnly": one.read_only}
         for one in mounts
         if one
@@ -273,12 +271,13 @@ def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Itera
 
 
 def _volume_name(path: str) -> str:
-    """A name from the path. A volume only replaces one of kubeadm's if it has the same name."""
-    own = {paths.PKI: "k8s-certs", "/etc/ssl/certs": "ca-certs", _FLEX_VOLUMES: "flexvolume-dir"}
-    own.update(dict.fromkeys(paths.CONTROL_PLANE_CONFS, "kubeconfig"))
-    return own.get(path) or re.sub(r"[^a-z0-9]+", "-", path.lower())[-63:].strip("-") or "root"
+    """Derive a volume name from a path. To replace one of kubeadm's volumes, it must have the same name."""
+    kubeadm_volumes = {paths.PKI: "k8s-certs", "/etc/ssl/certs": "ca-certs", _FLEX_VOLUMES: "flexvolume-dir"}
+    kubeadm_volumes.update(dict.fromkeys(paths.CONTROL_PLANE_CONFS, "kubeconfig"))
+    return kubeadm_volumes.get(path) or re.sub(r"[^a-z0-9]+", "-", path.lower())[-63:].strip("-") or "root"
 
 
-def _replaced(present: Any, entries: Sequence[Json], identity: str) -> list[Json]:
+def _replaced(present: object, entries: Sequence[Document], identity: str) -> list[Document]:
     replaced = {one[identity] for one in entries}
-    return [*(one for one in present or [] if one.get(identity) not in replaced), *entries]
+    existing = present if isinstance(present, (list, tuple)) else []
+    return [*(one for one in existing if one.get(identity) not in replaced), *entries]

@@ -1,21 +1,25 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Additional names and addresses for the API servers' certificates.
+"""Additional subject alternative names (SANs) for the API server certificates.
 
-kubeadm itself adds the node's name and address, the host of controlPlaneEndpoint, ``kubernetes*`` and the first service
-address. The names here make the certificate valid for every other way to reach the API. The local load balancer, for
-example, needs 127.0.0.1.
+kubeadm itself adds the node's name and address, the host of controlPlaneEndpoint, ``kubernetes*`` and the first Service
+IP. These SANs cover every other route to the API. The node-local load balancer, for example, needs 127.0.0.1.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ..core.addresses import canonical
 
-Host = dict[str, str]
 _LOCAL = "localhost"
+
+
+class Host(TypedDict, total=False):
+    name: str
+    address: str
 
 
 def api_server_sans(
@@ -26,10 +30,10 @@ def api_server_sans(
     extra: Sequence[str] = (),
     earlier: Sequence[str] = (),
 ) -> list[str]:
-    """Subject alternative names in a stable order, without duplicates, with addresses in canonical form.
+    """The SANs in a stable order, without duplicates, and with IP addresses in canonical form.
 
-    Each host is ``{name, address}``. `endpoint` is ``host:port``, an IPv6 address with or without brackets. `earlier`:
-    names of earlier endpoints, see `of_endpoints`.
+    `endpoint` is ``host:port``, or an IPv6 address with or without brackets. `earlier`
+    has the SANs of previous endpoints (see `of_endpoints`).
     """
     names = [endpoint_host(endpoint), vip]
     for host in [*control_planes, *load_balancers]:
@@ -39,10 +43,10 @@ def api_server_sans(
 
 
 def of_endpoints(stored: Sequence[str]) -> list[str]:
-    """The names in stored certSANs that belong to today's endpoint or to an earlier one.
+    """The stored certSANs that belong to the current endpoint or to a previous one.
 
-    They stay for ever, because somebody may have a kubeconfig with them. They are in front of localhost, and the names
-    in kube_cert_extra_sans are behind it. In a list of somebody else nobody knows which is which.
+    They are never removed, because a kubeconfig may still use them. They precede localhost, while kube_cert_extra_sans
+    follow it. In a list without localhost, which another tool wrote, the two groups cannot be told apart.
     """
     return list(stored[: stored.index(_LOCAL)]) if _LOCAL in stored else []
 

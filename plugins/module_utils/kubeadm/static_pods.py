@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The containers of kubeadm's static pods on a host, through crictl.
+"""Inspect and stop the containers of kubeadm's static pods with crictl.
 
-To restart a static pod, its container is stopped: the kubelet starts it again and it reads its files anew. Moving the
-manifest away would do the same, but an interruption could leave the manifest missing.
+A static pod is restarted by stopping its container: the kubelet starts a new one, which rereads its files. Moving the
+manifest away would also work, but an interruption could leave the manifest missing.
 
-Left to the kubelet, a changed API server is away for half a minute and a changed etcd for a minute. An API server that
-has to end waits for watches, which do not end by themselves, until it is killed after 30 s. And without etcd it holds
-requests until they time out. One of them is the kubelet's own: it replaces the mirror pod of etcd before it starts the
-new etcd. So the old API server is ended here (genericapiserver.go in k8s.io/apiserver; SyncPod in the kubelet).
+Without help, a manifest change takes the API server down for 30 s, and etcd for a minute. A terminating API server
+waits for open watches until it is killed after 30 s. An API server without etcd blocks requests until they time out,
+including the kubelet's request to replace etcd's mirror pod, which precedes the start of the new etcd. So the old API
+server is stopped explicitly (see genericapiserver.go in k8s.io/apiserver, and SyncPod in the kubelet).
 """
 
 from __future__ import annotations
@@ -18,33 +18,51 @@ import contextlib
 import json
 import time
 from collections.abc import Callable, Sequence
+from typing import TypedDict
 
 from ..core import paths
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Runner, run_checked
-from .documents import CRI_SOCKET
+from ..host.runtime import CONTAINERD
 
-CRICTL = ("crictl", "--runtime-endpoint", CRI_SOCKET)
+CRICTL = ("crictl", "--runtime-endpoint", CONTAINERD.cri_socket)
 NAMESPACE = "kube-system"
 NANOSECONDS = 1e9
-FIX = "look at the container runtime: journalctl -u containerd"
-API_SERVER_SECONDS = 5  # in which an API server that ends can answer the requests that it has
-# Components whose change ends the API server, and its seconds for that. Without etcd it answers none.
+FIX = f"check the container runtime: {CONTAINERD.log_command}"
+#: The grace period in which a terminating API server finishes its in-flight requests.
+API_SERVER_SECONDS = 5
+#: The API server's grace period, by the component whose manifest changed. Without etcd no request can finish.
 API_SERVER_GRACE = {"etcd": 1, paths.API_SERVER: API_SERVER_SECONDS}
-KEEP_AWAY_TRIES, KEEP_AWAY_INTERVAL = 20, 0.25  # the kubelet needs a second or two
+RESTART_POLLS, RESTART_POLL_SECONDS = 20, 0.25  # the kubelet restarts a container within a second or two
 
 
-def parse(text: str) -> list[Json]:
-    """The containers in crictl's JSON. Raises QuorumError if it is not what crictl prints."""
+class ContainerMetadata(TypedDict, total=False):
+    name: str
+    attempt: int
+
+
+class CriContainer(TypedDict, total=False):
+    """An entry of `crictl ps --output json`. `createdAt` is in epoch nanoseconds."""
+
+    id: str
+    podSandboxId: str
+    metadata: ContainerMetadata
+    state: str
+    createdAt: str
+    labels: dict[str, str]
+
+
+def parse(text: str) -> list[CriContainer]:
+    """Parse the output of `crictl ps --output json`; QuorumError if it is malformed."""
     try:
-        return [one for one in json.loads(text)["containers"] if isinstance(one, dict)]
+        containers: list[CriContainer] = json.loads(text)["containers"]
+        return [one for one in containers if isinstance(one, dict)]
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2541", f"crictl's answer cannot be read: {error}", FIX) from error
+        raise QuorumError("E2541", f"cannot parse the output of crictl ps: {error}", FIX) from error
 
 
-def of_component(containers: Sequence[Json], name: str) -> list[Json]:
-    """Those of these containers that belong to a component of Kubernetes."""
+def of_component(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
+    """The containers of one control plane component."""
     return [
         one
         for one in containers
@@ -53,8 +71,8 @@ def of_component(containers: Sequence[Json], name: str) -> list[Json]:
     ]
 
 
-def started(containers: Sequence[Json], names: Sequence[str]) -> dict[str, float]:
-    """When the running container of each of these components was created, in epoch seconds."""
+def started(containers: Sequence[CriContainer], names: Sequence[str]) -> dict[str, float]:
+    """The creation time of each component's newest container, in epoch seconds."""
     created = {name: [int(one.get("createdAt", 0)) for one in of_component(containers, name)] for name in names}
     return {name: max(times) / NANOSECONDS for name, times in created.items() if times}
 
@@ -65,65 +83,61 @@ class Containers:
     def __init__(self, runner: Runner, sleep: Callable[[float], None] = time.sleep) -> None:
         self._runner = runner
         self._sleep = sleep
-        self._hurried: set[str] = set()
+        self._reset_pods: set[str] = set()
 
-    def running(self) -> list[Json]:
+    def running(self) -> list[CriContainer]:
         """All running containers."""
         argv = [*CRICTL, "ps", "--output", "json"]
         return parse(run_checked(self._runner, argv, "E2541", FIX, timeout=60).stdout)
 
-    def runs(self, name: str) -> bool:
-        """Whether a container of this component runs."""
+    def is_running(self, name: str) -> bool:
+        """Whether this component has a running container."""
         return bool(self._ids(name))
 
     def stop(self, names: Sequence[str], grace: int) -> None:
-        """Stop the containers of these components in this order; each is killed after `grace` seconds."""
-        ids = {name: self._ids(name) for name in names}
-        for name in names:
-            self.end(ids[name], grace)
+        """Stop the containers of these components in order. Each is killed after `grace` seconds."""
+        for ids in [self._ids(name) for name in names]:
+            self.end(ids, grace)
 
-    def end(self, identifiers: Sequence[str], grace: int) -> None:
-        """Stop these containers; each is killed after `grace` seconds."""
-        for identifier in identifiers:
-            self._runner.run([*CRICTL, "stop", "--timeout", str(grace), identifier], timeout=grace + 60.0)
+    def end(self, container_ids: Sequence[str], grace: int) -> None:
+        """Stop containers by ID. Each is killed after `grace` seconds."""
+        for container_id in container_ids:
+            self._runner.run([*CRICTL, "stop", "--timeout", str(grace), container_id], timeout=grace + 60.0)
 
-    def hurry(self, pods: Sequence[str]) -> None:
-        """Have the kubelet start the pods with these UIDs without a pause, but each only once. Log files stay."""
-        for uid in set(pods) - self._hurried:
-            self._hurried.add(uid)
+    def hurry(self, pod_uids: Sequence[str]) -> None:
+        """Cut CrashLoopBackOff short by removing the sandboxes of these pods, once per pod. Log files remain."""
+        for uid in set(pod_uids) - self._reset_pods:
+            self._reset_pods.add(uid)
             listed = self._runner.run([*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60)
             if listed.ok and listed.stdout.split():
                 self._runner.run([*CRICTL, "rmp", "--force", *listed.stdout.split()], timeout=60)
 
-    def close_connections(self) -> None:
-        """End the API server while it can still ask etcd, so that no client loses a request over a kept connection.
+    def drain_api_server(self) -> None:
+        """Stop the API server gracefully while etcd is still up, so that no request on a keep-alive connection fails.
 
-        It answers what it was asked, and closes each connection. If its manifest is the same, it starts again at once.
+        It finishes in-flight requests and closes all connections. If its manifest is unchanged, it restarts at once.
         """
-        with contextlib.suppress(QuorumError):  # then they end with etcd
+        with contextlib.suppress(QuorumError):  # best effort: the connections then close when etcd stops
             self.stop([paths.API_SERVER], API_SERVER_SECONDS)
 
-    def make_way(self, changed: str) -> None:
-        """End the old API server soon, if the component whose manifest changed waits for that.
-
-        Without an answer of the container runtime the kubelet does it, later.
-        """
+    def stop_api_server_for(self, changed: str) -> None:
+        """Stop the old API server if it would delay the restart of the component whose manifest has `changed`."""
         if changed in API_SERVER_GRACE:
-            with contextlib.suppress(QuorumError):
+            with contextlib.suppress(QuorumError):  # best effort: the kubelet stops it later
                 self.stop([paths.API_SERVER], API_SERVER_GRACE[changed])
                 if changed != paths.API_SERVER:
-                    self._keep_away()
+                    self._force_api_server_backoff()
 
-    def _keep_away(self) -> None:
-        """End the API server that the kubelet starts at once, and that would hold connections until etcd is back.
+    def _force_api_server_backoff(self) -> None:
+        """Stop the API server again once the kubelet has restarted it, or it would block requests until etcd is back.
 
-        After this second end the kubelet waits for ten seconds. In these it starts etcd.
+        After this second exit the kubelet backs off for ten seconds, during which it starts etcd.
         """
-        for _try in range(KEEP_AWAY_TRIES):
-            if self.runs(paths.API_SERVER):
+        for _poll in range(RESTART_POLLS):
+            if self.is_running(paths.API_SERVER):
                 self.stop([paths.API_SERVER], 1)
                 break
-            self._sleep(KEEP_AWAY_INTERVAL)
+            self._sleep(RESTART_POLL_SECONDS)
 
     def _ids(self, name: str) -> list[str]:
         return [str(one.get("id")) for one in of_component(self.running(), name)]

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Bootstrap tokens and uploaded certificates: short-lived secrets of a cluster, created and deleted through its API.
+"""Create and delete a cluster's short-lived join secrets: bootstrap tokens and uploaded certificates.
 
-A token is a Secret (kubernetes.io, "Authenticating with Bootstrap Tokens"). It goes through standard input, so it is
-never in argv. Its description shows that it is ours.
+A token is a Secret (see "Authenticating with Bootstrap Tokens" on kubernetes.io). It is passed on standard input, never
+in argv. Its description marks it as created by this collection.
 """
 
 from __future__ import annotations
@@ -18,16 +18,15 @@ import time
 
 from ..api.apply import SERVER_SIDE
 from ..api.kubectl import Kubectl
-from ..core.module import Json
-from .documents import TOKEN_DESCRIPTION
+from .documents import TOKEN_DESCRIPTION, Document
 
 NAMESPACE = "kube-system"
 SECRET_PREFIX = "bootstrap-token-"  # noqa: S105 - a part of a public name
 SECRET_TYPE = "bootstrap.kubernetes.io/token"  # noqa: S105 - a type's name
-# kubeadm's RBAC lets members of this group ask for a node's certificate.
+# kubeadm's RBAC lets members of this group request a node certificate.
 NODE_GROUP = "system:bootstrappers:kubeadm:default-node-token"
 CERTIFICATES_SECRET = "kubeadm-certs"  # noqa: S105 - an object's name
-# kubeadm creates this token only to limit the life of the uploaded certificates to two hours.
+# kubeadm creates this token only to limit the lifetime of the uploaded certificates to two hours.
 CERTIFICATES_PROXY = "Proxy for managing TTL for the kubeadm-certs secret"
 
 ID_LENGTH = 6
@@ -38,7 +37,7 @@ _LIST = '{range .items[*]}{.metadata.name}{"\\t"}{.data.description}{"\\n"}{end}
 
 
 def new_token() -> tuple[str, str]:
-    """A new random token: its public id and its secret."""
+    """A new random token: its public ID and its secret."""
 
     def text(length: int) -> str:
         return "".join(secrets.choice(ALPHABET) for _position in range(length))
@@ -52,7 +51,7 @@ def new_certificate_key() -> str:
 
 
 def describe(run_id: str) -> str:
-    """The description of one of our tokens."""
+    """The description for a token of this collection."""
     return f"{TOKEN_DESCRIPTION} {run_id}".strip()
 
 
@@ -61,8 +60,8 @@ def expiration(now: float, ttl: float) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(now + ttl))
 
 
-def token_object(token_id: str, secret: str, expires: str, description: str) -> Json:
-    """The Secret of a token with which nodes can join."""
+def token_object(token_id: str, secret: str, expires: str, description: str) -> Document:
+    """The Secret for a bootstrap token."""
     return {
         "apiVersion": "v1",
         "kind": "Secret",
@@ -80,27 +79,27 @@ def token_object(token_id: str, secret: str, expires: str, description: str) -> 
     }
 
 
-def create(kubectl: Kubectl, token: Json) -> None:
-    """Store a token. A retry after a lost answer changes nothing."""
+def create(kubectl: Kubectl, token: Document) -> None:
+    """Store a token. Retrying after a lost response is harmless."""
     kubectl.checked(["apply", *SERVER_SIDE], stdin=json.dumps(token))
 
 
 def ours(kubectl: Kubectl) -> list[str]:
-    """Ids of all tokens of this collection, and of those that kubeadm made for uploaded certificates.
+    """The IDs of this collection's tokens, and of those that kubeadm created for uploaded certificates.
 
     Only names and descriptions are read, no secrets.
     """
     arguments = ["get", "secrets", "-n", NAMESPACE, f"--field-selector=type={SECRET_TYPE}", "-o", f"jsonpath={_LIST}"]
-    found = []
+    token_ids = []
     for line in kubectl.checked(arguments).stdout.splitlines():
         name, _separator, encoded = line.partition("\t")
         if name.startswith(SECRET_PREFIX) and is_ours(decode(encoded)):
-            found.append(name[len(SECRET_PREFIX) :])
-    return found
+            token_ids.append(name[len(SECRET_PREFIX) :])
+    return token_ids
 
 
 def is_ours(description: str) -> bool:
-    """Whether a token with this description belongs to one of our runs."""
+    """Whether a token with this description was created by a run of this collection."""
     return description.split(" ")[0] == TOKEN_DESCRIPTION or description == CERTIFICATES_PROXY
 
 
@@ -113,12 +112,12 @@ def decode(encoded: str) -> str:
 
 
 def exists(kubectl: Kubectl, token_id: str) -> bool:
-    """Whether there is a token with this public id."""
+    """Whether there is a token with this public ID."""
     return bool(token_id) and _has_secret(kubectl, SECRET_PREFIX + token_id)
 
 
 def delete(kubectl: Kubectl, token_ids: list[str]) -> None:
-    """Delete tokens by their public ids. A missing one is no error."""
+    """Delete tokens by their public IDs. Missing tokens are ignored."""
     kubectl.delete("secrets", [SECRET_PREFIX + token_id for token_id in token_ids], NAMESPACE)
 
 

@@ -1,31 +1,27 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whether a host needs ``kubeadm upgrade``, and which of its commands; pure.
+"""Decide whether a host needs ``kubeadm upgrade``, and which subcommand.
 
-``kubeadm upgrade`` can be repeated: it leaves manifests alone that are already as they should be
+``kubeadm upgrade`` is idempotent: it skips manifests that are up to date
 (kubernetes/cmd/kubeadm/app/phases/upgrade/staticpods.go).
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ..core.module import Json
 from ..core.paths import API_SERVER, COMPONENTS
-from .documents import API_VERSION
+from . import pod_manifest
+from .documents import API_VERSION, Document
 from .upgrade_plan import tag
 
 APPLY = "apply"
 NODE = "node"
 
-_IMAGE = re.compile(r"^\s*(?:-\s+)?image:\s*[\"']?([^\s\"']+)", re.MULTILINE)
-
-# Errors that a second try does not meet: an API server shut down and cut kubeadm's connection, or etcd renamed a file
-# that kubeadm was about to copy.
-PASSING = (
+# An API server shut down and closed kubeadm's connection, or etcd renamed a file that kubeadm was about to copy.
+TRANSIENT_ERRORS = (
     "unexpected eof",
     "connection refused",
     "connection reset",
@@ -36,11 +32,11 @@ PASSING = (
 
 
 @dataclass(frozen=True)
-class Seen:
-    """The versions on a host: the image tag of each component, and the kubelet's version.
+class Versions:
+    """The versions on a host: each component's image tag, and the kubelet version.
 
-    On control planes also the version in the cluster's configuration (`configured`) and the versions of all control
-    planes' kubelets.
+    On a control plane, `configured` is the version in the stored ClusterConfiguration, and `control_planes` has the
+    kubelet versions of all control plane nodes.
     """
 
     manifests: Mapping[str, str]
@@ -56,42 +52,41 @@ class Seen:
 
 def manifest_tag(text: str) -> str:
     """The tag of the first image in a static pod's manifest, "" if there is none."""
-    found = _IMAGE.search(text)
-    return tag(found.group(1)) if found else ""
+    return next(map(tag, pod_manifest.images(text)), "")
 
 
-def reasons(seen: Seen, version: str) -> list[str]:
+def reasons(versions: Versions, version: str) -> list[str]:
     """Why ``kubeadm upgrade`` has to run; empty if this host is done.
 
     The kubelet is upgraded last. An older kubelet therefore means that kubeadm may not have finished.
     """
-    found = [
-        f"{name} is {seen.manifests[name]}"
+    outdated = [
+        f"{name} is {versions.manifests[name]}"
         for name in COMPONENTS
-        if name in seen.manifests and seen.manifests[name] != version
+        if name in versions.manifests and versions.manifests[name] != version
     ]
-    if seen.control_plane and seen.configured != version:
-        found.append(f"the cluster's configuration says {seen.configured or 'nothing'}")
-    if seen.kubelet != version:
-        found.append(f"the kubelet is {seen.kubelet or 'not there'}")
-    return found
+    if versions.control_plane and versions.configured != version:
+        outdated.append(f"the version in kubeadm-config is {versions.configured or 'missing'}")
+    if versions.kubelet != version:
+        outdated.append(f"the kubelet is {versions.kubelet or 'not installed'}")
+    return outdated
 
 
-def command(seen: Seen, version: str, config_path: str) -> list[str]:
-    """``upgrade apply`` on the first control plane, where it also upgrades the cluster itself; else ``upgrade node``.
+def command(versions: Versions, version: str, config_path: str) -> list[str]:
+    """``upgrade apply`` on the first control plane, which also upgrades the cluster itself; otherwise ``upgrade node``.
 
-    ``apply`` first writes the new version into the cluster's configuration, so that version alone does not prove that
-    it has finished. A control plane with a new kubelet does, because the kubelet is upgraded after ``apply``.
+    ``apply`` starts by storing the new version in the cluster, so that version does not prove that it has finished. A
+    control plane with a new kubelet does, because the kubelet is upgraded after ``apply``.
     """
-    if seen.control_plane and not (seen.configured == version and version in seen.control_planes):
+    if versions.control_plane and not (versions.configured == version and version in versions.control_planes):
         return ["kubeadm", "upgrade", APPLY, "--yes", f"--config={config_path}"]
     return ["kubeadm", "upgrade", NODE, f"--config={config_path}"]
 
 
-def configuration(version: str, ignore: Sequence[str], timeouts: Mapping[str, str]) -> Json:
-    """The UpgradeConfiguration for both commands. The images were pulled before."""
-    common: Json = {"ignorePreflightErrors": list(ignore), "imagePullPolicy": "IfNotPresent"}
-    document: Json = {
+def configuration(version: str, ignore: Sequence[str], timeouts: Mapping[str, str]) -> Document:
+    """The UpgradeConfiguration for both subcommands. The images have already been pulled."""
+    common = {"ignorePreflightErrors": list(ignore), "imagePullPolicy": "IfNotPresent"}
+    document: Document = {
         "apiVersion": API_VERSION,
         "kind": "UpgradeConfiguration",
         APPLY: {"kubernetesVersion": f"v{version}", **common},
@@ -102,6 +97,6 @@ def configuration(version: str, ignore: Sequence[str], timeouts: Mapping[str, st
     return document
 
 
-def passes(reason: str) -> bool:
-    """Whether a second try is likely to succeed."""
-    return any(words in reason.lower() for words in PASSING)
+def is_transient(reason: str) -> bool:
+    """Whether a retry is likely to succeed after this error."""
+    return any(text in reason.lower() for text in TRANSIENT_ERRORS)

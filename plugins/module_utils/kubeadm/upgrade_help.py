@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What is done on a control plane while kubeadm changes its static pods, so that it does not wait for minutes.
+"""Shorten the API downtime on a control plane while kubeadm upgrade replaces its static pods.
 
-kubeadm changes one manifest, waits until the API shows the new pod as running, and then changes the next one. But each
-new etcd or API server takes the API away.
+kubeadm changes one manifest, waits until the API reports the new pod as running, and moves on to the next. Replacing
+etcd or the API server interrupts the API, which would otherwise keep kubeadm waiting for minutes.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from .static_pods import API_SERVER_GRACE, Containers
 
 
 class UpgradeHelp:
-    """Looks at the manifests in each call. Ends the old API server, and has the kubelet ask the new one at once."""
+    """Polled during the upgrade. Stops the old API server, and restarts the kubelet once the new one is serving."""
 
     def __init__(self, runner: Runner, disk: Disk, containers: Containers, serves_nodes: Callable[[], bool]) -> None:
         self._runner = runner
@@ -27,16 +27,16 @@ class UpgradeHelp:
         self._containers = containers
         self._serves_nodes = serves_nodes
         self._manifests = self._read()
-        self._is_away = False
+        self._api_is_down = False
 
     def __call__(self) -> None:
         before, self._manifests = self._manifests, self._read()
         for name, text in self._manifests.items():
             if text and text != before[name]:
-                self._containers.make_way(name)
-                self._is_away = True
-        if self._is_away and self._serves_nodes():
-            self._is_away = False
+                self._containers.stop_api_server_for(name)
+                self._api_is_down = True
+        if self._api_is_down and self._serves_nodes():
+            self._api_is_down = False
             kubelet.restart(self._runner)
 
     def _read(self) -> dict[str, str]:

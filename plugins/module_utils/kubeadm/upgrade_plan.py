@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which hosts an upgrade still has to change, in which order, and the lines that show this; pure.
+"""Plan an upgrade: which hosts still need it, in which order, and how the plan is displayed.
 
-The versions are those that run: of static pods by their images, of kubelets by their nodes. A host is done if its
-static pods and its kubelet have the new version, also after an interruption, because the kubelet is upgraded last.
+Versions are read from the cluster: from the images of static pods and from Node objects. A host is done when its static
+pods and its kubelet have the new version. That also holds after an interruption, because the kubelet is upgraded last.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 
 from ..api import nodes
 from ..api.eviction import RUN, UNSCHEDULABLE, Blocker, Cordon
-from ..core.module import Json
+from ..api.schema import Node, Pod, Workload
 from ..core.paths import COMPONENTS
 from .host_state import CONTROL_PLANE, WORKER
 
@@ -41,17 +41,13 @@ class Target:
 
 @dataclass(frozen=True)
 class HostStep:
-    """What is left to do on one host: `kind` is DONE, CONTROL_PLANE or WORKER; `drain`: its pods can move elsewhere."""
+    """One host's remaining work. `kind`: DONE, CONTROL_PLANE or WORKER. `drain`: another node can take its pods."""
 
     host: str
     node: str
     kind: str
     drain: bool
     changes: tuple[str, ...]
-
-    def as_dict(self) -> Json:
-        """The step as the module returns it."""
-        return {**asdict(self), "changes": list(self.changes)}
 
 
 def tag(image: str) -> str:
@@ -60,22 +56,22 @@ def tag(image: str) -> str:
     return name.partition(":")[2].lstrip("v")
 
 
-def running(pods: Sequence[Json]) -> dict[str, dict[str, str]]:
+def running(pods: Sequence[Pod]) -> dict[str, dict[str, str]]:
     """The tag of each static pod's image, by node and component, from pods of kube-system."""
-    found: dict[str, dict[str, str]] = {}
+    tags: dict[str, dict[str, str]] = {}
     for pod in pods:
         component = (pod["metadata"].get("labels") or {}).get("component", "")
         if component not in (*COMPONENTS, ETCD):
             continue
         images = [container.get("image", "") for container in (pod.get("spec") or {}).get("containers") or []]
         node = str((pod.get("spec") or {}).get("nodeName", ""))
-        found.setdefault(node, {})[component] = tag(images[0]) if images else ""
-    return found
+        tags.setdefault(node, {})[component] = tag(images[0]) if images else ""
+    return tags
 
 
 def steps(
     hosts: Mapping[str, str],
-    node_objects: Sequence[Json],
+    node_objects: Sequence[Node],
     components: Mapping[str, Mapping[str, str]],
     configured: str,
     target: Target,
@@ -94,19 +90,19 @@ def steps(
         control_plane = nodes.CONTROL_PLANE_ROLE in summary["roles"]
         changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
         if Cordon.of(by_name[name]).purpose == RUN:
-            changes += ("take pods again",)  # an earlier run was interrupted right before
-        others = any(nodes.takes_pods(given_back(node)) for other, node in by_name.items() if other != name)
-        planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, others, changes))
+            changes += ("uncordon",)  # left cordoned by an interrupted run
+        can_drain = any(nodes.takes_pods(uncordoned(node)) for other, node in by_name.items() if other != name)
+        planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
     planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
-    begun = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
+    started = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
     return [
-        step if step.changes or (index == 0 and not begun) else HostStep(step.host, step.node, DONE, False, ())
+        step if step.changes or (index == 0 and not started) else HostStep(step.host, step.node, DONE, False, ())
         for index, step in enumerate(planned)
     ]
 
 
-def given_back(node: Json) -> Json:
-    """The node without the cordon of an interrupted run, because this run removes that cordon."""
+def uncordoned(node: Node) -> Node:
+    """The node as it will be once this run has removed the cordon that an interrupted run left."""
     if Cordon.of(node).purpose != RUN:
         return node
     taints = [taint for taint in node["spec"].get("taints") or [] if taint.get("key") != UNSCHEDULABLE]
@@ -114,34 +110,34 @@ def given_back(node: Json) -> Json:
 
 
 def _changes(kubelet: str, components: Mapping[str, str], target: Target) -> tuple[str, ...]:
-    found = [
+    changes = [
         f"{name} {components[name]} -> {target.version}"
         for name in COMPONENTS
         if name in components and components[name] != target.version
     ]
     if kubelet != target.version:
-        found.append(f"kubelet {kubelet} -> {target.version}")
-    # Never the only reason: a later patch of kubeadm may bring another etcd than this table says.
-    if found and target.etcd and components.get(ETCD, target.etcd) != target.etcd:
-        found.insert(0, f"{ETCD} {components[ETCD]} -> {target.etcd}")
-    return tuple(found)
+        changes.append(f"kubelet {kubelet} -> {target.version}")
+    # etcd alone never triggers an upgrade: a later kubeadm patch release may ship a different etcd than expected.
+    if changes and target.etcd and components.get(ETCD, target.etcd) != target.etcd:
+        changes.insert(0, f"{ETCD} {components[ETCD]} -> {target.etcd}")
+    return tuple(changes)
 
 
-def addons(workloads: Sequence[Json], target: Target) -> list[str]:
+def addons(workloads: Sequence[Workload], target: Target) -> list[str]:
     """How kubeadm will change CoreDNS and kube-proxy; `workloads` are Deployments and DaemonSets of kube-system."""
-    wanted = {"coredns": target.coredns, "kube-proxy": target.version}
-    found = []
+    desired = {"coredns": target.coredns, "kube-proxy": target.version}
+    changes = []
     for workload in workloads:
         name = workload["metadata"]["name"]
         containers = workload["spec"]["template"]["spec"]["containers"]
-        now = tag(containers[0].get("image", ""))
-        if wanted.get(name) and now != wanted[name]:
-            found.append(f"{name} {now} -> {wanted[name]}")
-    return found
+        current = tag(containers[0].get("image", ""))
+        if desired.get(name) and current != desired[name]:
+            changes.append(f"{name} {current} -> {desired[name]}")
+    return changes
 
 
 def minutes(todo: Sequence[HostStep], batch: str) -> int:
-    """How long the upgrade of these hosts takes if their pods move quickly, as docs/measurements.md has it."""
+    """Estimate the duration of the upgrade if drains are quick, from the figures in docs/measurements.md."""
     workers = sum(step.kind == WORKER for step in todo)
     size = int(batch.strip(" %")) * (workers / 100 if "%" in batch else 1)
     return round((len(todo) - workers) * CONTROL_PLANE_MINUTES + math.ceil(workers / max(1, int(size))) * BATCH_MINUTES)
@@ -151,27 +147,27 @@ def lines(
     planned: Sequence[HostStep],
     pods: Mapping[str, Sequence[str]],
     blockers: Mapping[str, Sequence[Blocker]],
-    more: Sequence[str],
+    cluster_changes: Sequence[str],
     batch: str = "1",
 ) -> list[str]:
-    """The plan as lines: whether it can begin, then each host, its drain, what would stop that now, and `more`.
+    """Format the plan: whether the upgrade can start, each host's changes and drain, and the `cluster_changes`.
 
-    `pods` are those that the drain of each host would move, `blockers` those that could not leave now. `batch` is the
-    number or the percentage of workers that are upgraded at once.
+    `pods` has the pods that each drain would evict, and `blockers` those that cannot be evicted now. `batch` is the
+    number or percentage of workers that are upgraded at once.
     """
     todo = [step for step in planned if step.kind != DONE]
     done = [step.host for step in planned if step.kind == DONE]
     width = max((len(step.host) for step in todo), default=0)
-    kept = [step.host for step in todo if blockers.get(step.host)]
-    found = [f"not yet: pods keep {', '.join(kept)} from draining" if kept else "may begin now"] if todo else []
-    found += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in todo]
+    blocked = [step.host for step in todo if blockers.get(step.host)]
+    output = [f"blocked: cannot drain {', '.join(blocked)}" if blocked else "ready to upgrade"] if todo else []
+    output += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in todo]
     for step in todo:
         if step.drain and pods.get(step.host):
-            found.append(f"{step.host:<{width}}  is drained first: {len(pods[step.host])} pods move")
-        found += [
-            f"{step.host:<{width}}  would be kept from draining now: {one}" for one in blockers.get(step.host, ())
-        ]
-    found += [f"{'cluster':<{width}}  {one}" for one in (*more, f"takes about {minutes(todo, batch)} minutes") if todo]
+            output.append(f"{step.host:<{width}}  is drained first: {len(pods[step.host])} pods to evict")
+        output += [f"{step.host:<{width}}  drain is currently blocked by {one}" for one in blockers.get(step.host, ())]
+    if todo:
+        duration = f"estimated duration: {minutes(todo, batch)} minutes"
+        output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
     if done:
-        found.append(f"done already: {', '.join(done)}")
-    return found
+        output.append(f"already upgraded: {', '.join(done)}")
+    return output

@@ -1,25 +1,25 @@
 ---
 argument_specs:
   main:
-    short_description: Initialise the first control plane of a cluster, or join another one
+    short_description: Initialize the first control plane of a cluster, or join an additional one
     options:
       control_plane_action:
         type: str
         choices: [init, join_control_plane]
         default: init
-        description: Whether this host starts the cluster or joins it.
+        description: Whether this host initializes the cluster or joins it.
       control_plane_node_name: &node_name
         type: str
-        description: Name of the node in Kubernetes.
+        description: Kubernetes node name.
       control_plane_node_ip:
         type: str
         default: ""
-        description: Address of the node, and of its API server.
+        description: Primary IP of the node, which its API server advertises.
       control_plane_node_ips:
         type: list
         elements: str
         default: []
-        description: All addresses of the node, the one above first. Dual stack has two. Empty means that one alone.
+        description: All node IPs, primary first; a dual-stack node has two. If empty, only the primary IP is used.
       control_plane_schedulable:
         type: bool
         default: false
@@ -27,59 +27,59 @@ argument_specs:
       control_plane_restarts:
         type: bool
         description: >-
-          Whether C(tasks_from=change) may restart something. Then the others must be healthy, and load balancers send no
-          requests here. By default it is what the plan says.
+          Whether C(tasks_from=change) may restart components. If so, the other control planes must be healthy, and this one is
+          drained from the load balancers. The default comes from the plan.
       control_plane_overwrite_manual_changes:
         type: bool
-        description: Whether C(tasks_from=change) removes flags and mounts that were added to a manifest by hand.
+        description: Whether C(tasks_from=change) removes flags and mounts that were added to a manifest manually.
       control_plane_clean:
         type: bool
         default: false
-        description: Whether the role first removes what an interrupted attempt left on this host.
+        description: Whether to clean up after an interrupted kubeadm run on this host first.
       control_plane_forget_member:
         type: bool
-        description: Whether a member of etcd with this host's name is removed before the join. It must be a leftover.
+        description: Whether to remove a stale etcd member with this host's name before the join.
       control_plane_join_as:
         type: str
         choices: [control_plane, worker]
         default: worker
-        description: What the host will be for which C(join_secrets) writes kubeadm's configuration.
+        description: The node type for which C(join_secrets) writes a JoinConfiguration.
       control_plane_join_file:
         type: path
         default: /root/kubeadm-join.yaml
         description: File to which C(join_secrets) writes that configuration.
       control_plane_first:
         type: str
-        description: Inventory name of a control plane that works. It makes the token and the key with which others join.
+        description: Inventory name of a healthy control plane. It creates the bootstrap token and the certificate key.
       control_plane_endpoint:
         type: str
         default: ""
-        description: Endpoint of the API as C(host:port).
+        description: API endpoint as C(host:port).
       control_plane_sans:
         type: list
         elements: str
         default: []
-        description: Names and addresses in the API server's certificate.
+        description: Additional SANs for the API server certificate.
       control_plane_documents:
         type: list
         elements: dict
         default: []
         description: >-
-          kubeadm's configuration of the whole cluster. A running control plane gets what is different. An init or join uses
-          it only if it has an InitConfiguration or JoinConfiguration.
+          The cluster's kubeadm configuration. Differences are applied to a running control plane. An init or join uses
+          it only if it contains an InitConfiguration or JoinConfiguration.
       control_plane_load_balancers: &load_balancers
         type: list
         elements: str
         default: []
-        description: Hosts whose haproxy sends requests to this control plane. It sends none while the control plane is changed.
+        description: Hosts that run haproxy in front of this control plane. It is drained from them during a change.
       control_plane_etcd_endpoints:
         type: list
         elements: str
         default: []
-        description: Client URLs of external etcd. Empty means that each control plane has a member of etcd.
+        description: Client URLs of external etcd. Empty means stacked etcd.
       control_plane_version:
         type: str
-        description: Version of Kubernetes, three numbers.
+        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
       control_plane_cluster_name:
         type: str
         description: Name of the cluster.
@@ -88,22 +88,22 @@ argument_specs:
         description: Port of the API server.
       control_plane_image_repository:
         type: str
-        description: Registry of Kubernetes' images.
+        description: Registry of the Kubernetes images.
       control_plane_pod_subnet:
         type: str
-        description: Pod range. For dual stack two, with a comma between.
+        description: Pod CIDR, or two separated by a comma for dual-stack.
       control_plane_service_subnet:
         type: str
-        description: Service range. For dual stack two, with a comma between.
+        description: Service CIDR, or two separated by a comma for dual-stack.
       control_plane_node_cidr_mask:
         type: int
-        description: Prefix length of each node's part of the IPv4 pod range.
+        description: Prefix length of each node's IPv4 pod CIDR.
       control_plane_node_cidr_mask_ipv6:
         type: int
-        description: Prefix length of each node's part of the IPv6 pod range.
+        description: Prefix length of each node's IPv6 pod CIDR.
       control_plane_dns_domain:
         type: str
-        description: DNS domain of services.
+        description: Cluster DNS domain.
       control_plane_proxy_mode:
         type: str
         choices: [iptables, nftables, ipvs]
@@ -111,61 +111,61 @@ argument_specs:
       control_plane_apiserver_extra_args:
         type: list
         elements: dict
-        description: Further flags of the API server, each with C(name) and C(value).
+        description: Extra flags for the API server, each with C(name) and C(value).
       control_plane_controller_manager_extra_args:
         type: list
         elements: dict
-        description: Further flags of the controller manager, each with C(name) and C(value).
+        description: Extra flags for the controller manager, each with C(name) and C(value).
       control_plane_scheduler_extra_args:
         type: list
         elements: dict
-        description: Further flags of the scheduler, each with C(name) and C(value).
+        description: Extra flags for the scheduler, each with C(name) and C(value).
       control_plane_leader_election:
         type: dict
-        description: Leases of the controller manager and the scheduler as C(leaseDuration), C(renewDeadline) and C(retryPeriod).
+        description: Leader election of the controller manager and scheduler, as C(leaseDuration), C(renewDeadline) and C(retryPeriod).
       control_plane_kubelet_extra_args:
         type: list
         elements: dict
-        description: Further flags of the kubelet, each with C(name) and C(value).
+        description: Extra flags for the kubelet, each with C(name) and C(value).
       control_plane_kubelet_config:
         type: dict
-        description: Your settings for the KubeletConfiguration. They are merged over the defaults.
+        description: Settings for the KubeletConfiguration. They are merged over the defaults.
       control_plane_proxy_config:
         type: dict
-        description: Your settings for the KubeProxyConfiguration. They are merged over the defaults.
+        description: Settings for the KubeProxyConfiguration. They are merged over the defaults.
       control_plane_cluster_configuration:
         type: dict
-        description: Your settings for kubeadm's ClusterConfiguration. They are merged over the defaults.
+        description: Settings for kubeadm's ClusterConfiguration. They are merged over the defaults.
       control_plane_ignore_preflight_errors:
         type: list
         elements: str
-        description: Names of kubeadm's own checks whose errors are ignored.
+        description: Names of kubeadm preflight checks whose errors are ignored.
       control_plane_timeouts:
         type: dict
-        description: kubeadm's own timeouts.
+        description: The C(timeouts) of the kubeadm configuration.
       control_plane_timeout:
         type: int
         default: 900
-        description: Seconds that kubeadm may take on this host.
+        description: Timeout for kubeadm on this host, in seconds.
       control_plane_gate_timeout: &gate_timeout
         type: int
         default: 300
-        description: Seconds to wait until the cluster is healthy enough to add a control plane, or to do without this one.
+        description: Seconds to wait until the cluster is healthy enough to add a control plane, or to take this one out of service.
   leave:
-    short_description: Take a living control plane out of service
+    short_description: Take a running control plane out of service
     options:
       control_plane_node_name: *node_name
       control_plane_load_balancers: *load_balancers
       control_plane_local_etcd:
         type: bool
-        description: Whether this control plane has a member of etcd that answers. The other members must do without it for a time.
+        description: Whether this control plane runs a reachable etcd member. If so, etcd must keep its quorum without that member.
       control_plane_return_timeout: &return_timeout
         type: int
         default: 60
-        description: Seconds to wait until the load balancers send requests to it again. 0 does not wait.
+        description: Seconds to wait until the load balancers route to this control plane again. 0 does not wait.
       control_plane_gate_timeout: *gate_timeout
   come_back:
-    short_description: Put a control plane back into service
+    short_description: Return a control plane to service
     options:
       control_plane_node_name: *node_name
       control_plane_load_balancers: *load_balancers

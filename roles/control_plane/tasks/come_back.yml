@@ -1,10 +1,10 @@
-# Runs after leave.yml, also if the work has failed.
+# Runs after leave.yml, even if the work in between has failed.
 ---
-- name: Come back | Let the load balancers send requests here again
+- name: Return to service | Enable this API server in the load balancers
   quorum.kubernetes.load_balancer_server:
     name: "{{ control_plane_node_name }}"
     state: ready
     timeout: "{{ control_plane_return_timeout }}"
   delegate_to: "{{ item }}"
   loop: "{{ control_plane_load_balancers }}"
-  changed_when: false  # leave.yml took it out
+  changed_when: false  # only reverts leave.yml

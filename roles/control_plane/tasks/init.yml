@@ -1,5 +1,5 @@
 ---
-- name: Init | Make the first control plane
+- name: Init | Initialize the first control plane
   quorum.kubernetes.kubeadm_init:
     documents: "{{ __control_plane_init_documents }}"
     ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"

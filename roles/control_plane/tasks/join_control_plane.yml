@@ -1,32 +1,37 @@
+# Joins control planes. In a new cluster it also joins the workers, which share the play and the token.
+#
+# Two variables control the recovery of a host that has joined, or tried to join, before:
+# - control_plane_forget_member: remove its stale etcd member from the cluster
+# - control_plane_clean: reset what kubeadm left on the host
 ---
-- name: Join | Join with a token that is deleted afterwards
+- name: Join | Join with a temporary bootstrap token
   block:
     # An interrupted join may have finished since the plan was made.
-    - name: Join | Look at the host once more before its member is removed
+    - name: Join | Check the state of the host again before removing its etcd member
       quorum.kubernetes.kubeadm_info:
         node_name: "{{ control_plane_node_name }}"
       when: control_plane_forget_member | bool
       register: __control_plane_now
 
-    # The host's files are complete and its etcd may be silent. Only the other members know whether it is one of them.
-    - name: Join | Ask etcd whether a host that looks complete is a member
+    # The host's own etcd may be down. Only the other members know whether it is still a member.
+    - name: Join | Check the etcd membership of a host whose files are complete
       quorum.kubernetes.etcd_info:
       delegate_to: "{{ control_plane_first }}"
       when:
-        - control_plane_forget_member | bool and control_plane_clean | bool
-        - control_plane_etcd_endpoints | length == 0 and not ansible_check_mode
+        - __control_plane_replaces_member
+        - control_plane_clean | bool
         - __control_plane_now.host.kubeadm.state == 'complete'
       register: __control_plane_members
 
-    # Before the health check, which a learner or a member that never started would fail.
-    - name: Join | Remove the etcd member that an interrupted join or a lost disk left
+    # This precedes the health check, which fails on a learner or on a member that never started.
+    - name: Join | Remove the stale etcd member left by an interrupted join or a lost disk
       quorum.kubernetes.etcd_member:
         name: "{{ control_plane_node_name }}"
         peer_urls: ["{{ __control_plane_peer_url }}"]
         state: absent
       delegate_to: "{{ control_plane_first }}"
       when:
-        - control_plane_forget_member | bool and control_plane_etcd_endpoints | length == 0 and not ansible_check_mode
+        - __control_plane_replaces_member
         - __control_plane_now.host.kubeadm.state in (['none', 'partial'] if control_plane_clean | bool else ['none'])
 
     - name: Join | Wait until etcd and the API server are healthy
@@ -38,9 +43,9 @@
       run_once: true
       when:
         - not ansible_check_mode
-        - not quorum_plan.is_new | default(false)  # otherwise this run has just made them
+        - not quorum_plan.is_new | default(false)  # in a new cluster, this run has just started them
 
-    - name: Join | Make a token and a certificate key
+    - name: Join | Create a bootstrap token and a certificate key
       ansible.builtin.import_tasks: secrets.yml
       vars:
         control_plane_join_as: control_plane
@@ -51,15 +56,17 @@
       quorum.kubernetes.kubeadm_join:
         documents: "{{ __control_plane_join_documents }}"
         token: "{{ control_plane_join_token.token | default('') }}"
-        certificate_key: "{{ __control_plane_join_settings[__control_plane_joins_as].certificate_key }}"
+        certificate_key: "{{ __control_plane_join_options.certificate_key }}"
         ca_cert_hashes: "{{ [control_plane_join_token.ca_cert_hash] if control_plane_join_token.ca_cert_hash is defined else [] }}"
         endpoint: "{{ control_plane_endpoint }}"
-        ignore_preflight_errors: "{{ __control_plane_join_settings[__control_plane_joins_as].ignore_preflight_errors }}"
+        ignore_preflight_errors: "{{ __control_plane_join_options.ignore_preflight_errors }}"
         clean: "{{ control_plane_clean }}"
-        forgotten: "{{ __control_plane_forgotten }}"
-        after: "{{ __control_plane_join_settings[__control_plane_joins_as].after }}"
+        # Rejoin despite complete files if etcd no longer lists this host.
+        forgotten: "{{ __control_plane_removed_from_etcd }}"
+        # The control planes to wait for, because etcd adds one member at a time.
+        after: "{{ __control_plane_join_options.after }}"
         local_etcd: "{{ control_plane_local_etcd }}"
-        timeout: "{{ __control_plane_join_settings[__control_plane_joins_as].timeout }}"
+        timeout: "{{ __control_plane_join_options.timeout }}"
       # The token must be deleted even if the connection to this host is lost.
       ignore_unreachable: true
       register: __control_plane_join
@@ -71,7 +78,7 @@
       run_once: true
       when: not ansible_check_mode
 
-    - name: Join | Stop where a host was lost
+    - name: Join | Fail if the host became unreachable
       ansible.builtin.fail:
-        msg: "E2123 {{ inventory_hostname }} was lost while it joined. Fix: run again when it answers"
+        msg: "E2123 {{ inventory_hostname }} became unreachable during the join. Fix: run again when it is reachable"
       when: (__control_plane_join | default({})) is unreachable

@@ -1,3 +1,3 @@
 ---
-- name: Initialise or join
+- name: Initialize or join the cluster
   ansible.builtin.include_tasks: "{{ control_plane_action }}.yml"

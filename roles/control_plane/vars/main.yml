@@ -1,7 +1,7 @@
 ---
-# An API server notices a new certificate by itself. Without a plan anything may change.
-__control_plane_changes: "{{ (quorum_plan.changes | default({}))[inventory_hostname] | default(['all']) }}"
-# The other control planes of the cluster. One that was not reached may have no known node address.
+# The parts of this host that change. Without a plan, assume that all do. A new apiserver.crt needs no restart.
+__control_plane_changes: "{{ quorum_plan.changes[inventory_hostname] | default(['all']) }}"
+# The other control planes. The node IP of an unreachable one may be unknown.
 __control_plane_others: >-
   {{ quorum_plan.hosts | default({}) | dict2items | rejectattr('key', 'equalto', inventory_hostname)
      | selectattr('value.roles', 'contains', 'control_plane') | selectattr('value.state', 'in', ['complete', 'unknown']) }}
@@ -10,35 +10,40 @@ __control_plane_other_addresses: >-
      + __control_plane_others | rejectattr('value.node_ip') | map(attribute='key') | list }}
 # A change may repair a control plane whose API server is down, and then its etcd member may be down too.
 __control_plane_repairs: "{{ __control_plane_may_repair | default(false) and not __control_plane_api_server.ready | default(true) }}"
-__control_plane_taints: "{{ [] if control_plane_schedulable | bool else none }}"
+
+__control_plane_replaces_member: >-
+  {{ control_plane_forget_member | bool and control_plane_etcd_endpoints | length == 0 and not ansible_check_mode }}
 __control_plane_url_host: "{{ '[' ~ control_plane_node_ip ~ ']' if ':' in control_plane_node_ip else control_plane_node_ip }}"
-# A member that never started has no name and is known by its URL.
+# A member that never started has no name, so it is identified by its peer URL.
 __control_plane_peer_url: "https://{{ __control_plane_url_host }}:2380"
-# Whether etcd's members agree that this host is not one of them, although its files are complete.
-__control_plane_forgotten: >-
+# Whether the etcd cluster agrees that this host is not a member, although its files are complete.
+__control_plane_removed_from_etcd: >-
   {{ __control_plane_members.agreement | default(false) and __control_plane_members.members | length > 0
   and control_plane_node_name not in __control_plane_members.members | map(attribute='name')
   and __control_plane_peer_url not in __control_plane_members.members | map(attribute='peer_urls') | sum(start=[]) }}
-# JoinConfiguration with its secrets, for a join by hand.
-__control_plane_by_hand: >-
-  {{ __control_plane_settings | combine({'node': __control_plane_settings.node
-       | combine({'control_plane': control_plane_join_as == 'control_plane'})})
-     | quorum.kubernetes.kubeadm_documents(kind='join') | first
-     | combine(__control_plane_discovery, __control_plane_certificates, __control_plane_ignored, recursive=true) }}
-__control_plane_discovery:
-  discovery:
-    bootstrapToken:
-      token: "{{ control_plane_join_token.token | default('') }}"
-      apiServerEndpoint: "{{ control_plane_endpoint }}"
-      caCertHashes: ["{{ control_plane_join_token.ca_cert_hash | default('') }}"]
-# In a join by hand these are not an argument of kubeadm.
-__control_plane_ignored:
-  nodeRegistration:
-    ignorePreflightErrors: "{{ control_plane_ignore_preflight_errors }}"
-__control_plane_certificates: >-
-  {{ {'controlPlane': {'certificateKey': control_plane_join_key.certificate_key | default('')}}
-     if control_plane_join_as == 'control_plane' else {} }}
-# control_plane_documents may be those of the whole cluster, which are for tasks_from=change.
+# In a new cluster, workers join together with the control planes. They never get the certificate key.
+__control_plane_join_options: >-
+  {{ __control_plane_join_options_by_type['worker' if quorum_host.action | default('') == 'join_worker' else 'control_plane'] }}
+__control_plane_join_options_by_type:
+  worker:
+    certificate_key: ""
+    after: []
+    ignore_preflight_errors: "{{ worker_ignore_preflight_errors | default(control_plane_ignore_preflight_errors) }}"
+    timeout: "{{ worker_timeout | default(control_plane_timeout) }}"
+  control_plane:
+    certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
+    ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"
+    timeout: "{{ control_plane_timeout }}"
+    after: >-
+      {{ [quorum_plan.hosts[quorum_plan.first_control_plane].node_ip] + __control_plane_join_earlier
+         if __control_plane_join_earlier else [] }}
+# The control planes before this one in play order. With few forks, any other order could deadlock.
+__control_plane_join_earlier: >-
+  {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
+     | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') | list
+     if quorum_plan.hosts is defined else [] }}
+
+# control_plane_documents may hold only the cluster-wide documents, for tasks_from=change.
 __control_plane_kinds: "{{ control_plane_documents | map(attribute='kind', default='') }}"
 __control_plane_init_documents: >-
   {{ control_plane_documents if 'InitConfiguration' in __control_plane_kinds
@@ -46,7 +51,7 @@ __control_plane_init_documents: >-
 __control_plane_join_documents: >-
   {{ control_plane_documents if 'JoinConfiguration' in __control_plane_kinds
      else __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
-# For a join by hand, and for use of the role without the plan of preflight.
+# The input of the builder that the plan also uses. Needed for a manual join, and when the role runs without a plan.
 __control_plane_settings:
   version: "{{ control_plane_version }}"
   cluster_name: "{{ control_plane_cluster_name }}"
@@ -75,23 +80,22 @@ __control_plane_settings:
     ip: "{{ control_plane_node_ip }}"
     ips: "{{ control_plane_node_ips }}"
     control_plane: true
-    taints: "{{ __control_plane_taints }}"
-# Workers join a new cluster together with its control planes. They get no key of certificates.
-__control_plane_joins_as: "{{ 'worker' if quorum_host.action | default('') == 'join_worker' else 'control_plane' }}"
-__control_plane_join_settings:
-  worker:
-    certificate_key: ""
-    after: []
-    ignore_preflight_errors: "{{ worker_ignore_preflight_errors | default(control_plane_ignore_preflight_errors) }}"
-    timeout: "{{ worker_timeout | default(control_plane_timeout) }}"
-  control_plane:
-    certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
-    ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"
-    timeout: "{{ control_plane_timeout }}"
-    after: >-
-      {{ [quorum_plan.hosts[quorum_plan.first_control_plane].node_ip] + __control_plane_before if __control_plane_before else [] }}
-# In the order in which Ansible begins. With few forks a host would else wait for one that cannot begin.
-__control_plane_before: >-
-  {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
-     | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') | list
-     if quorum_plan.hosts is defined else [] }}
+    taints: "{{ [] if control_plane_schedulable | bool else none }}"
+
+# The JoinConfiguration for a manual join. It includes what the kubeadm_join module would otherwise add on the host.
+__control_plane_manual_join: >-
+  {{ __control_plane_settings | combine({'node': __control_plane_settings.node
+       | combine({'control_plane': control_plane_join_as == 'control_plane'})})
+     | quorum.kubernetes.kubeadm_documents(kind='join') | first
+     | combine(__control_plane_manual_join_fields, __control_plane_manual_join_key, recursive=true) }}
+__control_plane_manual_join_fields:
+  nodeRegistration:
+    ignorePreflightErrors: "{{ control_plane_ignore_preflight_errors }}"
+  discovery:
+    bootstrapToken:
+      token: "{{ control_plane_join_token.token | default('') }}"
+      apiServerEndpoint: "{{ control_plane_endpoint }}"
+      caCertHashes: ["{{ control_plane_join_token.ca_cert_hash | default('') }}"]
+__control_plane_manual_join_key: >-
+  {{ {'controlPlane': {'certificateKey': control_plane_join_key.certificate_key | default('')}}
+     if control_plane_join_as == 'control_plane' else {} }}

@@ -5,7 +5,7 @@ argument_specs:
     options: &options
       renew_certs_node_name:
         type: str
-        description: Name of the node in Kubernetes.
+        description: Kubernetes node name.
       renew_certs_load_balancers:
         type: list
         elements: str
@@ -14,19 +14,19 @@ argument_specs:
       renew_certs_local_etcd:
         type: bool
         default: true
-        description: Whether the control plane has a member of etcd.
+        description: Whether the control plane runs an etcd member.
       renew_certs_documents:
         type: list
         elements: dict
         default: []
-        description: kubeadm's configuration of the whole cluster. It says how long certificates are valid if no API server answers.
+        description: The cluster's kubeadm configuration. It sets the certificate lifetime if no API server is reachable.
       renew_certs_days:
         type: int
-        description: Certificates that are valid for fewer days are renewed.
+        description: Certificates that expire within this many days are renewed.
       renew_certs_timeout:
         type: int
         default: 300
         description: Seconds to wait for the new static pods, and for a healthy cluster.
   report:
-    short_description: Show the certificates of a host with the days that are left
+    short_description: Show a host's certificates and their remaining validity
     options: *options

@@ -1,5 +1,5 @@
 ---
-- name: Answer | Wait until the API server and etcd answer
+- name: Health | Wait until the API server and etcd are ready
   quorum.kubernetes.kube_health:
     api_ready: true
     etcd: true

@@ -6,13 +6,13 @@
   vars:
     control_plane_node_name: "{{ renew_certs_node_name }}"
     control_plane_load_balancers: "{{ renew_certs_load_balancers }}"
-    control_plane_local_etcd: "{{ __renew_certs_alive and renew_certs_local_etcd | bool }}"
+    control_plane_local_etcd: "{{ __renew_certs_api_is_up and renew_certs_local_etcd | bool }}"
     control_plane_return_timeout: "{{ __renew_certs_return_timeout }}"
     control_plane_gate_timeout: "{{ renew_certs_timeout }}"
 
-- name: Renew the certificates and restart the static pods
+- name: Renew the certificates
   block:
-    - name: Renew and restart
+    - name: Run kubeadm certs renew and restart the static pods
       quorum.kubernetes.kubeadm_certs:
         state: renewed
         days: "{{ renew_certs_days }}"
@@ -26,9 +26,9 @@
         etcd: true
         nodes_ready: ["{{ renew_certs_node_name }}"]
         timeout: "{{ renew_certs_timeout }}"
-      when: __renew_certs_alive
+      when: __renew_certs_api_is_up
   always:
-    - name: Put this control plane back into service
+    - name: Return this control plane to service
       ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: come_back

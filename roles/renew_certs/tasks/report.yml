@@ -5,12 +5,12 @@
     days: "{{ renew_certs_days }}"
   register: __renew_certs_report
 
-- name: Report | Show them
+- name: Report | Show the certificates
   ansible.builtin.debug:
     msg: "{{ [__renew_certs_headline] + __renew_certs_report.report }}"
 
-- name: Report | Group the hosts that have something to renew
+- name: Report | Group the hosts that need a renewal or a restart
   ansible.builtin.group_by:
-    key: "quorum_renew_{{ 'due' if __renew_certs_alive else 'expired' }}"
+    key: "quorum_renew_{{ 'due' if __renew_certs_api_is_up else 'expired' }}"
   changed_when: false  # a group exists in this run only
   when: (__renew_certs_report.renew + __renew_certs_report.restart) | length > 0

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Restore API objects that kubeadm installed and that were deleted
+    short_description: Restore deleted API objects that kubeadm installed
     options:
       repair_control_plane:
         type: str
@@ -18,4 +18,4 @@ argument_specs:
       repair_joins:
         type: bool
         default: false
-        description: Whether a node is about to join, which needs all RBAC objects of bootstrap tokens.
+        description: Whether a node is about to join, which needs all RBAC objects for bootstrap tokens.

@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Take Kubernetes off a host and leave it clean
+    short_description: Remove Kubernetes from a host
     options:
       reset_cluster_name:
         type: str
-        description: Name of the cluster that is taken apart.
+        description: Name of the cluster to reset.
       reset_confirm:
         type: str
-        description: The same name once more, as a confirmation. If it is empty, the role asks for it.
+        description: The cluster name again, as confirmation. If it is empty, the role prompts for it.
       reset_node:
         type: bool
         default: true
@@ -16,25 +16,25 @@ argument_specs:
       reset_leave_cluster:
         type: bool
         default: true
-        description: Whether the cluster lives on without this host. Then a host whose member of etcd still votes is refused.
+        description: Whether the cluster continues without this host. If so, the role fails on a voting etcd member.
       reset_load_balancer:
         type: bool
         default: true
-        description: Whether the host may have haproxy, and keepalived, of the cluster.
+        description: Whether the host may run the cluster's haproxy and keepalived.
       reset_vip:
         type: str
-        description: Virtual address of the cluster. Without one keepalived is left alone.
+        description: Virtual IP (VIP) of the cluster. Without one, keepalived is not touched.
       reset_packages:
         type: bool
-        description: Whether the packages for Kubernetes are removed too. This is refused if other packages need them.
+        description: Whether to remove the Kubernetes packages too. The role fails if other packages depend on them.
       reset_etcd:
         type: bool
         default: false
-        description: Whether the host has certificates or a member of external etcd.
+        description: Whether the host has external etcd certificates or runs an external etcd member.
       reset_etcd_member:
         type: bool
         default: false
-        description: Whether a member of external etcd runs on the host. Its data is lost.
+        description: Whether an external etcd member runs on the host. Its data is lost.
       reset_kubeconfig:
         type: bool
         description: Whether the administrator's kubeconfig on the controller is removed.
@@ -44,4 +44,4 @@ argument_specs:
       reset_timeout:
         type: int
         default: 300
-        description: Seconds that kubeadm may take on a host.
+        description: Timeout for kubeadm on each host, in seconds.

@@ -1,16 +1,16 @@
 ---
-- name: Confirm | Ask for the cluster's name
+- name: Confirm | Prompt for the cluster name
   ansible.builtin.pause:
     prompt: "{{ __reset_prompt }}"
   run_once: true
   when: reset_confirm == '' and not ansible_check_mode
   register: __reset_question
 
-- name: Confirm | Refuse unless it is this cluster's name
+- name: Confirm | Verify the cluster name
   ansible.builtin.assert:
     that: __reset_answer == reset_cluster_name or ansible_check_mode
     fail_msg: >-
-      E2430 this would take cluster '{{ reset_cluster_name }}' apart, and its name was not given. Nothing was changed.
+      E2430 the reset of cluster '{{ reset_cluster_name }}' was not confirmed with its name. Nothing was changed.
       Fix: run again with -e kube_confirm_reset={{ reset_cluster_name }}
     quiet: true
   run_once: true

@@ -1,8 +1,8 @@
 ---
-- name: Ask for the cluster's name
+- name: Confirm the reset
   ansible.builtin.include_tasks: confirm.yml
 
-- name: Refuse to remove packages that others need
+- name: Check that no other package depends on those to remove
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
     tasks_from: removable
@@ -11,14 +11,14 @@
     kube_packages_unwanted: "{{ __reset_load_balancer_packages if reset_load_balancer | bool else [] }}"
   when: reset_packages | bool
 
-# First: both refuse if this etcd member is still needed, and then nothing has been changed yet.
-- name: Take Kubernetes off the host
+# These two come first: they fail if the host's etcd member is still needed, before anything has been changed.
+- name: Remove Kubernetes
   quorum.kubernetes.kubeadm_reset:
     leave_cluster: "{{ reset_leave_cluster }}"
     timeout: "{{ reset_timeout }}"
   when: reset_node | bool
 
-- name: Take external etcd off the host
+- name: Remove external etcd
   ansible.builtin.include_role:
     name: quorum.kubernetes.etcd
     tasks_from: reset
@@ -27,19 +27,19 @@
     etcd_leave_cluster: "{{ reset_leave_cluster }}"
   when: reset_etcd | bool
 
-# Before the load balancer's configuration is removed, which shows that haproxy is ours.
-- name: Purge what was installed for Kubernetes
+# This precedes the next task, because the haproxy configuration proves that this collection installed the package.
+- name: Purge the packages installed for Kubernetes
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
     tasks_from: absent
   vars: *packages
   when: reset_packages | bool
 
-- name: Take the load balancer off the host
+- name: Remove the load balancer
   ansible.builtin.include_tasks: load_balancer.yml
   when: reset_load_balancer | bool
 
-- name: Remove the timer for snapshots of etcd
+- name: Remove the etcd snapshot timer
   quorum.kubernetes.etcd_snapshot_timer:
     state: absent
   when: reset_node | bool or reset_etcd | bool
@@ -54,4 +54,4 @@
   run_once: true
   when:
     - reset_kubeconfig | bool
-    - reset_kubeconfig_path | expanduser is ansible.builtin.file  # never a folder with all its files
+    - reset_kubeconfig_path | expanduser is ansible.builtin.file  # never delete a directory

@@ -1,5 +1,5 @@
 ---
-__reset_prompt: "Every host of this run loses all of cluster '{{ reset_cluster_name }}', its data too. Type the cluster's name to go on"
+__reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from every host in this run. Type the cluster name to continue"
 __reset_answer: "{{ reset_confirm or (__reset_question.user_input | default('')) }}"
 __reset_haproxy_files:
   - /etc/haproxy/haproxy.cfg
@@ -15,7 +15,7 @@ __reset_keepalived_services:
   - name: keepalived
     state: stopped
     enabled: false
-# Signs that others use the program. The role load_balancer has the same.
+# Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
     pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
@@ -23,7 +23,7 @@ __reset_keepalived_theirs:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))
 
-# A package is ours if its configuration has only what this collection writes.
+# A package is removed only if its configuration contains nothing but what this collection writes.
 __reset_haproxy_packages:
   - name: haproxy
     proof: /etc/haproxy/haproxy.cfg

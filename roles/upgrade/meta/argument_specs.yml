@@ -5,19 +5,19 @@ argument_specs:
     options: &options
       upgrade_node_name:
         type: str
-        description: Name of the node in Kubernetes.
+        description: Kubernetes node name.
       upgrade_speaker:
         type: str
         description: Control plane on which kubectl runs.
       upgrade_hosts:
         type: dict
         default: {}
-        description: Node names by inventory name, in the order of the upgrade.
+        description: Node names by inventory name, in upgrade order.
       upgrade_images:
         type: list
         elements: str
         default: []
-        description: Images that the host needs. C(plan) needs those of a control plane, to know the version of etcd.
+        description: Images that the host needs. C(plan) needs the control plane images to determine the etcd version.
       upgrade_sandbox_image:
         type: str
         default: ""
@@ -30,7 +30,7 @@ argument_specs:
       upgrade_local_etcd:
         type: bool
         default: true
-        description: Whether control planes have a member of etcd.
+        description: Whether the cluster uses stacked etcd.
       upgrade_cluster:
         type: str
         description: Name of the cluster.
@@ -44,43 +44,43 @@ argument_specs:
       upgrade_drain_policy:
         type: str
         choices: [stop, continue]
-        description: What happens when a worker cannot be drained. It keeps its version, and the run stops or continues with the others.
+        description: Whether the run stops or continues with the other workers if a drain times out. That worker is not upgraded.
       upgrade_drain_timeout:
         type: int
-        description: Seconds that the drain of a node may take.
+        description: Timeout for draining a node, in seconds.
       upgrade_empty_dir:
         type: bool
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
       upgrade_batch:
         type: str
-        description: How many workers upgrade.yml upgrades at once, as a number or a percentage. The plan tells the time with it.
+        description: How many workers upgrade.yml upgrades at once, as a number or a percentage. Used for the time estimate.
       upgrade_unmanaged:
         type: bool
-        description: Whether pods are evicted that no controller starts again elsewhere.
+        description: Whether to evict pods that no controller manages. They are not recreated.
       upgrade_ignore_preflight_errors:
         type: list
         elements: str
-        description: Names of kubeadm's own checks whose errors are ignored.
+        description: Names of kubeadm preflight checks whose errors are ignored.
       upgrade_timeouts:
         type: dict
-        description: kubeadm's own timeouts.
+        description: The C(timeouts) of the kubeadm configuration.
       upgrade_timeout:
         type: int
         default: 1800
-        description: Seconds that C(kubeadm upgrade) may take.
+        description: Timeout for C(kubeadm upgrade), in seconds.
       upgrade_gate_timeout:
         type: int
         default: 300
-        description: Seconds to wait, each time, until the cluster is healthy.
+        description: Timeout for each health check, in seconds.
       upgrade_snapshot:
         type: bool
-        description: Whether a snapshot of etcd is saved and verified before anything is changed.
+        description: Whether an etcd snapshot is saved and verified before anything is changed.
       upgrade_snapshot_directory:
         type: path
-        description: Directory on the control plane for these snapshots. Those of the timer are in another one.
+        description: Directory on the control plane for these snapshots. Scheduled snapshots use a different one.
       upgrade_snapshot_keep:
         type: int
-        description: Number of these snapshots that are kept. 0 keeps all.
+        description: Number of these snapshots to keep. 0 keeps all.
       upgrade_etcd_version:
         type: str
         description: Version of etcdutl, which verifies the snapshot.
@@ -89,19 +89,19 @@ argument_specs:
         description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
       upgrade_etcd_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX). The collection knows those of some releases.
+        description: Checksum of that archive as C(sha256:HEX). The collection includes the checksums of some releases.
   plan:
-    short_description: Say what is left to do on each host
+    short_description: Show the remaining upgrade steps of each host
     options: *options
   control_plane:
     short_description: Upgrade one control plane
     options: *options
   fetch:
-    short_description: Fetch packages and images beforehand
+    short_description: Download packages and images in advance
     options: *options
   snapshot:
-    short_description: Take a snapshot of etcd and verify it
+    short_description: Take and verify an etcd snapshot
     options: *options
   group:
-    short_description: Group the hosts by what is left to do
+    short_description: Group the hosts by their remaining upgrade step
     options: *options

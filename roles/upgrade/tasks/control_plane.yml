@@ -1,5 +1,5 @@
 ---
-- name: Control plane | Take it out of service
+- name: Control plane | Take the control plane out of service
   ansible.builtin.include_role:
     name: quorum.kubernetes.control_plane
     tasks_from: leave
@@ -9,7 +9,7 @@
     control_plane_local_etcd: "{{ upgrade_local_etcd }}"
     control_plane_gate_timeout: "{{ upgrade_gate_timeout }}"
 
-- name: Control plane | Upgrade it while it gets no requests
+- name: Control plane | Upgrade the control plane
   block:
     - name: Control plane | Run kubeadm upgrade
       quorum.kubernetes.kubeadm_upgrade:
@@ -31,7 +31,7 @@
     - name: Control plane | Upgrade the kubelet
       ansible.builtin.include_tasks: kubelet.yml
 
-    - name: Control plane | Wait until it is healthy
+    - name: Control plane | Wait until the control plane is healthy
       quorum.kubernetes.kube_health:
         api_ready: true
         static_pods: true
@@ -40,13 +40,13 @@
         node_versions: "{{ {upgrade_node_name: upgrade_version} }}"
         timeout: "{{ upgrade_gate_timeout }}"
   always:
-    - name: Control plane | Let the node take pods again
+    - name: Control plane | Uncordon the node
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: schedulable
         own_only: true
 
-    - name: Control plane | Put it back into service
+    - name: Control plane | Return the control plane to service
       ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: come_back

@@ -13,10 +13,10 @@
 - name: Fetch | Pull the images
   quorum.kubernetes.container_images:
     images: "{{ upgrade_images }}"
-    parallel: 1  # slow is fine here, and etcd uses the same disk
+    parallel: 1  # limits the load on the disk, which etcd also uses
 
-# Now, and not when the first control planes are already upgraded.
-- name: Fetch | Check that the disk has room for kubeadm's copy of etcd's data
+# Fail early, before any control plane has been upgraded.
+- name: Fetch | Check the free disk space for kubeadm's etcd backup
   quorum.kubernetes.kubeadm_upgrade:
     version: "{{ upgrade_version }}"
   check_mode: true

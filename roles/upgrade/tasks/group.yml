@@ -1,5 +1,5 @@
 ---
-- name: Group | Group the hosts by what is left to do
+- name: Group | Group the hosts by their remaining upgrade step
   ansible.builtin.group_by:
     key: "quorum_upgrade_{{ __upgrade_step.kind }}"
   changed_when: false  # a group exists in this run only

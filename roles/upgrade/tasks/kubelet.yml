@@ -8,7 +8,7 @@
     kube_packages_required: []
     kube_packages_more: []
 
-# The new version may need another pause image. containerd restarts for that, while the node is drained.
+# The new version may need a different pause image. That restarts containerd, so it is done while the node is drained.
 - name: Kubelet | Configure the container runtime
   ansible.builtin.include_role:
     name: quorum.kubernetes.container_runtime
@@ -17,7 +17,7 @@
     container_runtime_images: []
     container_runtime_is_node: false  # the kubelet is restarted below
 
-- name: Kubelet | Restart it
+- name: Kubelet | Restart the kubelet
   ansible.builtin.systemd_service:
     name: kubelet
     state: restarted

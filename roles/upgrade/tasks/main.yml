@@ -1,16 +1,16 @@
 ---
-# Many batches of workers may take longer than the lease of the lock.
-- name: Extend the lock of this run
+# Many batches of workers may outlast the lock's lease.
+- name: Renew the cluster lock
   quorum.kubernetes.kube_lock:
   delegate_to: "{{ upgrade_speaker }}"
   run_once: true
 
-- name: Stop where an earlier worker failed
+- name: Stop if an earlier worker failed
   ansible.builtin.assert:
     that: __upgrade_failed | length == 0
     fail_msg: >-
-      E2570 {{ inventory_hostname }} is left as it is, since {{ __upgrade_failed | join(', ') }} failed.
-      Fix: see what is said about it, and run again
+      E2570 {{ inventory_hostname }} was not upgraded, because {{ __upgrade_failed | join(', ') }} failed.
+      Fix: resolve the error reported for that host, and run again
     quiet: true
 
 - name: Upgrade a worker
@@ -42,12 +42,12 @@
         timeout: "{{ upgrade_gate_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"
   rescue:
-    - name: Stop, unless the policy is to continue with the other workers
+    - name: Fail unless the drain policy is to continue
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('see the failed task above') }}"
-      when: upgrade_drain_policy == 'stop' or not __upgrade_kept
+      when: upgrade_drain_policy == 'stop' or not __upgrade_drain_timed_out
   always:
-    - name: Let the node take pods again
+    - name: Uncordon the node
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: schedulable

@@ -9,6 +9,6 @@
     unmanaged: "{{ upgrade_unmanaged }}"
   register: __upgrade_plan
 
-- name: Plan | Show it
+- name: Plan | Show the upgrade plan
   ansible.builtin.debug:
     msg: "{{ __upgrade_plan.lines }}"

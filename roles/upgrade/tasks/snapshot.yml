@@ -8,7 +8,7 @@
     proxy: "{{ quorum_proxy }}"
   when: upgrade_snapshot | bool
 
-- name: Snapshot | Take it and verify it by restoring it
+- name: Snapshot | Take an etcd snapshot and verify it with a test restore
   quorum.kubernetes.etcd_snapshot:
     cluster: "{{ upgrade_cluster }}"
     directory: "{{ upgrade_snapshot_directory }}"

@@ -1,7 +1,6 @@
 ---
-__upgrade_found: "{{ hostvars[upgrade_speaker].__upgrade_plan.hosts }}"
-__upgrade_step: "{{ __upgrade_found[inventory_hostname] }}"
-# upgrade_drain_policy only applies if pods could not leave in time. Any other error stops the run.
-__upgrade_kept: "{{ ansible_failed_result.code | default('') == 'E2502' }}"
+__upgrade_step: "{{ hostvars[upgrade_speaker].__upgrade_plan.hosts[inventory_hostname] }}"
+# upgrade_drain_policy only applies if a drain timed out. Any other error stops the run.
+__upgrade_drain_timed_out: "{{ ansible_failed_result.code | default('') == 'E2502' }}"
 # Hosts that failed are no longer in ansible_play_hosts.
 __upgrade_failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"

@@ -5,50 +5,50 @@ argument_specs:
     options:
       worker_node_name:
         type: str
-        description: Name of the node in Kubernetes.
+        description: Kubernetes node name.
       worker_node_ip:
         type: str
         default: ""
-        description: Address of the node.
+        description: Primary IP of the node.
       worker_node_ips:
         type: list
         elements: str
         default: []
-        description: All addresses of the node, the one above first. Dual stack has two. Empty means that one alone.
+        description: All node IPs, primary first; a dual-stack node has two. If empty, only the primary IP is used.
       worker_clean:
         type: bool
         default: false
-        description: Whether the role first removes what an interrupted attempt left on this host.
+        description: Whether to clean up after an interrupted kubeadm run on this host first.
       worker_first_control_plane:
         type: str
         default: ""
-        description: Inventory name of the control plane that makes the token.
+        description: Inventory name of the control plane that creates the bootstrap token.
       worker_endpoint:
         type: str
         default: ""
-        description: Endpoint of the API as C(host:port).
+        description: API endpoint as C(host:port).
       worker_documents:
         type: list
         elements: dict
         default: []
         description: >-
-          kubeadm's configuration of the whole cluster. A running worker gets the kubelet's settings from it. A join uses it
-          only if it has a JoinConfiguration.
+          The cluster's kubeadm configuration. A running worker gets its kubelet settings from it. A join uses it
+          only if it contains a JoinConfiguration.
       worker_version:
         type: str
-        description: Version of Kubernetes, three numbers.
+        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
       worker_kubelet_extra_args:
         type: list
         elements: dict
-        description: Further flags of the kubelet, each with C(name) and C(value).
+        description: Extra flags for the kubelet, each with C(name) and C(value).
       worker_ignore_preflight_errors:
         type: list
         elements: str
-        description: Names of kubeadm's own checks whose errors are ignored.
+        description: Names of kubeadm preflight checks whose errors are ignored.
       worker_timeouts:
         type: dict
-        description: kubeadm's own timeouts.
+        description: The C(timeouts) of the kubeadm configuration.
       worker_timeout:
         type: int
         default: 600
-        description: Seconds that kubeadm may take on this host.
+        description: Timeout for kubeadm on this host, in seconds.

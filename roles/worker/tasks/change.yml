@@ -1,6 +1,6 @@
-# The module waits until the restarted kubelet has renewed the node's lease, and otherwise restores its files.
+# The module waits until the restarted kubelet has renewed the node's lease, and rolls back if it does not.
 ---
-- name: Change | Change the settings of the kubelet
+- name: Change | Apply the kubelet settings
   quorum.kubernetes.kubeadm_config:
     documents: "{{ worker_documents }}"
     kubelet_extra_args: "{{ worker_kubelet_extra_args }}"

@@ -1,7 +1,7 @@
 ---
-- name: Join with a token that is deleted afterwards
+- name: Join with a temporary bootstrap token
   block:
-    - name: Make a token on the first control plane
+    - name: Create a bootstrap token on the first control plane
       ansible.builtin.import_role:
         name: quorum.kubernetes.control_plane
         tasks_from: secrets
@@ -31,7 +31,7 @@
       run_once: true
       when: not ansible_check_mode
 
-    - name: Stop where a host was lost
+    - name: Fail if the host became unreachable
       ansible.builtin.fail:
-        msg: "E2123 {{ inventory_hostname }} was lost while it joined. Fix: run again when it answers"
+        msg: "E2123 {{ inventory_hostname }} became unreachable during the join. Fix: run again when it is reachable"
       when: (__worker_join | default({})) is unreachable

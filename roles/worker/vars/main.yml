@@ -1,11 +1,10 @@
 ---
-# worker_documents may be those of the whole cluster, which are for tasks_from=change.
+# worker_documents may hold only the cluster-wide documents, for tasks_from=change.
 __worker_join_documents: >-
   {{ worker_documents if 'JoinConfiguration' in worker_documents | map(attribute='kind', default='')
      else __worker_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
 __worker_settings:
   version: "{{ worker_version }}"
-  endpoint: "{{ worker_endpoint }}"
   kubelet_extra_args: "{{ worker_kubelet_extra_args }}"
   timeouts: "{{ worker_timeouts }}"
   node:

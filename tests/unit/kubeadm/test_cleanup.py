@@ -61,7 +61,7 @@ def clean(runner: FakeRunner, disk: Disk, command: FakeLongCommand | None = None
     """Remove what is found, and say what that was."""
     found = cleanup.find(runner, disk)
     cleanup.reset(runner, disk, command or FakeLongCommand(), found, 60)
-    return found.described()
+    return found.describe()
 
 
 def test_a_reset_leaves_what_belongs_to_others(tmp_path: Path) -> None:
@@ -212,7 +212,7 @@ def test_containers_of_other_networks_keep_their_addresses(tmp_path: Path) -> No
         host.write(path)
     clean(programs(), host.disk)
     assert {path for path in host.files() if path.startswith("/var/lib/cni")} == theirs
-    assert cleanup.find(FakeRunner(), host.disk).described() == []
+    assert cleanup.find(FakeRunner(), host.disk).describe() == []
 
 
 def test_pods_with_a_network_of_their_own_end_while_that_of_the_node_still_runs(tmp_path: Path) -> None:

@@ -53,7 +53,7 @@ def test_a_control_plane_without_any_one_of_its_files_is_partial(path: str) -> N
 
 def test_a_control_plane_whose_etcd_has_no_data_is_partial_and_has_lost_them() -> None:
     current = classify(replace(CONTROL_PLANE, etcd_data=False, data_loss="has no data"))
-    reasons = ("its member of etcd has no data",)
+    reasons = ("its etcd member has no data",)
     assert current == host_state.State(host_state.PARTIAL, host_state.CONTROL_PLANE, reasons, data_loss="has no data")
 
 
@@ -123,7 +123,7 @@ def test_a_cluster_that_cannot_be_asked_makes_no_host_partial() -> None:
 
 def test_a_host_without_its_node_object_is_partial() -> None:
     assert classify(replace(CONTROL_PLANE, node_exists=False)).reasons == (
-        "the cluster has no Node object of this host",
+        "the cluster has no Node object for this host",
     )
 
 
@@ -136,7 +136,7 @@ def test_many_missing_files_make_a_short_sentence() -> None:
     current = classify(Seen(files=frozenset({f"{paths.PKI}/ca.key"})))
     assert current.reasons[0].startswith(f"missing: {paths.KUBELET_CONF}, ")
     assert "more" in current.reasons[0]
-    assert current.reasons[0].count(",") == host_state.NAMED_FILES - 1
+    assert current.reasons[0].count(",") == host_state.MAX_LISTED_FILES - 1
 
 
 def test_manifests_are_told_apart() -> None:

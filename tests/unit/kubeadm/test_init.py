@@ -39,7 +39,7 @@ def test_a_fresh_host_is_initialised_without_removing_anything() -> None:
 
 
 def test_no_empty_cluster_begins_where_one_has_lost_its_data() -> None:
-    with pytest.raises(QuorumError, match=r"^E2121 this control plane was complete, .* restore.yml"):
+    with pytest.raises(QuorumError, match=r"^E2121 .* restore.yml"):
         plan(replace(UNFINISHED, kubelet_conf_embedded=False, data_loss="has no data"))
 
 
@@ -84,7 +84,7 @@ def test_only_what_the_interrupted_init_left_is_not_objected_to() -> None:
 
 @pytest.mark.parametrize("path", sorted(AUTHORITIES))
 def test_data_without_any_one_part_of_its_authorities_is_refused(path: str) -> None:
-    with pytest.raises(QuorumError, match=r"E2112 /var/lib/etcd holds a cluster's data"):
+    with pytest.raises(QuorumError, match=r"E2112 /var/lib/etcd "):
         plan(replace(UNFINISHED, files=UNFINISHED.files - {path}))
 
 

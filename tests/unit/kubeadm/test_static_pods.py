@@ -48,15 +48,15 @@ def test_the_old_api_server_ends_sooner_than_the_kubelet_ends_it(changed: str, s
     again = [container("kube-apiserver", 500, identifier="again")]
     lists = [Result(0, json.dumps({"containers": found})) for found in (CONTAINERS, [], [], again)]
     runner, sleeps = FakeRunner().on("crictl ps", *lists).on("crictl stop"), []
-    static_pods.Containers(runner, sleeps.append).make_way(changed)
+    static_pods.Containers(runner, sleeps.append).stop_api_server_for(changed)
     assert ended(runner) == stops
     assert len(sleeps) == (2 if changed == "etcd" else 0)
 
 
 def test_without_an_answer_of_the_runtime_it_is_left_to_the_kubelet() -> None:
     silent = static_pods.Containers(FakeRunner().on("crictl ps", Result(1, "", "connection refused")))
-    silent.make_way("etcd")
-    silent.close_connections()
+    silent.stop_api_server_for("etcd")
+    silent.drain_api_server()
 
 
 @pytest.mark.parametrize("text", ["", "{}", "[]", "no JSON"])

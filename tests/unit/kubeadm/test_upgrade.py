@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import COMPONENTS
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import upgrade as kubeadm_upgrade
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.upgrade import Seen
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.upgrade import Versions
 
 
 @pytest.mark.parametrize(
@@ -44,5 +44,5 @@ def test_what_was_interrupted_on_the_first_control_plane_is_done_whole(
     configured: str, kubelets: tuple[str, ...], command: str
 ) -> None:
     """kubeadm writes the version into the cluster's configuration before it does the rest for the whole cluster."""
-    seen = Seen(dict.fromkeys(COMPONENTS, "1.36.3"), "1.36.3", configured, kubelets)
+    seen = Versions(dict.fromkeys(COMPONENTS, "1.36.3"), "1.36.3", configured, kubelets)
     assert kubeadm_upgrade.command(seen, "1.37.1", "/c")[:3] == ["kubeadm", "upgrade", command]

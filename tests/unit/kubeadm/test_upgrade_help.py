@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_static_pods i
 def test_each_change_makes_way_once_and_restarts_the_kubelet_when_the_api_is_back(tmp_path: Path) -> None:
     gone = Result(0, json.dumps({"containers": []}))
     there = Result(0, json.dumps({"containers": CONTAINERS}))
-    runner = FakeRunner().on("crictl ps", there, *[gone] * static_pods.KEEP_AWAY_TRIES, there).on("crictl stop")
+    runner = FakeRunner().on("crictl ps", there, *[gone] * static_pods.RESTART_POLLS, there).on("crictl stop")
     runner.on("systemctl restart kubelet.service")
     host = Host(tmp_path).write(f"{paths.MANIFESTS}/etcd.yaml", "old").write(paths.API_SERVER_MANIFEST, "old")
     ready = [True]

@@ -95,7 +95,7 @@ def test_nothing_is_left_of_a_finished_one() -> None:
     nodes = [control_plane("cp1", "1.37.1"), node("w1")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW}, "1.37.1", TARGET)
     assert [step.kind for step in planned] == ["done", "done"]
-    assert upgrade_plan.lines(planned, {}, {}, ["coredns 1.14.2 -> 1.14.6"]) == ["done already: cp1, w1"]
+    assert upgrade_plan.lines(planned, {}, {}, ["coredns 1.14.2 -> 1.14.6"]) == ["already upgraded: cp1, w1"]
 
 
 def test_a_node_that_an_interrupted_run_left_cordoned_is_not_done() -> None:
@@ -103,7 +103,7 @@ def test_a_node_that_an_interrupted_run_left_cordoned_is_not_done() -> None:
     an_administrators = node("w2", unschedulable=True)
     planned = upgrade_plan.steps(HOSTS, [left, an_administrators], {}, "1.37.1", TARGET)
     assert [(step.host, step.kind, step.changes) for step in planned] == [
-        ("w1", "worker", ("take pods again",)),
+        ("w1", "worker", ("uncordon",)),
         ("w2", "done", ()),
     ]
 
@@ -168,15 +168,15 @@ def test_the_plan_reads_host_by_host() -> None:
         planned, {"w1": ["default/web-1", "default/a"]}, {"w1": [blocker]}, ["coredns 1.14.2 -> 1.14.6"]
     )
     assert found == [
-        "not yet: pods keep w1 from draining",
+        "blocked: cannot drain w1",
         "w1  kubelet 1.36.3 -> 1.37.1",
-        "w1  is drained first: 2 pods move",
-        "w1  would be kept from draining now: default/web-1: kept by PodDisruptionBudget default/web",
+        "w1  is drained first: 2 pods to evict",
+        "w1  drain is currently blocked by default/web-1: kept by PodDisruptionBudget default/web",
         "cluster  coredns 1.14.2 -> 1.14.6",
-        "cluster  takes about 2 minutes",
-        "done already: cp1, w2",
+        "cluster  estimated duration: 2 minutes",
+        "already upgraded: cp1, w2",
     ]
-    assert upgrade_plan.lines(planned, {}, {}, [])[0] == "may begin now"
+    assert upgrade_plan.lines(planned, {}, {}, [])[0] == "ready to upgrade"
 
 
 @pytest.mark.parametrize(("batch", "minutes"), [("1", 14), ("3", 10), ("50%", 10), ("10%", 14), ("100%", 9)])

@@ -55,15 +55,15 @@ def test_the_plan_says_everything() -> None:
         False,
         ["control_plane", "worker", "worker"],
     )
-    assert result["lines"][:2] == ["not yet: pods keep cp1, w1, w2 from draining", "cp1  kubelet 1.36.3 -> 1.37.1"]
-    assert "w1   would be kept from draining now: default/web: kept by PodDisruptionBudget default/web" in "\n".join(
+    assert result["lines"][:2] == ["blocked: cannot drain cp1, w1, w2", "cp1  kubelet 1.36.3 -> 1.37.1"]
+    assert "w1   drain is currently blocked by default/web: kept by PodDisruptionBudget default/web" in "\n".join(
         result["lines"]
     )
-    assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  takes about 6 minutes"]
+    assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 6 minutes"]
 
 
 def test_what_a_drain_would_lose_is_refused_for_all_hosts_at_once() -> None:
-    with pytest.raises(QuorumError, match=r"E2551 nodes must not be drained: cp1: default/alone.*; w1: default/alone"):
+    with pytest.raises(QuorumError, match=r"E2551 .*: cp1: default/alone.*; w1: default/alone"):
         plan(params(), kubectl(pod("alone", controller="")))
 
 

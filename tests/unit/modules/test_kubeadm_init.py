@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import path
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents
-from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_init import initialise
+from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_init import initialize
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -38,7 +38,7 @@ def _documents(text: str) -> list[dict[str, Any]]:
 
 
 def init(host: Host, check: bool = False, command: FakeLongCommand | None = None, **more: Any) -> dict[str, Any]:
-    return initialise({**INIT, **more}, check, FakeRunner(), host.disk, command or FakeLongCommand())
+    return initialize({**INIT, **more}, check, FakeRunner(), host.disk, command or FakeLongCommand())
 
 
 def test_a_fresh_host(tmp_path: Path) -> None:

@@ -161,7 +161,7 @@ def test_a_worker_whose_node_object_is_gone_joins_again(tmp_path: Path) -> None:
     runner = FakeRunner().on("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node", gone)
     command = FakeLongCommand()
     result = join({**JOIN}, False, runner.on("kubeadm version"), Host(tmp_path).worker().disk, command)
-    assert result["reasons"] == ["the cluster has no Node object of this host"]
+    assert result["reasons"] == ["the cluster has no Node object for this host"]
     assert [argv[1] for argv in command.started] == ["reset", "join"]
 
 
@@ -169,7 +169,7 @@ def test_a_control_plane_that_etcd_has_forgotten_joins_again(tmp_path: Path) -> 
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     assert join_host(host, command=command)["changed"] is False
     result = join_host(host, command=command, forgotten=True)
-    assert (result["state"], result["reasons"]) == (host_state.PARTIAL, ["etcd has no member of this host"])
+    assert (result["state"], result["reasons"]) == (host_state.PARTIAL, ["this host is not an etcd member"])
     assert [argv[1] for argv in command.started] == ["reset", "join"]
 
 
@@ -180,9 +180,7 @@ def test_the_data_of_another_clusters_etcd_is_never_removed(tmp_path: Path, ca: 
         host.write(paths.CA_CERTIFICATE, ca)
     before = host.files()
     for more in ({}, {"ca_cert_hashes": []}):
-        with pytest.raises(
-            QuorumError, match=r"E2114 /var/lib/etcd has etcd's data, which may belong to another cluster"
-        ):
+        with pytest.raises(QuorumError, match=r"E2114 /var/lib/etcd "):
             join_host(host, command=command, **more)
     with pytest.raises(QuorumError, match="E2114"):
         join_host(host, True, command)
@@ -267,7 +265,7 @@ def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     (tmp_path / paths.ADMIN_CONF.lstrip("/")).unlink()
     before = host.files()
-    with pytest.raises(QuorumError, match=r"E2113 etcd on this host is a voter of a cluster of 2 members"):
+    with pytest.raises(QuorumError, match=r"E2113 .* 2 members"):
         join_host(host, command=command)
     assert not command.started and host.files() == before
     members[0]["is_learner"] = True

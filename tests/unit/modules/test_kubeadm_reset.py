@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import COMMENT, NO_SWAP
-from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_reset import clean
+from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_reset import reset
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -27,7 +27,7 @@ VOTERS = [
 def test_check_mode_lists_and_touches_nothing(tmp_path: Path) -> None:
     host, runner, command = used_host(tmp_path), programs(), FakeLongCommand()
     before = host.files()
-    result = clean(PARAMS, True, runner, host.disk, command)
+    result = reset(PARAMS, True, runner, host.disk, command)
     assert result["removed"] == [
         "contents of /etc/kubernetes/pki",
         "contents of /var/lib/kubelet",
@@ -49,14 +49,14 @@ def test_check_mode_lists_and_touches_nothing(tmp_path: Path) -> None:
 
 def test_a_host_gets_its_swap_back(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/etc/fstab", f"{COMMENT}/dev/dm-1 none swap sw 0 0\n").write(NO_SWAP)
-    result = clean(PARAMS, False, FakeRunner(), host.disk, FakeLongCommand())
+    result = reset(PARAMS, False, FakeRunner(), host.disk, FakeLongCommand())
     assert result["removed"] == [f"write {tmp_path}/etc/fstab", f"remove {tmp_path}{NO_SWAP}"]
     assert (host.disk.read("/etc/fstab"), host.disk.exists(NO_SWAP)) == ("/dev/dm-1 none swap sw 0 0\n", False)
 
 
 def test_a_clean_host_is_no_change(tmp_path: Path) -> None:
     command = FakeLongCommand()
-    assert clean(PARAMS, False, FakeRunner(), Host(tmp_path).disk, command) == {
+    assert reset(PARAMS, False, FakeRunner(), Host(tmp_path).disk, command) == {
         "changed": False,
         "removed": [],
         "diff": {"before": "", "after": ""},
@@ -71,8 +71,8 @@ def test_a_member_that_others_count_on_is_not_taken_from_them(
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     before, leaving = host.files(), {**PARAMS, "leave_cluster": True}
     monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": VOTERS})
-    with pytest.raises(QuorumError, match="E2113 etcd on this host is a voter of a cluster of 2 members"):
-        clean(leaving, check_mode, FakeRunner(), host.disk, command)
+    with pytest.raises(QuorumError, match=r"E2113 .* 2 members"):
+        reset(leaving, check_mode, FakeRunner(), host.disk, command)
     assert not command.started and host.files() == before
     monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": VOTERS[:1]})
-    assert clean(leaving, check_mode, FakeRunner(), host.disk, command)["changed"]
+    assert reset(leaving, check_mode, FakeRunner(), host.disk, command)["changed"]

@@ -150,7 +150,7 @@ def test_check_then_run_then_check_then_run(tmp_path: Path) -> None:
     assert predicted == done
     assert done["reasons"] == [
         *(f"{name} is 1.36.3" for name in COMPONENTS),
-        "the cluster's configuration says 1.36.3",
+        "the version in kubeadm-config is 1.36.3",
         "the kubelet is 1.36.3",
     ]
     assert command.ran == ["kubeadm upgrade apply --yes --config=/run/quorum/run-1.json"]
@@ -265,7 +265,7 @@ def test_kubeadms_reason_is_told(tmp_path: Path) -> None:
 def test_an_older_kubeadm_is_not_used(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.runner.on("kubeadm version --output=short", Result(0, "v1.36.3\n"))
-    with pytest.raises(QuorumError, match=r"E2560 kubeadm here is 1\.36\.3, not 1\.37\.1"):
+    with pytest.raises(QuorumError, match=r"E2560 .*1\.37\.1.*1\.36\.3"):
         host.run(FakeCommand(host))
 
 

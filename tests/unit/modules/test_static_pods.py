@@ -55,7 +55,7 @@ def test_the_kubelet_stops_first_then_the_components_in_order() -> None:
 
 def test_a_container_that_goes_on_is_an_error() -> None:
     runner = FakeRunner().on("systemctl").on("crictl stop").on("crictl ps", listing(container("etcd")))
-    with pytest.raises(QuorumError, match="E2361 etcd cannot be stopped"):
+    with pytest.raises(QuorumError, match=r"E2361 .*etcd"):
         apply(runner, "stopped")
 
 

@@ -129,6 +129,7 @@ def test_a_member_is_removed_only_from_a_host_that_is_still_what_the_plan_said(
         "control_plane_etcd_endpoints": [],
         "ansible_check_mode": False,
     }
+    values["__control_plane_replaces_member"] = render("control_plane", "__control_plane_replaces_member", **values)
     looked = {"host": {"kubeadm": {"state": now}}}
     values["__control_plane_now"] = looked if _holds(look["when"], values) else {"skipped": True}
     assert _holds(removal["when"], values) is removed
@@ -149,14 +150,14 @@ def test_a_control_plane_is_forgotten_only_by_an_etcd_that_agrees(
     members: list[dict[str, Any]] | None, agreement: bool, forgotten: bool
 ) -> None:
     (task,) = [task for task in tasks_in(load(JOINS[1])) if "quorum.kubernetes.kubeadm_join" in task]
-    assert task["quorum.kubernetes.kubeadm_join"]["forgotten"] == "{{ __control_plane_forgotten }}"
+    assert task["quorum.kubernetes.kubeadm_join"]["forgotten"] == "{{ __control_plane_removed_from_etcd }}"
     asked = {"skipped": True} if members is None else {"members": members, "agreement": agreement}
     values = {
         "__control_plane_members": asked,
         "control_plane_node_name": "cp2",
         "__control_plane_peer_url": "https://10.0.0.12:2380",
     }
-    expression = load(ROOT / "roles/control_plane/vars/main.yml")["__control_plane_forgotten"]
+    expression = load(ROOT / "roles/control_plane/vars/main.yml")["__control_plane_removed_from_etcd"]
     assert _holds(expression.removeprefix("{{").removesuffix("}}"), values) is forgotten
 
 
@@ -197,7 +198,7 @@ def test_a_worker_of_a_new_cluster_keeps_its_settings_and_gets_no_key(action: st
         "control_plane_ignore_preflight_errors": ["Swap"],
         "worker_ignore_preflight_errors": ["Mem"],
     }
-    settings = render("control_plane", "__control_plane_join_settings[__control_plane_joins_as]", **given)
+    settings = render("control_plane", "__control_plane_join_options", **given)
     assert settings == {**expected, "after": []}, "without a plan nobody waits for a turn"
 
 

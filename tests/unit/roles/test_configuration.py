@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import kubeadm_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import Settings, kubeadm_documents
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
@@ -61,11 +61,17 @@ def test_secrets_of_a_join_by_hand_are_never_logged() -> None:
     assert [task["ansible.builtin.copy"]["mode"] for task in secret if "ansible.builtin.copy" in task] == ["0600"]
 
 
-def test_a_join_by_hand_ignores_what_the_inventory_ignores() -> None:
+def test_a_manual_join_ignores_the_preflight_errors_of_the_inventory() -> None:
     given = {"kube_version": "1.37.1", "kube_ignore_preflight_errors": ["Swap", "NumCPU"]}
-    ignored = render("control_plane", "__control_plane_ignored", **given)
-    assert ignored == {"nodeRegistration": {"ignorePreflightErrors": ["Swap", "NumCPU"]}}
-    assert "__control_plane_ignored" in load(ROOT / "roles/control_plane/vars/main.yml")["__control_plane_by_hand"]
+    fields = render("control_plane", "__control_plane_manual_join_fields", **given)
+    assert fields["nodeRegistration"] == {"ignorePreflightErrors": ["Swap", "NumCPU"]}
+    variables = load(ROOT / "roles/control_plane/vars/main.yml")
+    assert "__control_plane_manual_join_fields" in variables["__control_plane_manual_join"]
+
+
+def test_the_role_passes_every_setting_of_the_builder() -> None:
+    passed = load(ROOT / "roles/control_plane/vars/main.yml")["__control_plane_settings"]
+    assert set(passed) == {*Settings._fields, "node"}
 
 
 def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
@@ -77,4 +83,4 @@ def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
 @pytest.mark.parametrize(("host", "after"), [("cp3", []), ("cp2", ["10.0.0.11", "10.0.0.13"])])
 def test_control_planes_take_turns_in_the_order_of_the_play(host, after):
     given = {"quorum_plan": world().plan(), "ansible_play_batch": ["w1", "cp3", "cp2"], "inventory_hostname": host}
-    assert render("control_plane", "__control_plane_join_settings.control_plane.after", **given) == after
+    assert render("control_plane", "__control_plane_join_options_by_type.control_plane.after", **given) == after
