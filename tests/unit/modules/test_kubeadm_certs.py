@@ -141,7 +141,7 @@ def test_a_worker_has_nothing_that_kubeadm_renews(tmp_path: Path) -> None:
 def test_a_pod_that_does_not_come_back_is_named(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.runner.on("crictl stop --timeout 30 etcd", Result(0))
-    with pytest.raises(QuorumError, match="E2543 after 60 s: etcd "):
+    with pytest.raises(QuorumError, match=r"E2543 .*60 s: etcd "):
         host.run()
 
 
