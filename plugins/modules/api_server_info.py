@@ -65,7 +65,7 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.threads import parallel
 from ..module_utils.core.waiter import wait_until
-from ..module_utils.kubeadm import cluster_facts, disk_facts
+from ..module_utils.kubeadm import cluster_facts, pod_manifest
 
 PROBE_SECONDS = 15.0
 FIX = "repair another control plane first; run check.yml to find the cause"
@@ -78,7 +78,7 @@ def run(
     clock: Callable[[], float] = time.monotonic,
 ) -> Result:
     """Return the module's result. Raises QuorumError if this remains the last ready API server."""
-    api = disk_facts.api_address(disk.read(paths.API_SERVER_MANIFEST))
+    api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
     own, port = api

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar, Union
 
 from ..core.module import Json
 from ..core.runner import Result
@@ -17,6 +17,7 @@ from .schema import Object
 
 #: Never deleted, because users' objects and data would be deleted with them.
 KEPT = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
+_Found = TypeVar("_Found", bound=Union[Json, Object])
 _NOT_SERVED = re.compile(r'no matches for kind "([^"]+)" in version "([^"]+)"')
 
 
@@ -49,7 +50,7 @@ def reference(item: Json | Object) -> Reference:
     return Reference(item["apiVersion"], item["kind"], metadata.get("namespace", ""), metadata["name"])
 
 
-def find(item: Json, others: Iterable[Json]) -> Json | None:
+def find(item: Json | Object, others: Iterable[_Found]) -> _Found | None:
     """Find an object in a list. A manifest may omit the namespace, or give one to a cluster-scoped object."""
     target = reference(item)
     for other in others:

@@ -255,4 +255,4 @@ def of_kind(items: Iterable[Mapping[str, object]], schema: type[_Typed], *kinds:
 
 def condition(status: Status | None, name: str) -> Condition:
     """The condition of this type, or {} if the status has none."""
-    return next((one for one in (status or {}).get("conditions") or [] if one.get("type") == name), {})
+    return next((one for one in (status or {}).get("conditions") or [] if one.get("type") == name), Condition())

@@ -71,7 +71,7 @@ def test_two_of_three_control_planes_may_leave_one_after_another() -> None:
 @pytest.mark.parametrize("dead", [(), ("cp2", "cp3")])
 def test_the_last_healthy_control_plane_stays(dead: tuple[str, ...]) -> None:
     cluster = Cluster(3 if dead else 1, dead)
-    with pytest.raises(QuorumError, match="E1002 no healthy control plane would stay without cp1"):
+    with pytest.raises(QuorumError, match="E1002 no healthy control plane would remain after removing cp1"):
         cluster.plan("cp1")
 
 

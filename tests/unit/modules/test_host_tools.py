@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import tools
@@ -19,13 +20,17 @@ HELM = {"tools": ["helm"], "helm_url": "https://example.com/helm.tar.gz", "helm_
 def test_the_helm_of_somebody_else_stays(tmp_path: Path) -> None:
     host = Host(tmp_path).write(tools.LINK, "theirs")
     for params in (HELM, {"tools": []}):
-        assert converge(params, False, host.disk) == {"changed": False, "theirs": True}
+        assert converge(SimpleNamespace(params=params, check_mode=False), host.disk) == {
+            "changed": False,
+            "theirs": True,
+        }
     assert host.disk.read(tools.LINK) == "theirs"
 
 
 def test_check_mode_says_what_would_come(tmp_path: Path) -> None:
-    found = converge(HELM, True, Host(tmp_path).disk)
+    found = converge(SimpleNamespace(params=HELM, check_mode=True), Host(tmp_path).disk)
     assert found["changed"] and "+ install /usr/local/bin/helm\n" in found["diff"]["prepared"]
-    assert converge({"tools": []}, True, Host(tmp_path).disk) == {"changed": False, "theirs": False}
+    no_tools = SimpleNamespace(params={"tools": []}, check_mode=True)
+    assert converge(no_tools, Host(tmp_path).disk) == {"changed": False, "theirs": False}
     with pytest.raises(QuorumError, match="E2014 missing required arguments: helm_url"):
-        converge({**HELM, "helm_url": ""}, True, Host(tmp_path).disk)
+        converge(SimpleNamespace(params={**HELM, "helm_url": ""}, check_mode=True), Host(tmp_path).disk)

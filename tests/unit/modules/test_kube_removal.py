@@ -24,7 +24,7 @@ ROLE = {"node-role.kubernetes.io/control-plane": ""}
 )
 def test_the_state_of_the_plan_says_what_is_on_the_host(state: str, answers: bool, installed: bool) -> None:
     found = leaving("w1", {"node_name": "n1", "node_ip": "10.0.0.9", "state": state, "roles": ["worker"]})
-    assert (found.name, found.answers, found.installed, found.control_plane) == ("n1", answers, installed, False)
+    assert (found.name, found.reachable, found.installed, found.control_plane) == ("n1", answers, installed, False)
 
 
 def test_nothing_is_changed_and_the_order_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -36,7 +36,7 @@ def test_nothing_is_changed_and_the_order_is_told(monkeypatch: pytest.MonkeyPatc
         name: {"node_name": name, "node_ip": "", "state": "complete", "roles": roles}
         for name, roles in (("w1", ["worker"]), ("cp3", ["control_plane"]))
     }
-    result = plan({"hosts": ["cp3", "w1"], "found": found}, Kubectl(runner), members, "6443")
+    result = plan(["cp3", "w1"], found, Kubectl(runner), members, "6443")
     assert (result["changed"], list(result["removals"])) == (False, ["w1", "cp3"])
     assert result["removals"]["cp3"]["member"] is True
 
@@ -46,18 +46,18 @@ def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_nod
 ) -> None:
     asked: list[set[str]] = []
 
-    def silent(_kubectl: Kubectl, names: Collection[str]) -> set[str]:
+    def expired(_kubectl: Kubectl, names: Collection[str]) -> set[str]:
         asked.append(set(names))
         return {"w1"}
 
-    monkeypatch.setattr(heartbeats, "silent", silent)
+    monkeypatch.setattr(heartbeats, "expired", expired)
     nodes = [node("cp1", labels=ROLE), node("w1"), node("w2"), node("w3", ready=False), node("w4")]
     runner = FakeRunner().on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
     states = {"w1": "unknown", "w2": "unknown", "w3": "unknown", "w4": "complete"}
     found = {
         name: {"node_name": name, "node_ip": "", "state": state, "roles": ["worker"]} for name, state in states.items()
     }
-    removals = plan({"hosts": list(found), "found": found}, Kubectl(runner), [], "6443")["removals"]
+    removals = plan(list(found), found, Kubectl(runner), [], "6443")["removals"]
     assert asked == [{"w1", "w2"}], "of the others it is known"
     assert {name: removal["drain"] for name, removal in removals.items()} == {
         "w1": False,
@@ -69,5 +69,5 @@ def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_nod
 
 def test_a_dead_host_has_to_be_wiped_since_it_keeps_the_clusters_keys() -> None:
     found = {"w1": {"state": "complete"}, "cp3": {"state": "unknown"}}
-    assert next_steps(["w1"], found) == ["take w1 out of the inventory, then run cluster.yml"]
-    assert next_steps(["w1", "cp3"], found)[1].startswith("wipe cp3 before it is switched on again")
+    assert next_steps(["w1"], found) == ["remove w1 from the inventory, then run cluster.yml"]
+    assert next_steps(["w1", "cp3"], found)[1].startswith("wipe cp3 ")

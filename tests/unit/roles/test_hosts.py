@@ -189,5 +189,5 @@ def test_users_without_the_timeline_read_the_summary_too(
     task = load(ROOT / "roles/handover/tasks/main.yml")[-1]
     assert render("handover", task["when"][-1], **given) == said
     lines = render("handover", task["ansible.builtin.debug"]["msg"].strip("{} "), **given)
-    assert lines[0] == "kubernetes 1.37.1 answers at 10.0.0.10:6443"
+    assert lines[0] == "kubernetes 1.37.1 is running at 10.0.0.10:6443"
     assert lines[-1] == "kubectl --kubeconfig /k get nodes"

@@ -159,7 +159,7 @@ def test_ciliums_operator_has_a_second_pod_where_there_is_a_second_node() -> Non
 
 
 def test_a_run_waits_for_the_pods_that_a_change_starts_anew() -> None:
-    awaited = render("handover", "__handover_network_pods")
+    awaited = render("handover", "__handover_cni_daemon_sets")
     assert awaited["flannel"] == "{namespace}/{name}".format(**_objects()["DaemonSet"]["metadata"])
 
 
