@@ -81,7 +81,7 @@ class Installed(NamedTuple):
         return self.status[1:2] not in ("n", "c")
 
     @property
-    def has_files(self) -> bool:
+    def needs_purge(self) -> bool:
         """Whether it is installed, or was removed without being purged."""
         return self.status[1:2] != "n"
 

@@ -142,7 +142,7 @@ class Removal:
     def _installed(self, names: Sequence[str]) -> dict[str, Installed]:
         """The packages that have not been purged."""
         found = apt.installed(self._runner, names)
-        return {name: package for name, package in found.items() if package.has_files}
+        return {name: package for name, package in found.items() if package.needs_purge}
 
     def _has_other_provider(self, package: Unwanted, installed: Installed | None) -> bool:
         """Whether another package now provides this service, and so owns its files."""
@@ -156,13 +156,9 @@ class Removal:
         if not names:
             return
         result = self._runner.run(["dpkg", "--no-act", "--purge", *names], timeout=60)
-        needed = dependants(result.stdout + result.stderr)
-        if needed:
-            raise QuorumError(
-                "E2417",
-                f"other packages depend on the packages to be removed: {'; '.join(needed)}",
-                "remove the dependent packages first if they are unused, or keep all packages",
-            )
+        if problems := "; ".join(dependants(result.stdout + result.stderr)):
+            fix = "remove the dependent packages first if they are unused, or keep all packages"
+            raise QuorumError("E2417", f"other packages depend on the packages to be removed: {problems}", fix)
 
     def _orphaned_dependencies(self, names: Sequence[str]) -> list[str]:
         """The dependencies that apt would autoremove only once these packages are gone."""
@@ -173,11 +169,8 @@ class Removal:
         if not (before.ok and after.ok):
             # Packages are half installed, so apt cannot tell which dependencies become unneeded.
             return []
-        return [
-            name
-            for name in simulated_removals(after.stdout)
-            if name not in (*simulated_removals(before.stdout), *names)
-        ]
+        excluded = {*simulated_removals(before.stdout), *names}
+        return [name for name in simulated_removals(after.stdout) if name not in excluded]
 
     def _simulate(self, arguments: list[str]) -> Result:
         return self._runner.run(["apt-get", "--simulate", *arguments], timeout=120)

@@ -28,7 +28,7 @@ def response_error(answer: bytes, query_id: int) -> str:
     """Why this response contains no address, or "" if it has one."""
     if len(answer) < 12 or struct.unpack("!H", answer[:2])[0] != query_id:
         return "a response to another query"
-    _query_id, flags, _questions, answers = struct.unpack("!4H", answer[:8])
+    flags, _questions, answers = struct.unpack("!3H", answer[2:8])
     code = flags & 0xF
     return REFUSALS.get(code, f"error {code}") if code else "" if answers else NO_ADDRESS
 

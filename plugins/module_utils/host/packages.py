@@ -92,13 +92,9 @@ class Apt:
             text = host_files.read(path).content or ""
             # Without a managed sources file, the packages that are present were installed by somebody else.
             preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
-            sources = (file for file in map(host_files.read, apt_sources.files(Disk())) if file.content)
-            self._host.write_files(
-                [
-                    file.edited(apt_sources.disable_entries(file.path, file.content or "", repository))
-                    for file in sources
-                ]
-            )
+            found = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
+            files = [one.edited(apt_sources.disable_entries(one.path, one.content or "", repository)) for one in found]
+            self._host.write_files(files)
             self._host.write_files([WantedFile(path, apt.sources(repository, preinstalled))])
 
     def _write_key(self, repository: Repository, refresh: bool) -> None:

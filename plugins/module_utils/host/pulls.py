@@ -20,42 +20,31 @@ PAUSE = 5.0
 """Seconds before the first retry of a pull. The pause grows by this much with every retry."""
 
 
-class Images:
-    """The images of one container runtime."""
+def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> None:
+    """Pull images in parallel, with retries. QuorumError names those that failed."""
+    timeout = options["timeout"]
+    command = [*host_images.crictl(options["cri_socket"]), f"--timeout={timeout}s", "pull"]
 
-    def __init__(self, runner: Runner, cri_socket: str, attempts: int, timeout: int) -> None:
-        self._runner = runner
-        self._crictl = host_images.crictl(cri_socket)
-        self._attempts = attempts
-        self._timeout = timeout
-
-    def pull(self, reference: str) -> Result:
-        """Pull one image, with retries. Returns the last result."""
+    def pull(reference: str) -> Result:
         result = Result(0)
-        for attempt in range(self._attempts):
+        for attempt in range(options["attempts"]):
             time.sleep(attempt * PAUSE)
-            argv = [*self._crictl, f"--timeout={self._timeout}s", "pull", reference]
-            result = self._runner.run(argv, timeout=self._timeout + 10.0)
+            result = runner.run([*command, reference], timeout=timeout + 10.0)
             if result.ok:
                 break
         return result
 
-    def pull_all(self, references: list[str], parallel: int) -> None:
-        """Pull images in parallel. QuorumError names those that failed."""
-        with ThreadPoolExecutor(max_workers=max(1, parallel)) as pool:
-            results = dict(zip(references, pool.map(self.pull, references)))
-        failed: dict[str, list[str]] = {}
-        for reference, result in results.items():
-            if not result.ok:
-                # The text before the cause only repeats the image and its URL.
-                failed.setdefault(result.reason().rpartition('": ')[2], []).append(reference)
-        if failed:
-            causes = (f"{', '.join(references)} ({cause})" for cause, references in failed.items())
-            raise QuorumError(
-                "E2422",
-                f"failed to pull images: {'; '.join(causes)}",
-                "check kube_image_repository, kube_registry_mirrors and the network of this host",
-            )
+    with ThreadPoolExecutor(max_workers=max(1, options["parallel"])) as pool:
+        results = dict(zip(references, pool.map(pull, references)))
+    failed: dict[str, list[str]] = {}
+    for reference, result in results.items():
+        if not result.ok:
+            # The text before the cause only repeats the image and its URL.
+            failed.setdefault(result.reason().rpartition('": ')[2], []).append(reference)
+    if failed:
+        causes = "; ".join(f"{', '.join(images)} ({cause})" for cause, images in failed.items())
+        fix = "check kube_image_repository, kube_registry_mirrors and the network of this host"
+        raise QuorumError("E2422", f"failed to pull images: {causes}", fix)
 
 
 def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> list[str]:
@@ -66,7 +55,6 @@ def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> lis
         raise QuorumError("E2421", f"crictl cannot list the images at {options['cri_socket']}", fix)
     missing = host_images.missing_images(options["images"], present or [])
     if missing and not check_mode:
-        images = Images(runner, options["cri_socket"], options["attempts"], options["timeout"])
         with writeback.in_portions(runner, Disk(), CONTAINERD.data_directory):
-            images.pull_all(missing, options["parallel"])
+            pull_all(runner, missing, options)
     return missing

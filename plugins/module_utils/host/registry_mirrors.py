@@ -27,11 +27,8 @@ def _host(url: str) -> dict[str, object]:
 
 def hosts_files(mirrors: Mapping[str, Sequence[str]], directory: str) -> list[dict[str, str]]:
     """One file (`path`, `content`) for each registry. containerd tries the mirrors in this order, then the registry."""
-    files = []
-    for registry, urls in mirrors.items():
-        document = toml.dump({"host": {url: _host(url) for url in urls}})
-        files.append({"path": f"{directory}/{registry}/hosts.toml", "content": f"{HEADER}\n{document}"})
-    return files
+    texts = {registry: toml.dump({"host": {url: _host(url) for url in urls}}) for registry, urls in mirrors.items()}
+    return [{"path": f"{directory}/{name}/hosts.toml", "content": f"{HEADER}\n{text}"} for name, text in texts.items()]
 
 
 def manifests(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:

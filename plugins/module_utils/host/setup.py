@@ -11,7 +11,6 @@ from functools import partial
 from typing import TypedDict
 
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import Runner
 from . import checkpoint, probes, rollout
 from .configuration import HostConfig, configure
@@ -30,7 +29,7 @@ class Steps(TypedDict):
     packages: PackageOptions
     configurations: list[ConfigurationOptions]
     images: ImageOptions
-    rollout: Json
+    rollout: probes.Options
 
 
 class Setup:

@@ -9,12 +9,12 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import pulls
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.pulls import Images
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.options import ImageOptions
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
-def _images(runner: FakeRunner) -> Images:
-    return Images(runner, "unix:///run/x.sock", attempts=2, timeout=60)
+def _pull(runner: FakeRunner, *images: str) -> None:
+    pulls.pull_all(runner, list(images), {**TASK, "attempts": 2, "parallel": 2})
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ def slept(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 def test_a_pull_is_tried_again_after_a_pause(slept: list[float]) -> None:
     runner = FakeRunner().on("crictl pull a", Result(1, "", "reset"), Result(0))
-    _images(runner).pull_all(["a"], parallel=2)
+    _pull(runner, "a")
     assert (len(runner.calls), slept) == (2, [0.0, 5.0])
 
 
@@ -40,10 +40,16 @@ def test_every_image_that_failed_is_named_and_each_cause_once(slept: list[float]
     for name in ("bad", "worse"):
         runner.on(f"crictl pull {name}", Result(1, "", line.format(name)))
     with pytest.raises(QuorumError, match=r"E2422 .*: bad, worse \(dial tcp: no such host\); gone \(not found\)\. Fix"):
-        _images(runner).pull_all(["bad", "good", "worse", "gone"], parallel=2)
+        _pull(runner, "bad", "good", "worse", "gone")
 
 
-TASK = {"images": ["a", "b"], "parallel": 1, "attempts": 1, "timeout": 60, "cri_socket": "unix:///run/x.sock"}
+TASK: ImageOptions = {
+    "images": ["a", "b"],
+    "parallel": 1,
+    "attempts": 1,
+    "timeout": 60,
+    "cri_socket": "unix:///run/x.sock",
+}
 
 
 def test_only_what_is_missing_is_pulled():
