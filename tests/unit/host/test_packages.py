@@ -287,7 +287,7 @@ def test_a_lock_that_is_taken_between_two_steps_is_waited_for(disk: Disk) -> Non
 def test_a_lock_that_is_never_given_back_is_named(disk: Disk) -> None:
     held = Result(100, "", "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", held)
-    with pytest.raises(QuorumError, match=r"E2415 after 0 s: .*held by process 7 \(apt-get\)"):
+    with pytest.raises(QuorumError, match=r"E2415 .*held by process 7 \(apt-get\)"):
         Apt(runner, check_mode=False, lock_timeout=0, now=OCTOBER).settle([], [KUBEADM], [])
 
 

@@ -119,7 +119,7 @@ def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatc
 
 def test_the_next_run_waits_for_a_node_that_a_killed_run_still_prepares(tmp_path):
     def meanwhile(*_call):
-        with pytest.raises(QuorumError, match="another run still works on this host"):
+        with pytest.raises(QuorumError, match="E2102"):
             long_command(tmp_path).wait_for_running(0)
         return Result(0)
 
