@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from ..inventory.model import in_subnet, parse_address
@@ -135,7 +135,7 @@ def endpoint_name(context: Context) -> Iterator[Finding]:
     endpoint = user_endpoint(context.inventory)
     if endpoint is None or parse_address(endpoint.host) is not None:
         return
-    reference: tuple[str, tuple[str, ...]] | None = None
+    reference: tuple[str, Sequence[str]] | None = None
     for host, facts in context.found(context.inventory.nodes):
         answers = (facts.resolved or {}).get(endpoint.host)
         if answers is None:

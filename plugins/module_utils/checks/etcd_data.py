@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from ..core.addresses import etcd_peer_url
 from ..core.paths import ETCD_DATA, ETCD_MANIFEST, MANIFESTS
 from ..etcd.data_directory import KEPT
+from ..etcd.members import MemberStatus
 from ..facts.model import HostFacts
-from ..facts.pending import MemberStatus
 from ..facts.records import Unknown
 from ..inventory.model import split_list
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, PARTIAL

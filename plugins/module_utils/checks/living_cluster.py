@@ -44,7 +44,7 @@ def single_partial_control_plane(context: Context) -> Iterator[Finding]:
     partial = cluster.begun_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
-        problem = f"have parts of a cluster, but no control plane is complete ({_reasons(context, partial)})"
+        problem = f"only parts of a cluster exist, and no control plane is complete ({_reasons(context, partial)})"
         fix = "repair one of them, restore the cluster with restore.yml, or remove it with reset.yml"
         yield Finding("1014", ", ".join(partial), "", problem, fix)
 
@@ -116,7 +116,7 @@ def same_cluster(context: Context) -> Iterator[Finding]:
             problem = f"belongs to a cluster (CA {_short(facts.ca_sha256)}) that has no control plane in the inventory"
             fix = "restore the control planes with restore.yml, or reset this host if that cluster is not needed"
         else:
-            expected = _short(reference.ca_sha256)
+            expected = _short(reference.ca_sha256 or "")
             problem = f"belongs to another cluster (CA {_short(facts.ca_sha256)} is not {expected})"
             fix = "reset it first (kubeadm reset), if that cluster is not needed"
         yield Finding("1007", "", "", problem, fix, host)

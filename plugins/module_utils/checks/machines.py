@@ -46,7 +46,7 @@ def system(context: Context) -> Iterator[Finding]:
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
             seen = f"runs {os['pretty'] or os['id']} on {arch}"
-            yield Finding("0809", "", seen, "which is not supported", f"use a supported system ({_SUPPORT})", host)
+            yield Finding("0809", "", seen, "(not supported)", f"use a supported system ({_SUPPORT})", host)
 
 
 def control_plane_size(context: Context) -> Iterator[Finding]:
@@ -72,7 +72,7 @@ def reserved_memory(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes):
         if facts.machine and 0 < facts.machine["memory_mib"] <= sum(parts.values()):
             seen = " and ".join(f"{key} {mib:.0f} MiB" for key, mib in parts.items() if mib)
-            problem = f"reserves all of the host's memory ({facts.machine['memory_mib']} MiB)"
+            problem = f"would use all of the host's memory ({facts.machine['memory_mib']} MiB)"
             yield Finding("0813", "kube_kubelet_config", seen, problem, "reserve less, or give it more memory", host)
 
 

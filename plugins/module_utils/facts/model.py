@@ -14,6 +14,8 @@ from typing import TYPE_CHECKING
 from ..api.nodes import NodeSummary
 from ..core.module import Json
 from ..core.paths import API_SERVER
+from ..etcd.data_directory import DataFacts
+from ..etcd.members import ClusterStatus, MemberStatus
 from ..host.apt import Installed
 from ..host.balancer_files import Listeners
 from ..host.network import Listener
@@ -22,7 +24,6 @@ from ..host.system import DiskSpace, Machine, OperatingSystem, PackageState
 from ..kubeadm.drift import KUBEADM_MAP, Configuration, Running
 from ..kubeadm.host_state import NONE
 from ..kubeadm.kubeconfigs import CLUSTER_INFO, ENDPOINT
-from .pending import ClusterStatus, DataFacts, MemberStatus
 from .records import NOT_REPORTED, Unknown, from_json, json_format, to_json
 
 

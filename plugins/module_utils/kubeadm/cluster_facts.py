@@ -18,7 +18,7 @@ from ..core.addresses import server_url
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..etcd import client as etcd_client
-from ..facts.pending import ClusterStatus, MemberStatus
+from ..etcd.members import ClusterStatus, MemberStatus
 from . import host_state
 
 REQUEST_SECONDS = 5

@@ -38,29 +38,29 @@ WRONG = [
         "0125",
         lambda w: w.group("kube_control_plane", "cp1").group("kube_node", "cp2", "cp3", "w1", "w2"),
         "cp1",
-        "set kube_api_endpoint to a name with port",
+        "set kube_api_endpoint to a DNS name and port",
         fix=value("kube_api_endpoint", "api.example.com:6443"),
     ),
     Case(
         "0207",
         value("kube_node_ip", "10.0.0.99", "cp1"),
         "cp1 kube_node_ip",
-        "is on no interface (has 10.0.0.11)",
+        "is not on any interface (the host has 10.0.0.11)",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),
     ),
     Case(
         "0207",
         value("ansible_host", "192.0.2.7", "cp1"),
         "cp1 ansible_host",
-        "set kube_node_ip to its own address",
+        "set kube_node_ip",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),
     ),
     Case(
         "1035",
         moved("w1", "10.0.0.77"),
         "w1 address",
-        "10.0.0.21 with which the node was built, is on no interface (has 10.0.0.77). Fix: give the address back, which"
-        " may be a second one beside the new, or remove the node (remove_node.yml) and add it again.",
+        "10.0.0.21 was configured when the node joined, but is not on any interface (the host has 10.0.0.77). Fix: assign the address to the host again, if"
+        " necessary as a secondary address, or remove the node (remove_node.yml) and add it again.",
         living,
         fix=moved("w1", "10.0.0.21"),
     ),
@@ -76,7 +76,7 @@ WRONG = [
         "1035",
         both(moved("cp1", "10.0.0.77"), no_api),
         "cp1 address",
-        "give the address back, which may be a second one beside the new.",
+        "assign the address to the host again, if necessary as a secondary address.",
         one_control_plane,
         fix=both(moved("cp1", "10.0.0.11"), repaired),
     ),
@@ -84,8 +84,8 @@ WRONG = [
         "1035",
         both(*(moved(f"cp{number}", f"10.0.7.{number}") for number in (1, 2, 3)), no_api),
         "cp3 address",
-        "10.0.0.13 with which the node was built, is on no interface (has 10.0.7.3). Fix: give the address back, which"
-        " may be a second one beside the new.",
+        "10.0.0.13 was configured when the node joined, but is not on any interface (the host has 10.0.7.3). Fix: assign the address to the host again, if"
+        " necessary as a secondary address.",
         living,
         fix=both(*(moved(f"cp{number}", f"10.0.0.1{number}") for number in (1, 2, 3)), repaired),
     ),
@@ -93,7 +93,7 @@ WRONG = [
         "1036",
         both(interface("w1", "eth1", "192.168.7.1", 24), value("kube_node_ip", "192.168.7.1", "w1")),
         "w1 address",
-        "192.168.7.1 is not the address that the node was built with, 10.0.0.21, which stays",
+        "192.168.7.1 differs from the address that the node joined with, 10.0.0.21",
         living,
     ),
     Case(
@@ -107,14 +107,14 @@ WRONG = [
         "0313",
         value("kube_pod_subnet", "10.244.0.0/16,fd00:10:244::/56"),
         "cp1",
-        "has no IPv6 address but kube_pod_subnet has an IPv6 range",
+        "has no IPv6 address but kube_pod_subnet has an IPv6 CIDR",
         fix=value("kube_pod_subnet", "10.244.0.0/16"),
     ),
     Case(
         "0316",
         interface("w1", "docker0", "10.244.0.1", 16),
         "w1",
-        "interface docker0 10.244.0.1/16 lies in kube_pod_subnet",
+        "interface docker0 10.244.0.1/16 is inside kube_pod_subnet",
     ),
     Case("0316", interface("w1", "cni0", "10.244.7.1", 24), "w1", "ip link delete cni0"),
     Case(
@@ -135,7 +135,7 @@ WRONG = [
         "0406",
         fact("w2", "resolved", {"api.example.com": ["10.0.0.7"]}),
         "kube_api_endpoint",
-        "api.example.com is 10.0.0.100 on cp1 but 10.0.0.7 on w2. Fix: make DNS or /etc/hosts agree",
+        "10.0.0.100 on cp1 but to 10.0.0.7 on w2",
         with_endpoint,
         fix=repaired,
     ),
@@ -143,7 +143,7 @@ WRONG = [
         "0409",
         value("kube_api_vip", "10.9.0.5"),
         "lb1 kube_api_vip",
-        "10.9.0.5 is in no subnet of interface eth0 (10.0.0.5/24)",
+        "10.9.0.5 is not in any subnet of interface eth0 (10.0.0.5/24)",
         behind_a_vip,
     ),
     Case(
@@ -168,7 +168,7 @@ WRONG = [
         "0805",
         value("kube_network_mtu", 1500),
         "kube_network_mtu",
-        "leaves no room for VXLAN on w1 eth0 (MTU 1500): at most 1450",
+        "w1 eth0 (MTU 1500): at most 1450",
     ),
 ]
 

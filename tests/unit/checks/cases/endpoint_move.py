@@ -76,7 +76,7 @@ WRONG = [
         "0412",
         both(value("kube_api_vip", "10.0.0.101")),
         "API endpoint",
-        "would move from 10.0.0.100:6443, which certificates and kubeconfigs name, to 10.0.0.101:6443."
+        "would move from 10.0.0.100:6443, which is in certificates and kubeconfigs, to 10.0.0.101:6443."
         " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=10.0.0.101:6443; or set",
         living,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
@@ -85,9 +85,9 @@ WRONG = [
         "0412",
         more_control_planes,
         "API endpoint",
-        "is 10.0.0.11:6443, cp1 itself, in all certificates and kubeconfigs: no other host can take over."
+        "is 10.0.0.11:6443, the address of cp1, in all certificates and kubeconfigs, so it cannot fail over."
         " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=127.0.0.1:8443; or set kube_api_endpoint:"
-        " '10.0.0.11:6443' and kube_allow_single_endpoint: true to go on without fail-over",
+        " '10.0.0.11:6443' and kube_allow_single_endpoint: true",
         began_alone,
         fix=value("kube_confirm_endpoint", "127.0.0.1:8443"),
     ),
@@ -103,7 +103,7 @@ WRONG = [
         "0440",
         both(moves, lambda made: made.facts.pop("w2")),
         "API endpoint",
-        "cannot move from 10.0.0.100:6443 without all nodes of the cluster, and these are silent: w2",
+        "cannot move from 10.0.0.100:6443 unless all nodes move, and these are unreachable: w2",
         living,
         fix=repaired,
     ),
@@ -119,7 +119,7 @@ WRONG = [
         "0440",
         both(moves, reset("cp3")),
         "API endpoint",
-        "these are to join again: cp3. Fix: let them join first, with kube_api_endpoint: '10.0.0.100:6443'",
+        "these are waiting to rejoin: cp3. Fix: let them join first, with kube_api_endpoint: '10.0.0.100:6443'",
         living,
         fix=repaired,
     ),

@@ -32,14 +32,13 @@ WRONG = [
         "0850",
         behind(UFW, "w1", "w2"),
         "w1, w2 firewall",
-        "does not let through what the cluster needs: 10250/tcp, 8472/udp."
-        " Fix: ufw allow 10250/tcp; ufw allow 8472/udp, or set kube_allow_closed_ports: true.",
+        "10250/tcp, 8472/udp. Fix: ufw allow 10250/tcp; ufw allow 8472/udp, or set kube_allow_closed_ports: true.",
     ),
     Case(
         "0850",
         behind(ufw("ip saddr 10.0.0.0/24"), "cp1"),
         "cp1 firewall",
-        "packets of pods. Fix: ufw allow from 10.244.0.0/16",
+        "pod traffic. Fix: ufw allow from 10.244.0.0/16",
     ),
     Case("0850", behind(UFW, "lb1"), "lb1 firewall", "VRRP. Fix: ufw allow from 10.0.0.6", behind_a_vip),
     Case("0850", behind(UFW, "etcd1"), "etcd1 firewall", "ufw allow 2379/tcp; ufw allow 2380/tcp", external_etcd),

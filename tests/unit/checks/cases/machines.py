@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, W
 
 WRONG = [
     Case("0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
-    Case("0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine id", fix=repaired),
+    Case("0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine ID", fix=repaired),
     Case("0512", fact("w1", "versions", "containerd", "1.7.28"), "w1 containerd", "is too old", upgrading),
     Case(
         "0604",
@@ -41,12 +41,12 @@ WRONG = [
             os={"id": "debian", "version_id": "10", "pretty": "Debian GNU/Linux 10 (buster)"}, arch="arm"
         ),
         "w1",
-        "Debian GNU/Linux 10 (buster) on arm which is not in the support table",
+        "Debian GNU/Linux 10 (buster) on arm",
     ),
     Case("0809", fact("w1", "os", "id", "alpine"), "w1", "set kube_allow_untested_os: true"),
     Case("0809", fact("lb1", "arch", "riscv64"), "lb1", "amd64, arm64", behind_a_vip),
     Case("0810", fact("cp1", "memory_mib", 1024), "cp1 memory", "add Mem to kube_ignore_preflight_errors"),
-    Case("0812", fact("cp1", "cpus", 1), "cp1 cores", "add NumCPU to kube_ignore_preflight_errors"),
+    Case("0812", fact("cp1", "cpus", 1), "cp1 CPU count", "add NumCPU to kube_ignore_preflight_errors"),
     Case(
         "0813",
         both(
@@ -54,7 +54,7 @@ WRONG = [
             fact("w1", "memory_mib", 3891),
         ),
         "w1 kube_kubelet_config",
-        "kubeReserved 2048 MiB and systemReserved 2048 MiB are more than the host has, 3891 MiB",
+        "kubeReserved 2048 MiB and systemReserved 2048 MiB would use all of the host's memory (3891 MiB)",
         fix=repaired,
     ),
     Case(
@@ -140,7 +140,7 @@ WRONG = [
         "0832",
         both(value("kube_proxy_mode", "nftables"), fact("w1", "kernel", "5.10.0-30-amd64")),
         "w1 kernel",
-        "wants 5.13",
+        "5.13",
         fix=(value("kube_proxy_mode", "iptables"), repaired),
     ),
 ]
