@@ -57,7 +57,7 @@ def _missing(why: str) -> QuorumError:
 def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
     """The host paths of the EncryptionConfiguration in the encrypted part of a backup.
 
-    Manifests of earlier releases do not record it. In those backups it is the only file outside the PKI, or in the PKI.
+    Manifests of earlier releases do not record it. It is then the only file outside the PKI, or is found by its kind.
     """
     if "encryption_config" in manifest:
         return [manifest["encryption_config"]] if manifest["encryption_config"] else []

@@ -194,16 +194,15 @@ def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
 
 def of_living_cluster(documents: Sequence[Json]) -> list[Json]:
     """The kubeadm configuration of an existing cluster: stacked members join it and never bootstrap a new one."""
-    return [_with_state_existing(one) if one.get("kind") == "ClusterConfiguration" else one for one in documents]
-
-
-def _with_state_existing(cluster: Json) -> Json:
-    etcd = cluster.get("etcd") or {}
-    if "external" in etcd:
-        return cluster
-    local = etcd.get("local") or {}
-    arguments = [one for one in local.get("extraArgs") or [] if one.get("name") != EXISTING["name"]]
-    return {**cluster, "etcd": {**etcd, "local": {**local, "extraArgs": [*arguments, dict(EXISTING)]}}}
+    result = []
+    for one in documents:
+        etcd = one.get("etcd") or {}
+        if one.get("kind") == "ClusterConfiguration" and "external" not in etcd:
+            local = etcd.get("local") or {}
+            flags = [flag for flag in local.get("extraArgs") or [] if flag.get("name") != EXISTING["name"]]
+            one = {**one, "etcd": {**etcd, "local": {**local, "extraArgs": [*flags, dict(EXISTING)]}}}
+        result.append(one)
+    return result
 
 
 def is_protected(settings: Sequence[str]) -> bool:

@@ -167,9 +167,8 @@ class Membership:
                 view = self._refresh(view)
                 if is_applied(view):
                     return []
-                if error.code not in TRANSIENT_CODES and not any(
-                    message in error.seen for message in TRANSIENT_MESSAGES
-                ):
+                is_transient = error.code in TRANSIENT_CODES or any(text in error.seen for text in TRANSIENT_MESSAGES)
+                if not is_transient:
                     raise
                 return [error.seen]
             return []

@@ -128,7 +128,7 @@ def test_a_sequence_of_another_process_is_awaited(tmp_path: Path) -> None:
     host, other = Systemd(tmp_path), Systemd(tmp_path)
     with other.command.sequence(0) as waited:
         assert waited is False
-        with pytest.raises(QuorumError, match=r"E2102 another run still works on this host after 5 s"):
+        with pytest.raises(QuorumError, match=r"E2102 another .* after 5 s"):
             host.command.wait_for_running(5)
     assert host.clock.slept
     assert host.command.wait_for_running(5) is False
@@ -175,7 +175,7 @@ def test_a_command_is_not_taken_for_ended_while_systemd_does_not_answer(tmp_path
 def test_a_command_that_never_ends_is_reported_and_left_alone(tmp_path: Path) -> None:
     host = Systemd(tmp_path, polls=10**6)
     host.state = "active"
-    with pytest.raises(QuorumError, match=r"E2102 quorum-kubeadm.service still runs after 5 s"):
+    with pytest.raises(QuorumError, match=r"E2102 quorum-kubeadm.service .* after 5 s"):
         host.command.wait_for_running(5)
 
 
@@ -228,9 +228,9 @@ To see the stack trace of this error execute with --v=5 or higher
             "wait-control-plane: failed while waiting for the control plane to start: "
             "[kube-scheduler check failed: connection refused, kube-apiserver check failed: EOF]",
         ),
-        (Outcome("signal", "[certs] Generating key\n"), "it was ended (signal)"),
+        (Outcome("signal", "[certs] Generating key\n"), "it was terminated (systemd result: signal)"),
         (Outcome("exit-code", "sh: kubeadm: not found\n"), "sh: kubeadm: not found"),
-        (Outcome("exit-code", ""), "it gave no reason"),
+        (Outcome("exit-code", ""), "it printed no output"),
     ],
 )
 def test_the_reason_is_kubeadms_own_in_one_line(outcome: Outcome, line: str) -> None:

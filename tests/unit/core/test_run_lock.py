@@ -16,7 +16,7 @@ def test_of_two_that_see_it_free_one_succeeds(tmp_path: Path) -> None:
     first, second = run_lock.LockFile(str(tmp_path)), run_lock.LockFile(str(tmp_path))
     free = first.held()
     first.take(run_lock.Lock("r1", "a", 0, 9), free)
-    with pytest.raises(QuorumError, match="another run has just taken the lock"):
+    with pytest.raises(QuorumError, match="E2251"):
         second.take(run_lock.Lock("r2", "b", 0, 9), free)
 
 

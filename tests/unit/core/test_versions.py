@@ -95,7 +95,7 @@ def test_every_pair_of_cluster_and_target() -> None:
             if target < current:
                 assert problem == "downgrades are not supported"
             elif not allowed:
-                assert problem == f"one minor at a time; go to 1.{current.minor + 1}.x first"
+                assert problem == f"upgrade one minor version at a time; go to 1.{current.minor + 1}.x first"
 
 
 def test_another_major_version_is_no_step() -> None:
@@ -122,8 +122,8 @@ def test_every_pair_of_api_server_and_kubelet() -> None:
         ("3.6.10", "3.7.1", "first upgrade to 3.6.11 or later"),
         ("3.6.11", "3.7.0", None),
         ("3.5.16", "3.7.0", "first upgrade to 3.5.32 or later"),
-        ("3.5.33", "3.7.0", "one line at a time; go to 3.6.x first"),
-        ("3.7.0", "3.6.14", "etcd cannot go back to an older line by starting an older binary"),
+        ("3.5.33", "3.7.0", "upgrade one minor version at a time; go to 3.6.x first"),
+        ("3.7.0", "3.6.14", "etcd cannot be downgraded to an older minor version by replacing the binary"),
     ],
 )
 def test_steps_of_etcd(current: str, target: str, problem: str | None) -> None:

@@ -19,7 +19,7 @@ def test_it_returns_what_was_seen_when_nothing_is_missing() -> None:
 
 def test_the_timeout_names_what_is_missing_now() -> None:
     clock = FakeClock()
-    with pytest.raises(QuorumError, match=r"^E1 after 3 s: w2 is NotReady; DNS is away\. Fix: look$"):
+    with pytest.raises(QuorumError, match=r"^E1 timed out after 3 s: w2 is NotReady; DNS is away\. Fix: look$"):
         wait_until(
             lambda: None,
             lambda _seen: ["w2 is NotReady", "DNS is away"],

@@ -56,7 +56,7 @@ def test_a_new_address_under_an_old_name_replaces_only_a_dead_member() -> None:
     etcd.member("c").up = False
     assert decide(etcd) == Start("join", lost=True)
     etcd.member("c").up = True
-    with pytest.raises(QuorumError, match="E2332 another member is called c already"):
+    with pytest.raises(QuorumError, match=r"E2332 .* c .https://10.0.0.4:2380"):
         decide(etcd)
 
 

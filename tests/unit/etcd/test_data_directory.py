@@ -34,13 +34,13 @@ def test_what_etcd_and_this_collection_make_is_told_from_what_others_have(path: 
 
 def test_a_link_counts_as_the_directory_that_it_leads_to(tmp_path: Path) -> None:
     (tmp_path / "link").symlink_to("/etc")
-    with pytest.raises(QuorumError, match=r"E2317 .*/link, which is /etc, is a directory of the system"):
+    with pytest.raises(QuorumError, match=r"E2317 .*/link, which is /etc, is a system directory"):
         data_directory.require_dedicated(str(tmp_path / "link"))
 
 
 def test_a_place_for_disks_is_etcds_when_a_disk_is_mounted_there(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "listdir", lambda _path: ["lost+found"])
-    with pytest.raises(QuorumError, match="E2317 /srv is a directory of the system"):
+    with pytest.raises(QuorumError, match="E2317 /srv is a system directory"):
         data_directory.require_dedicated("/srv")
     monkeypatch.setattr(os.path, "ismount", lambda path: path == "/srv")
     data_directory.require_dedicated("/srv")
@@ -50,7 +50,7 @@ def test_files_of_others_are_named_but_not_all_of_them(tmp_path: Path, monkeypat
     monkeypatch.setattr(data_directory, "is_others", lambda _path: False)  # as temporary directories are
     for name in ("member", "lost+found", "d", "c", "b"):
         (tmp_path / name).mkdir()
-    with pytest.raises(QuorumError, match=r"E2317 .* has files that are not etcd's: b, c, d\. Fix"):
+    with pytest.raises(QuorumError, match=r"E2317 .*: b, c, d\. Fix"):
         data_directory.require_dedicated(str(tmp_path))
     (tmp_path / "a").touch()
     with pytest.raises(QuorumError, match=r"a, b, c \.\.\. Fix"):

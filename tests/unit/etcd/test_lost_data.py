@@ -98,7 +98,7 @@ def test_protecting_a_living_member_makes_no_folder_that_would_pass_for_its_data
 @pytest.mark.parametrize("name", ["backup.tar", "member/snap/db", "member/wal/notes"])
 def test_a_new_member_does_not_move_in_with_files_of_somebody_else(tmp_path: Path, name: str) -> None:
     host = Host(tmp_path).write(f"{paths.ETCD_DATA}/{name}")
-    with pytest.raises(QuorumError, match=rf"^E2122 /var/lib/etcd .* has other files: {name.rpartition('/')[0]}"):
+    with pytest.raises(QuorumError, match=rf"^E2122 .*/var/lib/etcd .*: {name.rpartition('/')[0]}"):
         lost_data.refuse_other_files(host.disk, [])
     lost_data.refuse_other_files(host.disk, ["dirAvailable--var-lib-etcd"])
     lost_data.refuse_other_files(host.disk, ["all"])

@@ -55,7 +55,7 @@ def test_three_healthy_members_agree(etcd: FakeEtcd) -> None:
 def test_a_silent_member_is_listed_with_the_reason(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     result = seen(etcd).as_dict()
-    reason = "cp2 does not answer: etcd at https://10.0.0.2:2379 does not answer: Connection refused."
+    reason = "cp2 is unhealthy: etcd at https://10.0.0.2:2379 does not answer: Connection refused."
     assert result["reasons"] == [reason.rstrip(".")]
     assert result["members"][1]["healthy"] is False
     assert result["members"][1]["revision"] is None
@@ -72,15 +72,15 @@ def test_members_without_a_quorum_answer_but_are_not_healthy(etcd: FakeEtcd) -> 
 def test_an_alarm_counts_for_the_member_that_raised_it(etcd: FakeEtcd) -> None:
     etcd.member("cp3").alarm = "NOSPACE"
     view = seen(etcd)
-    assert disagreements(view) == ["cp3 has the alarm NOSPACE"]
+    assert disagreements(view) == ["cp3 has an active NOSPACE alarm"]
     assert [member.healthy for member in view.members] == [True, True, False]
 
 
 def test_learners_and_members_that_never_started_are_named(etcd: FakeEtcd) -> None:
     etcd.members += [FakeMember(4, "cp4", learner=True), FakeMember(5, "", learner=True)]
-    never = "(never started, https://10.0.0.5:2380)"
+    never = "(unstarted, https://10.0.0.5:2380)"
     assert disagreements(seen(etcd)) == [
-        f"{never} is listed but never joined",
+        f"{never} was added but has never started",
         f"{never} is a learner, not a voting member yet",
         "cp4 is a learner, not a voting member yet",
     ]
@@ -91,8 +91,8 @@ def test_learners_and_members_that_never_started_are_named(etcd: FakeEtcd) -> No
     [
         ("leader", "2", "the members do not agree on the leader: 1, 2"),
         ("leader", "0", "there is no leader"),
-        ("raftTerm", "4", "the members do not agree on the term: 3, 4"),
-        ("raftAppliedIndex", str(5000 - MAX_LAG - 1), f"cp3 is {MAX_LAG + 1} entries behind"),
+        ("raftTerm", "4", "the members do not agree on the Raft term: 3, 4"),
+        ("raftAppliedIndex", str(5000 - MAX_LAG - 1), f"cp3 is {MAX_LAG + 1} Raft entries behind"),
     ],
 )
 def test_every_disagreement_is_said(etcd: FakeEtcd, field: str, value: str, reason: str) -> None:
@@ -104,7 +104,7 @@ def test_every_disagreement_is_said(etcd: FakeEtcd, field: str, value: str, reas
 def test_another_cluster_is_noticed(etcd: FakeEtcd) -> None:
     status = etcd.call("https://10.0.0.3:2379", STATUS, {})
     etcd.overrides["cp3", STATUS] = {**status, "header": {**status["header"], "cluster_id": "16"}}
-    assert disagreements(seen(etcd)) == ["the members do not agree on the cluster id: 10, ff"]
+    assert disagreements(seen(etcd)) == ["the members do not agree on the cluster ID: 10, ff"]
 
 
 def test_an_older_member_list_is_noticed(etcd: FakeEtcd) -> None:
@@ -114,7 +114,7 @@ def test_an_older_member_list_is_noticed(etcd: FakeEtcd) -> None:
 
 def test_a_client_url_that_leads_to_another_member_is_noticed(etcd: FakeEtcd) -> None:
     etcd.overrides["cp3", STATUS] = etcd.call("https://10.0.0.1:2379", STATUS, {})
-    assert disagreements(seen(etcd)) == ["cp3 does not answer: member 1 answers at its client URL"]
+    assert disagreements(seen(etcd)) == ["cp3 is unhealthy: its client URL is served by member 1"]
 
 
 def test_the_first_endpoint_that_answers_is_enough(etcd: FakeEtcd) -> None:

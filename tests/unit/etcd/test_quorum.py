@@ -124,8 +124,8 @@ def test_the_oracle_finds_a_broken_rule(broken: Callable[[list[MemberView], Step
         (
             ["voter", "voter", "dead voter"],
             Step("remove", "m0"),
-            "removing m0 would endanger etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed"
-            " (unhealthy: m2 (does not answer)).",
+            "removing m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed"
+            " (unhealthy: m2 (not responding)).",
         ),
         (
             ["voter", "voter", "dead voter"],
@@ -135,23 +135,23 @@ def test_the_oracle_finds_a_broken_rule(broken: Callable[[list[MemberView], Step
         (
             ["voter", "voter", "full voter"],
             Step("restart", "m0"),
-            "restarting m0 would endanger etcd's quorum: 1 of 3 voting members would be healthy, 2 are needed"
+            "restarting m0 would risk etcd's quorum: 1 of 3 voting members would be healthy, 2 are needed"
             " (unhealthy: m2 (NOSPACE)).",
         ),
         (
             ["voter", "voter"],
             Step("restart", "m0"),
-            "restarting m0 would endanger etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed.",
+            "restarting m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed.",
         ),
         (
             ["voter", "dead voter", "dead voter"],
             Step("remove", "m1"),
-            "etcd has no quorum: 1 of 3 voting members answer, 2 are needed.",
+            "etcd has no quorum: 1 of 3 voting members respond, 2 are needed.",
         ),
-        (["voter"], Step("remove", "m0"), "m0 is the last voting member of etcd. Without it the cluster ends."),
+        (["voter"], Step("remove", "m0"), "m0 is the last voting etcd member. Removing it would destroy the cluster."),
         (["voter", "learner"], Step("add", "m2"), "etcd has a learner that was neither promoted nor removed: m1."),
         (["voter"], Step("remove", "elsewhere"), "etcd has no member elsewhere."),
-        ([], Step("add", "m0"), "no etcd member is known, so the quorum is unknown."),
+        ([], Step("add", "m0"), "the etcd member list is not available."),
     ],
 )
 def test_the_sentence_says_why(kinds: list[str], step: Step, why: str) -> None:
@@ -186,7 +186,7 @@ def test_a_member_that_never_started_is_called_by_its_peer_url() -> None:
     members = [*build(["voter", "voter", "voter"]), MemberView("id9", "", ("https://10.0.0.9:2380",), True, False)]
     decision = decide(members, Step("add", "cp5"))
     assert decision.why == (
-        "etcd has a learner that was neither promoted nor removed: (never started, https://10.0.0.9:2380)."
+        "etcd has a learner that was neither promoted nor removed: (unstarted, https://10.0.0.9:2380)."
     )
     assert decide(members, Step("remove", "https://10.0.0.9:2380")).allowed
 
@@ -220,4 +220,4 @@ def test_control_planes_beside_external_etcd_are_not_taken_by_a_step_on_a_member
 def test_the_only_member_may_restart() -> None:
     decision = decide(build(["voter"]), Step("restart", "m0"), [ControlPlane("m0", True)])
     assert decision.allowed
-    assert "does not answer while it restarts" in decision.why
+    assert "unavailable while it restarts" in decision.why

@@ -106,7 +106,10 @@ def test_a_snapshot_is_proved_by_what_is_restored_from_it(tmp_path: Path) -> Non
 def test_data_that_this_etcdutl_cannot_hash_is_proved_by_revision_and_keys(tmp_path: Path) -> None:
     panic = Result(2, "", "panic: no lessor to attach lease\n\ngoroutine 1 [running]:\nmain.go:23 +0x13")
     live, path = snapshots.parse_hash(LIVE), str(tmp_path / "snapshot.db")
-    for status, wrong in ((STATUS, ""), (STATUS.replace('"totalKey":6', '"totalKey":5'), "number of keys 6, then 5")):
+    for status, wrong in (
+        (STATUS, ""),
+        (STATUS.replace('"totalKey":6', '"totalKey":5'), "number of keys 5 instead of 6"),
+    ):
         runner = FakeRunner().on("snapshot status", Result(0, STATUS), Result(0, status))
         utl = EtcdUtl(runner.on("snapshot restore", Result(0)).on("hashkv", panic), "etcdutl")
         with pytest.raises(QuorumError, match=wrong) if wrong else nullcontext():
@@ -123,9 +126,9 @@ def test_the_copy_of_a_proof_that_was_killed_goes(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("utl", "what"),
     [
-        (restored(status=STATUS.replace("22,", "21,")), "revision 22, then 21"),
-        (restored(status=STATUS.replace('"totalKey":6', '"totalKey":5')), "number of keys 6, then 5"),
-        (restored(HASH.replace("3768002405", "1")), "hash 3768002405, then 1"),
+        (restored(status=STATUS.replace("22,", "21,")), "revision 21 instead of 22"),
+        (restored(status=STATUS.replace('"totalKey":6', '"totalKey":5')), "number of keys 5 instead of 6"),
+        (restored(HASH.replace("3768002405", "1")), "hash 1 instead of 3768002405"),
     ],
 )
 def test_any_difference_fails_the_proof(tmp_path: Path, utl: EtcdUtl, what: str) -> None:

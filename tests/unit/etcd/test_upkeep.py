@@ -36,7 +36,7 @@ def test_the_newest_snapshot_counts(tmp_path: Path) -> None:
     good = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active")
     assert upkeep.saved(good, host(tmp_path).disk) == {"last": 2000, "wrong": ""}
     stopped = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active", Result(3))
-    assert upkeep.saved(stopped, host(tmp_path).disk)["wrong"] == "its timer is stopped"
+    assert upkeep.saved(stopped, host(tmp_path).disk)["wrong"] == f"{upkeep.UNIT}.timer is not active"
 
 
 def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
@@ -44,7 +44,7 @@ def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
         FakeRunner().on("systemctl is-failed").on("journalctl", Result(0, "begin\nE2340 the disk is full: failed\n"))
     )
     assert (
-        upkeep.saved(runner, host(tmp_path).disk)["wrong"] == "the last time it failed: E2340 the disk is full: failed"
+        upkeep.saved(runner, host(tmp_path).disk)["wrong"] == "the last snapshot failed: E2340 the disk is full: failed"
     )
 
 
@@ -93,4 +93,4 @@ def test_the_newest_backup_counts_and_has_to_be_whole(tmp_path: Path) -> None:
         stream.truncate(new.stat().st_size // 2)
     assert "unexpected end" in upkeep.newest_backup(disk, "")["wrong"]
     new.unlink()
-    assert upkeep.newest_backup(disk, "")["wrong"] == "it has no kubeadm.yaml, secrets.sealed, snapshot.db"
+    assert upkeep.newest_backup(disk, "")["wrong"] == "it lacks kubeadm.yaml, secrets.sealed, snapshot.db"

@@ -161,7 +161,7 @@ def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -
 
 
 def test_a_snapshot_that_cannot_be_proved_leaves_nothing(params: dict[str, Any]) -> None:
-    with pytest.raises(QuorumError, match=r"E2345 .*hash 5, then 6"):
+    with pytest.raises(QuorumError, match=r"E2345 .*hash 6 instead of 5"):
         cluster_backup.run(FakeModule(params), programs(restored_hash=6))
     assert os.listdir(params["directory"]) == []
 
@@ -230,9 +230,7 @@ def test_check_mode_writes_nothing_but_refuses_what_a_run_would_refuse(params: d
     assert not os.path.exists(params["directory"])
     for member in etcd.members:
         member.alarm = "NOSPACE"
-    with pytest.raises(
-        QuorumError, match=r"E2340 no member .*: cp1 has the alarm NOSPACE; cp2 .* Fix: Check these members"
-    ):
+    with pytest.raises(QuorumError, match=r"E2340 .*: cp1 .*NOSPACE.*; cp2 .* Fix: Check these members"):
         cluster_backup.run(FakeModule(params, True), programs())
 
 

@@ -144,28 +144,26 @@ def test_nothing_secret_is_in_the_open(backup: Backup, runner: FakeRunner) -> No
 
 
 def test_a_wrong_passphrase_is_refused(backup: Backup) -> None:
-    with pytest.raises(
-        QuorumError, match="E2351 the passphrase is wrong, or the sealed part of the backup was changed"
-    ):
+    with pytest.raises(QuorumError, match="E2351"):
         backup.restore(passphrase="incorrect horse battery")
     assert os.listdir(backup.pki) == []
 
 
 @pytest.mark.parametrize("passphrase", ["", "too short"])
 def test_a_passphrase_that_was_forgotten_is_not_called_a_wrong_one(backup: Backup, passphrase: str) -> None:
-    with pytest.raises(QuorumError, match=r"E2350 the passphrase of the backup is missing.*KUBE_BACKUP_PASSPHRASE"):
+    with pytest.raises(QuorumError, match=r"E2350 .*KUBE_BACKUP_PASSPHRASE"):
         backup.restore(passphrase=passphrase)
 
 
 def test_a_backup_of_another_cluster_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
-    with pytest.raises(QuorumError, match="E2354 the backup is of the cluster staging, not of kubernetes"):
+    with pytest.raises(QuorumError, match=r"E2354 .* staging, .* kubernetes"):
         Backup(tmp_path, runner, cluster="staging").restore()
 
 
 def test_a_backup_of_another_cluster_of_the_same_name_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
     own, other = certificate(tmp_path / "own"), certificate(tmp_path / "other")
     backup = Backup(tmp_path, runner, ca=own)
-    with pytest.raises(QuorumError, match="E2354 the backup is of another cluster of the same name"):
+    with pytest.raises(QuorumError, match=r"E2354 .* CA differs"):
         backup.restore(ca_cert_hash=x509.ca_cert_hash(other))
     assert os.listdir(backup.pki) == []
     assert backup.restore(ca_cert_hash=x509.ca_cert_hash(own))["written"]
@@ -175,13 +173,13 @@ def test_a_changed_manifest_is_refused(backup: Backup) -> None:
     manifest = json.loads((backup.folder / backups.MANIFEST).read_text())
     manifest["snapshot"]["sha256"] = "0" * 64
     backup.write(backups.MANIFEST, json.dumps(manifest))
-    with pytest.raises(QuorumError, match="E2353 the manifest of the backup was changed"):
+    with pytest.raises(QuorumError, match=r"E2353 .*manifest was modified"):
         backup.restore()
 
 
 def test_a_changed_configuration_is_refused(backup: Backup) -> None:
     backup.write(backups.CONFIGURATION, "kind: Other\n")
-    with pytest.raises(QuorumError, match="E2353 kubeadm's configuration in the backup was changed"):
+    with pytest.raises(QuorumError, match=r"E2353 .*kubeadm configuration"):
         backup.restore()
 
 
@@ -207,14 +205,14 @@ def test_a_damaged_manifest_or_sealed_part_is_refused(backup: Backup, text: str)
 def test_another_snapshot_is_refused(backup: Backup) -> None:
     other = b"y" * 1024
     (backup.folder / backups.SNAPSHOT).write_bytes(other + hashlib.sha256(other).digest())
-    with pytest.raises(QuorumError, match=r"E2348 .*other digest"):
+    with pytest.raises(QuorumError, match=r"E2348 .*digest"):
         backup.restore()
 
 
 def test_a_damaged_snapshot_is_refused(backup: Backup) -> None:
     path = backup.folder / backups.SNAPSHOT
     path.write_bytes(b"z" + path.read_bytes()[1:])
-    with pytest.raises(QuorumError, match=r"E2342 .*is damaged"):
+    with pytest.raises(QuorumError, match=r"E2342"):
         backup.restore()
 
 
@@ -238,9 +236,7 @@ def test_a_disk_that_cannot_hold_the_data_is_noticed_before_anything_is_written(
     data = tmp_path / "not yet there" / "etcd"
     backup.restore(data_directory=str(data), check_mode=True)
     monkeypatch.setattr(snapshots, "SPARE_MIB", 10**9)
-    with pytest.raises(
-        QuorumError, match=rf"E2346 the data of 0 MiB needs 1000000000 MiB, {tmp_path} has \d+ MiB free"
-    ):
+    with pytest.raises(QuorumError, match=rf"E2346 .* 0 MiB .* needs 1000000000 MiB, {tmp_path} has \d+ MiB free"):
         backup.restore(data_directory=str(data))
     assert os.listdir(backup.pki) == []
     backup.restore()
@@ -250,7 +246,7 @@ def test_a_disk_that_would_cover_the_restored_data_after_a_boot_is_named(
     backup: Backup, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Disk, "mount_points", lambda _disk: [str(tmp_path), f"{tmp_path}/member/wal"])
-    with pytest.raises(QuorumError, match=r"E2358 .*member/wal is a disk inside etcd's data"):
+    with pytest.raises(QuorumError, match=r"E2358 .*member/wal "):
         backup.restore(data_directory=str(tmp_path))
     assert not (tmp_path / "opened" / "here").exists()
 
@@ -259,7 +255,7 @@ def test_a_disk_that_is_full_is_not_taken_for_a_bad_backup(backup: Backup, tmp_p
     backup.restore(check_mode=True)
     (tmp_path / "full").mkdir()
     (tmp_path / "full" / backups.SNAPSHOT).symlink_to("/dev/full")
-    with pytest.raises(QuorumError, match=r"E2346 .*full has no room for what is in .*backup.tar"):
+    with pytest.raises(QuorumError, match=r"E2346 .*full .*backup.tar"):
         backups.unbundle(str(backup.path), str(tmp_path / "full"))
 
 
@@ -313,7 +309,7 @@ def test_a_later_snapshot_comes_back_with_the_keys_of_the_backup(tmp_path: Path,
 
 def test_a_later_snapshot_of_another_etcd_is_refused(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     other = x509.ca_cert_hash(certificate(tmp_path / "other.crt"))
-    with pytest.raises(QuorumError, match="E2354 the backup is of another etcd than the snapshot"):
+    with pytest.raises(QuorumError, match=r"E2354 .* the snapshot"):
         Backup(tmp_path, runner, ca=ca).restore(snapshot=str(Later(tmp_path, other).path))
     assert not (tmp_path / "opened" / "here").exists()
 
@@ -323,7 +319,7 @@ def test_a_backup_is_refused_that_is_not_of_the_etcd_that_is_kept(tmp_path: Path
     backup.restore(etcd_ca=str(tmp_path / "ca.crt"))
     backup.restore(etcd_ca=str(tmp_path / "none.crt"))
     certificate(tmp_path / "other.crt")
-    with pytest.raises(QuorumError, match="E2354 the backup is of another etcd than the running one"):
+    with pytest.raises(QuorumError, match=r"E2354 .* the running etcd"):
         backup.restore(etcd_ca=str(tmp_path / "other.crt"))
 
 

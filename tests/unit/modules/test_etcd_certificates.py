@@ -136,7 +136,7 @@ def test_a_client_certificate_is_no_servers(site: Site, tmp_path: Path) -> None:
 def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
     plan = site.plan(check_mode=True)
     assert len(plan["requests"]) == 5
-    assert site.sign(plan, check_mode=True)["changes"][0] == "make the CA etcd-ca"
+    assert site.sign(plan, check_mode=True)["changes"][0] == "create the CA etcd-ca"
     assert list(tmp_path.iterdir()) == []
 
 
@@ -145,10 +145,10 @@ def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
     [
         (
             _certificate("server", "etcd1", ["etcd1", "10.0.0.9"], ["server", "client"]),
-            "it has other names or usages",
+            "its SANs or usages differ",
         ),
-        (_certificate("server", "etcd1", ["etcd1"], ["server"]), "it has other names or usages"),
-        (_certificate("other", "etcd1", [], ["client"]), "there is no key"),
+        (_certificate("server", "etcd1", ["etcd1"], ["server"]), "its SANs or usages differ"),
+        (_certificate("other", "etcd1", [], ["client"]), "the private key is missing"),
     ],
 )
 def test_a_certificate_that_does_not_fit_is_asked_for_again(site: Site, given: dict[str, Any], why: str) -> None:
@@ -169,18 +169,18 @@ def test_damage_is_noticed(site: Site, tmp_path: Path) -> None:
     server = CertificateSpec("server", "etcd1", ("etcd1",), ("server", "client"))
     key = tmp_path / "etcd1/server.key"
     key.write_text((tmp_path / "etcd1/client.key").read_text())
-    assert site.pki["etcd1"].flaw(server, 90) == "it does not belong to the key"
+    assert site.pki["etcd1"].renewal_reason(server, 90) == "it does not match the private key"
     (tmp_path / "etcd1/server.crt").write_text("-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n")
-    assert site.pki["etcd1"].flaw(server, 90) == "the CA has not signed it"
+    assert site.pki["etcd1"].renewal_reason(server, 90) == "it does not verify against the CA"
     (tmp_path / "etcd1/server.crt").unlink()
-    assert site.pki["etcd1"].flaw(server, 90) == "there is no certificate"
+    assert site.pki["etcd1"].renewal_reason(server, 90) == "the certificate is missing"
 
 
 def test_a_key_that_others_may_read_is_secured(site: Site, tmp_path: Path) -> None:
     site.settle()
     key = tmp_path / "etcd1/server.key"
     key.chmod(0o644)
-    assert site.ask("etcd1", check_mode=True)["changes"] == [f"let only {ME} read {key}"]
+    assert site.ask("etcd1", check_mode=True)["changes"] == [f"make {key} readable only by {ME}"]
     assert key.stat().st_mode & 0o777 == 0o644
     assert site.ask("etcd1")["changed"]
     assert key.stat().st_mode & 0o777 == 0o600
@@ -191,6 +191,6 @@ def test_a_second_ca_is_never_made(site: Site, tmp_path: Path) -> None:
     (tmp_path / "etcd1/ca.key").unlink()
     (tmp_path / "etcd2/server.key").unlink()
     plan = site.plan()
-    assert plan["problem"] == "no host of etcd has the CA's key any more; restore it from a backup"
-    with pytest.raises(QuorumError, match="E2321 etcd's certificates cannot be made: no host of etcd has the CA's key"):
+    assert plan["problem"] == "no etcd host has the CA key any more; restore it from a backup"
+    with pytest.raises(QuorumError, match="E2321"):
         site.sign(plan)

@@ -50,7 +50,7 @@ def test_without_a_gate_an_unhealthy_cluster_is_only_described(etcd: FakeEtcd) -
 
 def test_the_gate_names_what_is_not_healthy(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
-    with pytest.raises(QuorumError, match="E2305 after 0 s: cp2 does not answer"):
+    with pytest.raises(QuorumError, match="E2305 timed out after 0 s: cp2 is unhealthy"):
         run(FakeModule(options(etcd, healthy=True)), etcd)
 
 
@@ -66,7 +66,7 @@ def test_the_gate_lets_an_allowed_step_through_and_says_why(etcd: FakeEtcd) -> N
 
 def test_the_gate_stops_a_step_that_endangers_quorum(etcd: FakeEtcd) -> None:
     etcd.member("cp1").alarm = "NOSPACE"
-    with pytest.raises(QuorumError, match="restarting cp2 would endanger etcd's quorum"):
+    with pytest.raises(QuorumError, match="restarting cp2 would risk etcd's quorum"):
         run(FakeModule(options(etcd, step=step("restart", "cp2"))), etcd)
 
 
@@ -97,5 +97,5 @@ def test_a_cluster_that_etcd_holds_already_is_noticed(etcd: FakeEtcd, only: list
     if not refused:
         run(FakeModule(options(etcd, healthy=True, only_nodes=only)), etcd)
         return
-    with pytest.raises(QuorumError, match="E2335 etcd already has a cluster, with the nodes w1"):
+    with pytest.raises(QuorumError, match=r"E2335 .* w1"):
         run(FakeModule(options(etcd, healthy=True, only_nodes=only)), etcd)

@@ -111,14 +111,18 @@ def test_an_archive_without_a_program_is_refused_before_anything_is_replaced(
     params: dict[str, Any], tmp_path: Path
 ) -> None:
     checksum = make_archive(tmp_path / "etcd-3.7.1.tar.gz", "3.7.1", ("etcd",))
-    with pytest.raises(QuorumError, match="E2313 the archive of etcd has no etcdctl, etcdutl"):
+    with pytest.raises(QuorumError, match=r"E2313 .* etcdctl, etcdutl"):
         apply({**params, "checksum": checksum})
     assert os.listdir(params["directory"]) == []
 
 
 @pytest.mark.parametrize(
     ("installed", "problem"),
-    [("3.6.8", "first upgrade to 3.6.11 or later"), ("3.5.33", "one line at a time"), ("3.8.0", "etcd cannot go back")],
+    [
+        ("3.6.8", "first upgrade to 3.6.11 or later"),
+        ("3.5.33", "upgrade one minor version at a time"),
+        ("3.8.0", "etcd cannot be downgraded"),
+    ],
 )
 def test_a_step_that_etcd_forbids_is_refused(params: dict[str, Any], installed: str, problem: str) -> None:
     os.makedirs(params["directory"])
@@ -172,7 +176,7 @@ def test_a_directory_of_others_is_refused_before_anything_is_changed(params: dic
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(data_directory, "is_others", lambda _path: False)
         (shared / "photos").touch()
-        with pytest.raises(QuorumError, match=r"E2317 .*/shared has files that are not etcd's: photos"):
+        with pytest.raises(QuorumError, match=r"E2317 .*/shared .*: photos"):
             apply({**params, "data_directory": str(shared)})
         (shared / "photos").unlink()
         assert apply({**params, "data_directory": str(shared)}, check_mode=True)["changed"]
@@ -202,7 +206,7 @@ def test_an_etcd_that_serves_others_is_refused_before_its_program_is_replaced(
         if not others:
             assert apply(wanted, check_mode=True)["changed"]
             return
-        with pytest.raises(QuorumError, match=r"E2420 .*s\.service runs an etcd that serves others"):
+        with pytest.raises(QuorumError, match=r"E2420 .*s\.service "):
             apply(wanted)
     assert not os.path.exists(params["directory"])
     assert apply(params)["changed"], "its tools are wanted beside any etcd"
@@ -214,5 +218,5 @@ def test_a_user_that_is_missing_is_made(params: dict[str, Any], tmp_path: Path) 
         patch.setattr(etcd_release, "USER", "nobody-has-this-name")
         patch.setattr(data_directory, "is_others", lambda _path: False)
         result = etcd_release.run(FakeModule({**params, "data_directory": str(tmp_path / "data")}, True), runner)
-    assert result["changes"][0] == "make the user nobody-has-this-name"
+    assert result["changes"][0] == "create the user nobody-has-this-name"
     assert not (tmp_path / "data").exists()

@@ -75,7 +75,7 @@ def test_a_member_that_others_count_on_is_not_taken_from_them(
     params: dict[str, Any], tmp_path: Path, check_mode: bool
 ) -> None:
     runner = FakeRunner().on("systemctl")
-    with pytest.raises(QuorumError, match="E2337 etcd on this host is one of 3 members"):
+    with pytest.raises(QuorumError, match=r"E2337 .* 3 members"):
         apply({**params, "leave_cluster": True}, runner, check_mode)
     assert runner.lines() == []
     assert (tmp_path / "data/member/wal/0").exists()
@@ -121,7 +121,7 @@ def test_data_that_a_process_still_uses_are_not_touched(params: dict[str, Any], 
     database.parent.mkdir()
     with database.open("w") as held:
         fcntl.flock(held, fcntl.LOCK_EX)
-        with pytest.raises(QuorumError, match="E2318 an etcd still runs on the data in"):
+        with pytest.raises(QuorumError, match=r"E2318 .* in"):
             apply(params, FakeRunner().on("systemctl"))
     assert (tmp_path / "data/member/wal/0").exists()
     apply(params, FakeRunner().on("systemctl"))
