@@ -1,78 +1,67 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks what `kubeadm_info` found on all hosts and plans what each of them has to do. Asks no host."""
+"""Checks the facts that `kubeadm_info` gathered, and computes the plan. Does not connect to any host."""
 
 from __future__ import annotations
 
 import time
-from datetime import date
-from typing import Any
-
-from ansible.plugins.action import ActionBase
+from typing import ClassVar, cast
 
 from ..module_utils.checks import report, scope
 from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
-from ..module_utils.inventory import reading
+from ..module_utils.core.module import Json, Result
 from ..module_utils.plan import cluster
 from ..module_utils.plan import facts as plan_facts
-from ..plugin_utils import inventory_reader, say
+from ..plugin_utils import say
+from ..plugin_utils.ansible_types import HostVars, TaskVars
+from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
 INFO = "__preflight_info"
-"""The register with each host's result of `kubeadm_info`."""
+"""The registered result of `kubeadm_info` on each host."""
 DELEGATED = "__preflight_delegated"
-"""The register of the loop over the hosts that --limit leaves out."""
+"""The registered result of the loop over the hosts that --limit excludes."""
 
 
-class ActionModule(ActionBase):
+class ActionModule(ControllerAction):
     """The action `quorum.kubernetes.cluster_plan`."""
 
-    TRANSFERS_FILES = False
-    _requires_connection = False
-    _supports_check_mode = True
+    ARGUMENT_SPEC: ClassVar = {
+        "purpose": {"type": "str", "choices": [BUILD, UPGRADE, MAINTAIN, RESTORE], "default": BUILD}
+    }
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Check the hosts and the living cluster; return the plan if there is no error."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        variables = task_vars or {}
-        _validation, arguments = self.validate_argument_spec(
-            {"purpose": {"type": "str", "choices": [BUILD, UPGRADE, MAINTAIN, RESTORE], "default": BUILD}}
-        )
-        inventory = reading.inventory_of(inventory_reader.read(variables, self._templar, self._loader), date.today())
-        found = {
-            host: plan_facts.read(info) for host in inventory.hosts if (info := _info_of(variables["hostvars"], host))
+    def execute(self, task_vars: TaskVars) -> Result:
+        """Check the hosts and the running cluster, and return the plan if there is no error."""
+        inventory, purpose = read_inventory(self, task_vars), self.arguments["purpose"]
+        results = {host: _registered(task_vars["hostvars"], host) for host in inventory.hosts}
+        gathered = {
+            host: plan_facts.read(dict(one["host"]))
+            for host, one in results.items()
+            if isinstance(one.get("host"), dict) and one["host"]
         }
-        delegated = _delegated(variables)
-        # Without a cluster, the hosts that --limit leaves out would have to build one first.
+        loop = cast("Json", task_vars.get(DELEGATED) or {}).get("results") or []
+        delegated = {str(one["item"]): plan_facts.read(dict(one["host"])) for one in loop if one.get("host")}
+        # Without a cluster, the hosts that --limit excludes would have to build one first.
         if not cluster.existing_control_planes(inventory, delegated):
             delegated = {}
-        facts = cluster.correct_states(inventory, found | delegated)
-        in_play = set(variables["ansible_play_hosts_all"])
-        silent = (host for host in inventory.hosts if host in in_play and host not in found)
-        lost = {host: _failure_of(variables["hostvars"], host) for host in silent}
-        # With --limit nobody knows which hosts the play would have.
-        asked = inventory.hosts if variables.get("ansible_limit") else variables["ansible_play_hosts_all"]
-        unasked = frozenset(inventory.hosts).difference(asked)
-        context = Context(inventory, facts, arguments["purpose"], time.time(), unasked, lost, frozenset(delegated))
+        facts = cluster.correct_states(inventory, gathered | delegated)
+        in_play = set(task_vars["ansible_play_hosts_all"])
+        lost = {
+            host: "is unreachable" if one.get("unreachable") else "failed to report its facts"
+            for host, one in results.items()
+            if host in in_play and host not in gathered
+        }
+        # With --limit it is unknown which hosts the play would have had.
+        skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
+        context = Context(inventory, facts, purpose, time.time(), skipped, lost, frozenset(delegated))
         checked = report.check_hosts(context)
-        result.update(say.outcome(checked, "what was found on the hosts"))
+        result = say.outcome(checked, "the preflight checks")
         if not result["failed"]:
-            builds = arguments["purpose"] == BUILD
-            result["plan"] = cluster.make(scope.plannable(context), facts, builds, context.delegates)
-            result["plan"]["restore_only"] = checked.restore_only
+            plan = cluster.make(scope.plannable(context), facts, purpose == BUILD, context.delegates)
+            plan["restore_only"] = checked.restore_only
+            result["plan"] = plan
         return result
 
 
-def _delegated(variables: dict[str, Any]) -> dict[str, plan_facts.Facts]:
-    results = (variables.get(DELEGATED) or {}).get("results") or []
-    return {str(one["item"]): plan_facts.read(dict(one["host"])) for one in results if one.get("host")}
-
-
-def _failure_of(hostvars: Any, host: str) -> str:
-    registered = hostvars.raw_get(host).get(INFO) or {}
-    return "is unreachable" if registered.get("unreachable") else "failed to report its facts"
-
-
-def _info_of(hostvars: Any, host: str) -> dict[str, Any]:
-    registered = hostvars.raw_get(host).get(INFO)
-    info = registered.get("host") if isinstance(registered, dict) else None
-    return dict(info) if isinstance(info, dict) else {}
+def _registered(hostvars: HostVars, host: str) -> Json:
+    result = hostvars.raw_get(host).get(INFO)
+    return result if isinstance(result, dict) else {}

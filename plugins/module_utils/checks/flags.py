@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Flags and feature gates that a component would not start with, or that this collection manages."""
+"""Checks for flags and feature gates that would keep a component from starting, or that this collection manages."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from ..inventory.accepted import KINDS, gone_since
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
-from ..kubeadm.documents import LEADER_ELECTION_FLAGS
 from ..plan import addons
 from . import documents, settings
 from .common import Rule, about, flags, nested
@@ -33,7 +32,7 @@ from .settings import (
     is_true,
 )
 
-_PARTS = ("kube", "system")  # the kubelet can reserve resources for each
+_RESERVATIONS = ("kube", "system")  # the kubelet can reserve resources for each
 _FLAG = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*", re.IGNORECASE)
 _FILE_FLAG = re.compile(r".+(file|config|filepath-.+|-manifest|-authority|-cert|-key|-bundle)")
 _AUDIT_BACKENDS = ("audit-log-path", "audit-webhook-config-file")
@@ -52,101 +51,76 @@ _MOUNTED = {
     CONTROLLER_MANAGER: (*_CERTIFICATES, "/etc/kubernetes/controller-manager.conf"),
     SCHEDULER: ("/etc/kubernetes/scheduler.conf",),
 }
-_LEADER_ELECTION = dict.fromkeys(LEADER_ELECTION_FLAGS.values(), "kube_leader_election")
-
-_MANAGED: dict[str, dict[str, str]] = {
-    API_SERVER: {
-        "advertise-address": "kube_node_ip",
-        "secure-port": "kube_api_port",
-        "service-cluster-ip-range": "kube_service_subnet",
-        "etcd-servers": "",
-        "etcd-cafile": "",
-        "etcd-certfile": "",
-        "etcd-keyfile": "",
-        "client-ca-file": "",
-        "tls-cert-file": "",
-        "tls-private-key-file": "",
-        "service-account-key-file": "",
-        "service-account-signing-key-file": "",
-        "kubelet-client-certificate": "",
-        "kubelet-client-key": "",
-        "proxy-client-cert-file": "",
-        "proxy-client-key-file": "",
-        "requestheader-client-ca-file": "",
-        "enable-bootstrap-token-auth": "",
-    },
-    CONTROLLER_MANAGER: {
-        "allocate-node-cidrs": "",
-        "cluster-cidr": "kube_pod_subnet",
-        "cluster-name": "kube_cluster_name",
-        "service-cluster-ip-range": "kube_service_subnet",
-        "node-cidr-mask-size": "kube_node_cidr_mask",
-        "node-cidr-mask-size-ipv4": "kube_node_cidr_mask",
-        "node-cidr-mask-size-ipv6": "kube_node_cidr_mask_ipv6",
-        "kubeconfig": "",
-        "authentication-kubeconfig": "",
-        "authorization-kubeconfig": "",
-        "client-ca-file": "",
-        "cluster-signing-cert-file": "",
-        "cluster-signing-key-file": "",
-        "root-ca-file": "",
-        "service-account-private-key-file": "",
-        **_LEADER_ELECTION,
-    },
-    SCHEDULER: {
-        "kubeconfig": "",
-        "authentication-kubeconfig": "",
-        "authorization-kubeconfig": "",
-        **_LEADER_ELECTION,
-    },
-    KUBELET: {
-        "node-ip": "kube_node_ip",
-        "hostname-override": "kube_node_name",
-        "kubeconfig": "",
-        "bootstrap-kubeconfig": "",
-        "config": "kube_kubelet_config",
-        "container-runtime-endpoint": "",
-        "cluster-dns": "",
-        "cluster-domain": "kube_dns_domain",
-        "cgroup-driver": "",
-    },
+_KUBECONFIGS = ("kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig")
+# Flags that kubeadm or this collection sets, and that have no variable. For the others see `Variable.flags`.
+_MANAGED = {
+    API_SERVER: (
+        "etcd-servers",
+        "etcd-cafile",
+        "etcd-certfile",
+        "etcd-keyfile",
+        "client-ca-file",
+        "tls-cert-file",
+        "tls-private-key-file",
+        "service-account-key-file",
+        "service-account-signing-key-file",
+        "kubelet-client-certificate",
+        "kubelet-client-key",
+        "proxy-client-cert-file",
+        "proxy-client-key-file",
+        "requestheader-client-ca-file",
+        "enable-bootstrap-token-auth",
+    ),
+    CONTROLLER_MANAGER: (
+        *_KUBECONFIGS,
+        "allocate-node-cidrs",
+        "client-ca-file",
+        "cluster-signing-cert-file",
+        "cluster-signing-key-file",
+        "root-ca-file",
+        "service-account-private-key-file",
+    ),
+    SCHEDULER: _KUBECONFIGS,
+    KUBELET: ("kubeconfig", "bootstrap-kubeconfig", "container-runtime-endpoint", "cluster-dns", "cgroup-driver"),
 }
-"""Flags that kubeadm or this collection sets, each with its variable ("" if it has none)."""
-
-
-# Settings of the kubelet that a node relies on: the value, and what another one does.
+# Kubelet settings that a node relies on: the required value, and the effect of any other.
 _KUBELET_NEEDS: dict[str, tuple[object, str]] = {
     "staticPodPath": (paths.MANIFESTS, f"is not {paths.MANIFESTS}, where kubeadm puts the control plane"),
-    "enableServer": (True, "keeps API servers from asking kubelets, for logs among others"),
-    "registerNode": (True, "keeps hosts from becoming nodes"),
+    "enableServer": (True, "disables the kubelet API, which kubectl logs and exec need"),
+    "registerNode": (True, "keeps the kubelet from registering its node"),
     "cert-dir": (
         posixpath.dirname(paths.KUBELET_CERTIFICATE),
-        "moves the kubelet's client certificate, so every run would take the node for half joined and reset it",
+        "moves the kubelet's client certificate, so every run would treat the node as partially joined and reset it",
     ),
 }
 
 
-def _found(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, seen: str = "") -> Finding:
+def _finding(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, seen: str = "") -> Finding:
     return flag.finding(inventory, code, wrong, fix, seen or f"{flag.component} flag {show(flag.name)}")
 
 
+def _managed_by(component: str, name: str) -> str | None:
+    """The variable that sets a managed flag, "" if it has no variable, None if the flag is not managed."""
+    return "" if name in _MANAGED[component] else documents.FLAG_VARIABLES.get(f"{component} --{name}")
+
+
 def names(inventory: Inventory) -> Iterator[Finding]:
-    """Flags are written without dashes, none contradicts this collection, and this version takes them."""
+    """Flags are written without dashes, none contradicts this collection, and this version accepts them."""
     for flag in all_flags(inventory):
-        variable = _MANAGED[flag.component].get(flag.name)
-        # In kubeadm's own document, certificates and leases may be set by hand: nothing else follows them.
-        is_free = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
+        variable = _managed_by(flag.component, flag.name)
+        # ClusterConfiguration may override certificate and leader election flags: nothing else depends on them.
+        may_override = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
         if not _FLAG.fullmatch(flag.name):
-            fix = f"write '{flag.name.lstrip('-').split('=')[0]}', without dashes in front and without the value"
-            yield _found(inventory, "0913", flag, "is not the name of a flag", fix)
-        elif variable is None or is_free or _is_harmless(inventory, flag, variable):
+            fix = f"write '{flag.name.lstrip('-').split('=')[0]}', without leading dashes and without the value"
+            yield _finding(inventory, "0913", flag, "is not a flag name", fix)
+        elif variable is None or may_override or _is_harmless(inventory, flag, variable):
             yield from accepted(inventory, flag)
         elif flag.name == "allocate-node-cidrs":
             wrong = f"leaves nodes without the pod CIDR that {inventory.text('kube_network_plugin')} needs"
-            yield flag.finding(inventory, "0815", wrong, "remove it, or use a pod network with its own IPAM")
+            yield flag.finding(inventory, "0815", wrong, "remove it, or use a CNI with its own IPAM")
         else:
             fix = f"remove it and set {variable}" if variable else "remove it"
-            yield _found(inventory, "0815", flag, "is managed by this collection", fix)
+            yield _finding(inventory, "0815", flag, "is managed by this collection", fix)
 
 
 def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
@@ -161,41 +135,41 @@ def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
 
 
 def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
-    """Whether this version has the flag, can read its value, and knows the admission plugins in it."""
+    """This version has the flag, can parse its value, and has the admission plugins that it lists."""
     known = accepted_by(inventory)
     section = f"flags of {flag.component}"
     if known and flag.name not in known[section]:
-        free = set(known[section]) - set(_MANAGED[flag.component])
-        yield _found(inventory, "0816", flag, *_unknown(flag, section, flag.name, free))
+        unmanaged = {name for name in known[section] if _managed_by(flag.component, name) is None}
+        yield _finding(inventory, "0816", flag, *_unknown(flag, section, flag.name, unmanaged))
     elif known:
         kind = KINDS[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
             wrong = f"must be {kind.name}, or the {flag.component} would not start"
             seen = f"{flag.component} flag {flag.name} {show(flag.value)}"
-            yield _found(inventory, "0842", flag, wrong, f"write its value as {kind.example}", seen)
+            yield _finding(inventory, "0842", flag, wrong, f"write its value as {kind.example}", seen)
         elif flag.component == KUBELET:
-            yield from _like_its_field(inventory, flag)
+            yield from _as_kubelet_field(inventory, flag)
     for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
         if plugin not in known["admission plugins"]:
             problem = _unknown(flag, "admission plugins", plugin, known["admission plugins"])
-            yield _found(inventory, "0816", flag, *problem, f"admission plugin {show(plugin)}")
+            yield _finding(inventory, "0816", flag, *problem, f"admission plugin {show(plugin)}")
 
 
-def _like_its_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
-    """A kubelet flag has the choices and quantities that its field takes."""
+def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
+    """The value of a kubelet flag is valid for the corresponding KubeletConfiguration field."""
     known = accepted_by(inventory)
     field, value = settings.as_field(known, flag)
     kind = known["KubeletConfiguration"].get(field, "")
     if kind.lstrip("[]{}").startswith(("=", "size", "threshold", "duration")):
         for problem in documents.problems(known, kind, flag.name, value):
-            yield _found(inventory, "0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
+            yield _finding(inventory, "0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
 
 
 def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
-    """What is wrong with a name that this version does not have, and what to do."""
+    """The message and the fix for a name that this version does not have."""
     gone = gone_since(section, name)
     suggestion = "" if gone else closest(name, known)
-    wrong = f"is gone since Kubernetes {gone}" if gone else "is unknown to this version of Kubernetes"
+    wrong = f"was removed in Kubernetes {gone}" if gone else "is unknown to this version of Kubernetes"
     return (
         f"{wrong}: the {flag.component} would not start",
         f"remove it{', or write ' + suggestion if suggestion else ''}",
@@ -203,7 +177,7 @@ def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tu
 
 
 class _Gate(NamedTuple):
-    """A feature gate of the user, with the flag or the variable that sets it."""
+    """A feature gate from the inventory, with the flag or the variable that sets it."""
 
     name: str
     value: str
@@ -227,52 +201,52 @@ def _gates(inventory: Inventory) -> Iterator[_Gate]:
 
 
 def feature_gates(inventory: Inventory) -> Iterator[Finding]:
-    """This version has all feature gates, and they can have these values."""
+    """This version has every feature gate, and none is locked to another value."""
     for gate in _gates(inventory):
         known = accepted_by(inventory).get(gate.section, {})
         fixed = known.get(gate.name, "")
         if known and gate.name not in known:
             problem = _unknown(gate.flag, gate.section, gate.name, known)
         elif fixed and is_true(gate.value) != is_true(fixed):
-            always = "on" if is_true(fixed) else "off"
-            problem = f"is always {always}: the {gate.flag.component} would not start", "remove it"
+            fixed_value = "true" if is_true(fixed) else "false"
+            problem = f"is locked to {fixed_value}: the {gate.flag.component} would not start", "remove it"
         else:
             continue
-        yield _found(inventory, "0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
+        yield _finding(inventory, "0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
 
 
 def service(inventory: Inventory) -> Iterator[Finding]:
-    """No flag is set with which API servers would run, but not answer."""
+    """No flag makes a running API server unusable."""
     for flag in all_flags(inventory):
         problem = _out_of_service(flag) if flag.component == API_SERVER else None
         if problem:
-            yield _found(inventory, "0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
+            yield _finding(inventory, "0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
 
 
 def _out_of_service(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
-        wrong = "takes API servers out of service: the kubelet and haproxy ask for their health without credentials"
-        return wrong, "remove it, and name the paths that are open in a file for authentication-config"
+        wrong = "takes API servers out of service: the health checks of the kubelet and haproxy are anonymous"
+        return wrong, "remove it, and list the anonymous paths in the file for authentication-config"
     if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
-        return "locks nodes and components out", "write Node,RBAC, and others behind them"
+        return "denies access to nodes and control plane components", "write Node,RBAC, followed by any other modes"
     address = parse_address(flag.text) if flag.name == "bind-address" else None
     if address is not None and address.is_loopback:
-        return "hides API servers from the load balancers and all other hosts", "remove it"
+        return "makes API servers unreachable from load balancers and all other hosts", "remove it"
     return None
 
 
 def kubelet(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet has its health check, runs the control plane's static pods, and has its files where they belong."""
+    """The kubelet serves its health endpoint, runs the control plane's static pods, and uses the default paths."""
     for host in inventory.nodes:
         given = settings.of_kubelet(inventory, host)
         for name, (needed, wrong) in _KUBELET_NEEDS.items():
             one = given.get(name)
             is_optional = name == "staticPodPath" and not inventory.is_control_plane(host)
             if one and not is_optional and isinstance(one.value, type(needed)) and _differs(one, needed):
-                yield one.finding(inventory, "0837", wrong, "leave it out")
+                yield one.finding(inventory, "0837", wrong, "remove it")
         if (port := given.get("healthzPort")) and port.value == 0:
-            wrong = "lets nobody ask whether the kubelet is healthy, as kubeadm does"
-            yield port.finding(inventory, "0837", wrong, "leave it out")
+            wrong = "disables the kubelet's health endpoint, which kubeadm checks"
+            yield port.finding(inventory, "0837", wrong, "remove it")
         if (root := given.get("root-dir")) and _differs(root, paths.KUBELET):
             wrong = "is not checked for free space, and reset.yml leaves the pods' volumes there"
             yield root.finding(inventory, "0858", wrong, f"remove it, and mount the disk at {paths.KUBELET}")
@@ -297,19 +271,19 @@ def reservations(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _unreserved(configured: Mapping[str, object], given: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
-    reserved = [configured.get(f"{part}Reserved") for part in _PARTS]
+    reserved = [configured.get(f"{part}Reserved") for part in _RESERVATIONS]
     has_cpu = any(isinstance(resources, Mapping) and resources.get("cpu") for resources in reserved)
-    by_flag = "reserved-cpus" in given or any("cpu=" in given.get(f"{part}-reserved", "") for part in _PARTS)
+    by_flag = "reserved-cpus" in given or any("cpu=" in given.get(f"{part}-reserved", "") for part in _RESERVATIONS)
     is_static = configured.get("cpuManagerPolicy") == "static" and "cpu-manager-policy" not in given
     if is_static and not (has_cpu or configured.get("reservedSystemCPUs") or by_flag):
-        wrong = "wants processors that are reserved: the kubelet would not start"
+        wrong = "requires reserved CPUs: the kubelet would not start"
         yield "cpuManagerPolicy", wrong, "cpu in kubeReserved, or reservedSystemCPUs"
     enforced = configured.get("enforceNodeAllocatable") if "enforce-node-allocatable" not in given else None
-    for part in _PARTS:
+    for part in _RESERVATIONS:
         cgroup = f"{part}ReservedCgroup"
         is_enforced = isinstance(enforced, list) and any(str(one).startswith(f"{part}-reserved") for one in enforced)
         if is_enforced and not (configured.get(cgroup) or given.get(f"{part}-reserved-cgroup")):
-            yield "enforceNodeAllocatable", f"wants {cgroup}: the kubelet would not start", cgroup
+            yield "enforceNodeAllocatable", f"requires {cgroup}: the kubelet would not start", cgroup
 
 
 def files(inventory: Inventory) -> Iterator[Finding]:
@@ -319,14 +293,14 @@ def files(inventory: Inventory) -> Iterator[Finding]:
             continue
         for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
             if path.startswith("/") and _mount(inventory, flag.component, path) is None:
-                wrong = f"is not mounted into the container of the {flag.component}, which would not start"
+                wrong = f"is not mounted into the container of the {flag.component}, so it would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
                 fix = f"add it to {volumes}, and put it on every control plane"
-                yield _found(inventory, "0836", flag, wrong, fix, f"{flag.name} {show(path)}")
+                yield _finding(inventory, "0836", flag, wrong, fix, f"{flag.name} {show(path)}")
 
 
 def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
-    """The innermost volume that has this path of the container."""
+    """The innermost volume that contains this container path."""
     own = nested(inventory.mapping(CONFIGURATION), SECTIONS[component], "extraVolumes")
     volumes = [
         *(own if isinstance(own, list) else []),
@@ -352,7 +326,9 @@ def audit(inventory: Inventory) -> Iterator[Finding]:
         volume = _mount(inventory, API_SERVER, log.text)
         fix = f"mount its directory writable with apiServer.extraVolumes in {CONFIGURATION}"
         if volume is None:
-            yield log.finding(inventory, "0857", "is inside the container, and is lost when that restarts", fix)
+            yield log.finding(
+                inventory, "0857", "is inside the container, and is lost when the container restarts", fix
+            )
         elif volume.get("readOnly") is True:
             yield log.finding(inventory, "0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
 

@@ -9,22 +9,23 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
-from typing import Any, NamedTuple, Union
+from typing import NamedTuple, TypedDict, Union
 
+from ..core.module import Json
 from .codes import CATALOGUE, ERROR
 from .variables import HOST, VARIABLES, default_of
 
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
-# When an error stops a run. What looks like a mistake before the first build is harmless in a cluster that runs with
-# it. The last two differ only where the inventory is checked alone, so that nobody knows whether a cluster exists.
+# When an error stops a run. A value that is suspicious for a new cluster is harmless in one that already runs with it.
+# The last two differ only when the inventory is validated alone, so that it is unknown whether a cluster exists.
 ALWAYS = "always"
 UNLESS_CLUSTER_EXISTS = "unless the cluster exists"
 IF_CLUSTER_IS_NEW = "if the cluster is new"
 
 
-@lru_cache(maxsize=8192)  # rules ask for the same few addresses over and over
+@lru_cache(maxsize=8192)  # the checks parse the same few addresses many times
 def parse_address(text: str) -> IPAddress | None:
     """An IP address, or None. Addresses with a zone (`%eth0`) or with leading zeros are not accepted."""
     try:
@@ -33,9 +34,9 @@ def parse_address(text: str) -> IPAddress | None:
         return None
 
 
-def in_subnet(address: str, neighbour: str, prefix: int) -> bool:
-    """Whether `address` is in the same subnet as `neighbour`, which has this prefix length."""
-    first, second = parse_address(address), parse_address(neighbour)
+def in_subnet(address: str, neighbor: str, prefix: int) -> bool:
+    """Whether `address` is in the same subnet as `neighbor`, which has this prefix length."""
+    first, second = parse_address(address), parse_address(neighbor)
     if first is None or second is None or first.version != second.version:
         return False
     shift = first.max_prefixlen - prefix
@@ -43,13 +44,13 @@ def in_subnet(address: str, neighbour: str, prefix: int) -> bool:
 
 
 def split_list(text: str) -> list[str]:
-    """The parts of a comma separated value, without blanks around them; none if the value is empty."""
+    """The items of a comma-separated value, stripped of whitespace. An empty value has none."""
     return [part.strip() for part in text.split(",")] if text.strip() else []
 
 
 @lru_cache(maxsize=64)
 def parse_networks(text: str) -> tuple[IPNetwork, ...]:
-    """The ranges of a comma separated list. Invalid parts are left out: another check reports them."""
+    """The CIDRs in a comma-separated list. Invalid items are skipped: a check reports them."""
     networks: list[IPNetwork] = []
     for part in split_list(text):
         if "/" not in part:
@@ -62,9 +63,9 @@ def parse_networks(text: str) -> tuple[IPNetwork, ...]:
 
 
 class Unread(NamedTuple):
-    """A part of the inventory that Ansible left out.
+    """A part of the inventory that Ansible skipped.
 
-    `line` is 0 for a whole file. Without `fix`, `wrong` is what Ansible's parser says of the line `text`.
+    `line` is 0 for a whole file. Without `fix`, `wrong` is the error of Ansible's parser for the line `text`.
     """
 
     file: str
@@ -82,9 +83,9 @@ class Unread(NamedTuple):
 
 
 class Orphan(NamedTuple):
-    """Variables that Ansible reads for nobody: no group or host is called `owner`.
+    """Variables that apply to no host, because no group or host is named `owner`.
 
-    They are shared if they lie beside the playbook, or somewhere else behind a link: other inventories may use them.
+    They are shared if they are next to the playbook or behind a symlink, where other inventories may use them.
     """
 
     file: str
@@ -93,13 +94,21 @@ class Orphan(NamedTuple):
     is_shared: bool = False
 
 
+class Deferred(TypedDict, total=False):
+    """The result of validate_inventory that later tasks of the run need."""
+
+    operation: str
+    findings: list[Json]  # the fields of each waived Finding
+    invalid: dict[str, list[str]]  # the hosts on which each variable is invalid
+
+
 @dataclass
 class RawInventory:
-    """The inventory before any check. All mappings except `groups` are host -> variable -> something."""
+    """The inventory before any check. Nested mappings are keyed by host and then by variable."""
 
     groups: dict[str, list[str]] = field(default_factory=dict)
     values: dict[str, dict[str, object]] = field(default_factory=dict)
-    """Variables that begin with kube_."""
+    """Variables that start with kube_."""
     plain: dict[str, dict[str, object]] = field(default_factory=dict)
     """Ansible's own variables, such as ansible_host."""
     origins: dict[str, dict[str, str]] = field(default_factory=dict)
@@ -107,29 +116,28 @@ class RawInventory:
     broken: dict[str, dict[str, str]] = field(default_factory=dict)
     """Variables whose template or vault failed, with Ansible's reason."""
     misspelt: dict[str, dict[str, str]] = field(default_factory=dict)
-    """Variables that look like one that Ansible connects with, and this one, which the host does not have."""
+    """Variables that resemble an unset connection variable, with that variable's name."""
     repeated: dict[str, str] = field(default_factory=dict)
-    """Variables that stand twice in a file, with this file."""
+    """Variables that are defined twice in one file, with that file."""
     exposed: dict[str, dict[str, str]] = field(default_factory=dict)
-    """Secrets in plain text in a file that everybody may read, with the file's mode."""
+    """Plaintext secrets in a world-readable file, with the file's mode."""
     partly_applied: dict[str, str] = field(default_factory=dict)
-    """Variables of roles that replace a kube_* variable which other roles still read, with their file."""
+    """Role variables that override a kube_* variable which other roles still read, with their file."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that a variable names but that do not exist."""
     occupied: dict[str, str] = field(default_factory=dict)
-    """Paths for the administrator's kubeconfig that are in use, with what is there."""
+    """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
     orphans: tuple[Orphan, ...] = ()
     """Variables in group_vars and host_vars that no host gets."""
     hidden: set[str] = field(default_factory=lambda: {name for name in VARIABLES if VARIABLES[name].secret})
-    """Variables whose values no message shows: secrets, and what is encrypted or made from something encrypted."""
+    """Variables whose values no message shows: secrets, encrypted values, and values derived from them."""
     stored_confirmations: dict[str, dict[str, str]] = field(default_factory=dict)
     """Confirmations for this run that do not come from the command line, with their file."""
     unread: tuple[Unread, ...] = ()
-    """What Ansible could not read, or read differently than it was meant. If a part is fatal, the rest is empty."""
+    """Parts that Ansible skipped or misread. If one is fatal, all other fields are empty."""
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
-    """The files of all add-ons by name, if the inventory chooses some."""
-    deferred: Mapping[str, Any] = field(default_factory=dict)
-    """What the inventory check of this run returned for later tasks: see `checks.report.Report.deferred`."""
+    """The definitions of all add-ons by name, if the inventory enables any."""
+    deferred: Deferred = field(default_factory=lambda: Deferred())
 
     def forget(self, name: str) -> None:
         """Remove a variable from all hosts."""
@@ -140,11 +148,7 @@ class RawInventory:
 
 
 class Inventory:
-    """Groups, hosts and values. An unset or invalid value is replaced by its default.
-
-    `values` and `origins` are per host: variable -> value, and variable -> the file it comes from.
-    `plain` are variables Ansible itself knows (ansible_host and the like), per host.
-    """
+    """Groups, hosts and values. An unset or invalid value reads as its default. See RawInventory for the attributes."""
 
     def __init__(
         self,
@@ -155,7 +159,7 @@ class Inventory:
         today: date = date.min,
         secrets: Mapping[str, Sequence[object]] | None = None,
         addons: Mapping[str, Mapping[str, object]] | None = None,
-        deferred: Mapping[str, Any] | None = None,
+        deferred: Deferred | None = None,
     ) -> None:
         self.groups: dict[str, tuple[str, ...]] = {name: tuple(members) for name, members in groups.items()}
         self.values = values
@@ -173,11 +177,9 @@ class Inventory:
         self.today = today
         """The date for end-of-life checks."""
         self.secrets: Mapping[str, Sequence[object]] = secrets or {}
-        """Variables whose values no message shows, with all that is set for them."""
+        """Variables whose values no message shows, with all their values."""
         self.addons: Mapping[str, Mapping[str, object]] = addons or {}
-        """The files of all add-ons by name, if the inventory chooses some."""
-        self.deferred: Mapping[str, Any] = deferred or {}
-        """What the inventory check of this run returned for later tasks."""
+        self.deferred: Deferred = deferred or {}
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._deciding_hosts = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
@@ -194,21 +196,21 @@ class Inventory:
 
     def host_value(self, host: str, name: str) -> object:
         """The host's value of a public variable, or the variable's default."""
-        mine = self.values.get(host, {})
-        return mine[name] if name in mine else default_of(name)
+        values = self.values.get(host, {})
+        return values[name] if name in values else default_of(name)
 
     def deciding_host(self, name: str) -> str:
         """The host whose value counts for the whole cluster: the first one that has it, "" if none has."""
         return self._deciding_hosts.get(name, "")
 
-    def value(self, name: str) -> object:
-        """The cluster's value of a public variable."""
-        host = self.deciding_host(name)
+    def value(self, name: str, host: str = "") -> object:
+        """The host's value of a public variable, or the cluster's if no host is given."""
+        host = host or self.deciding_host(name)
         return self.host_value(host, name) if host else default_of(name)
 
     def text(self, name: str, host: str = "") -> str:
-        """A variable of kind str: the host's value, or the cluster's when no host is given."""
-        return str(self.host_value(host, name) if host else self.value(name))
+        """A variable of kind str."""
+        return str(self.value(name, host))
 
     def number(self, name: str) -> int:
         """A variable of kind int."""
@@ -217,7 +219,7 @@ class Inventory:
 
     def flag(self, name: str, host: str = "") -> bool:
         """A variable of kind bool."""
-        return (self.host_value(host, name) if host else self.value(name)) is True
+        return self.value(name, host) is True
 
     def holders(self, name: str) -> tuple[str, ...]:
         """The hosts whose values count: all nodes, or "" if the cluster has one value."""
@@ -225,17 +227,17 @@ class Inventory:
 
     def strings(self, name: str, host: str = "") -> list[str]:
         """A variable of kind list."""
-        value = self.host_value(host, name) if host else self.value(name)
+        value = self.value(name, host)
         return [str(item) for item in value] if isinstance(value, list) else []
 
     def records(self, name: str, host: str = "") -> list[dict[str, object]]:
         """A variable of kind args or taints."""
-        value = self.host_value(host, name) if host else self.value(name)
+        value = self.value(name, host)
         return [dict(item) for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
     def mapping(self, name: str, host: str = "") -> dict[str, object]:
         """A variable of kind dict."""
-        value = self.host_value(host, name) if host else self.value(name)
+        value = self.value(name, host)
         return dict(value) if isinstance(value, dict) else {}
 
     def origin(self, name: str, host: str = "") -> str:
@@ -243,7 +245,7 @@ class Inventory:
         return self.origins.get(host or self.deciding_host(name), {}).get(name, "")
 
     def plain_text(self, host: str, name: str) -> str:
-        """A variable of Ansible's own as text, "" when unset."""
+        """One of Ansible's own variables as text, "" when unset."""
         value = self.plain.get(host, {}).get(name)
         return "" if value is None else str(value)
 
@@ -260,7 +262,7 @@ class Inventory:
         return host in self._control_plane_set
 
     def declared_addresses(self, host: str) -> list[str]:
-        """The node addresses that variables declare: kube_node_ip, or else ansible_host or the name if it is an IP.
+        """The node IPs that variables declare: kube_node_ip, or else ansible_host or the name if it is an IP.
 
         With dual stack there are two, separated by a comma. They are not checked here.
         """
@@ -273,9 +275,9 @@ class Inventory:
         return []
 
     def pod_networks(self) -> tuple[IPNetwork, ...]:
-        """The pod ranges."""
+        """The pod CIDRs."""
         return parse_networks(self.text("kube_pod_subnet"))
 
     def service_networks(self) -> tuple[IPNetwork, ...]:
-        """The service ranges."""
+        """The service CIDRs."""
         return parse_networks(self.text("kube_service_subnet"))

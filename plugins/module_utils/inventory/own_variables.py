@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kube_own_variables protects a variable of the user whose name this collection has started to use later."""
+"""kube_own_variables protects a user's variable when a later release of this collection takes its name."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ registry_mirrors remove_hosts renew_days reset_packages restore_backup restore_k
 scheduler_extra_args service_subnet swap_off timeouts upgrade_batch upgrade_snapshot version
 """
 ALWAYS_READ = frozenset(f"kube_{name}" for name in _FIRST_RELEASE.split())
-"""The variables of the first release. They have always been read, also if listed: a cluster may depend on them."""
+"""The variables of the first release. They are read even if listed, because a cluster may depend on them."""
 
 
 def listed(raw: RawInventory) -> frozenset[str]:
     """The names in kube_own_variables."""
-    return frozenset(name for mine in raw.values.values() for name in strings(mine, "kube_own_variables"))
+    return frozenset(name for values in raw.values.values() for name in strings(values, "kube_own_variables"))
 
 
 def leave_out(raw: RawInventory) -> None:
-    """Remove the listed variables, so that neither checks nor plan take them for settings."""
+    """Remove the listed variables, so that the checks and the plan do not treat them as settings."""
     for name in listed(raw) & (VARIABLES.keys() - ALWAYS_READ):
         raw.forget(name)

@@ -44,7 +44,7 @@ WRONG = [
         "scheduler.extraArgs",
         fix=value(CONF, {}),
     ),
-    elsewhere({"etcd": {"local": {"imageTag": "3.7.0-0"}}}, "hosts for etcd", external_etcd),
+    elsewhere({"etcd": {"local": {"imageTag": "3.7.0-0"}}}, "kube_etcd_config", external_etcd),
     Case(
         "0831",
         both(value(CONF, {"scheduler": FLAGS}), value("kube_leader_election", {"leaseDuration": "30s"})),

@@ -63,13 +63,13 @@ WRONG = [
         "0816",
         value("kube_kubelet_extra_args", args("event-storage-event-limit")),
         "kube_kubelet_extra_args",
-        "since Kubernetes 1.37",
+        "Kubernetes 1.37",
     ),
     Case(
         "0816",
         value("kube_controller_manager_extra_args", args("concurrent-service-syncs")),
         "kube_controller_manager_extra_args",
-        "since Kubernetes 1.37",
+        "Kubernetes 1.37",
     ),
     Case(
         "0816",
@@ -123,7 +123,7 @@ WRONG = [
         "Fix: remove it, or write NodeSwap",
         fix=value(KUBELET, {"featureGates": {"NodeSwap": True}}),
     ),
-    Case("0830", value(CONF, {"featureGates": {"NodeLocalCRISocket": True}}), CONF, "is gone since Kubernetes 1.37"),
+    Case("0830", value(CONF, {"featureGates": {"NodeLocalCRISocket": True}}), CONF, "Kubernetes 1.37"),
     Case(
         "0830",
         value("kube_kubelet_config", {"featureGates": {"SidecarContainers": True}}),
@@ -134,25 +134,25 @@ WRONG = [
         "0830",
         value("kube_proxy_config", {"featureGates": {"NFTablesProxyMode": False}}),
         "kube_proxy_config",
-        "is always on",
+        "locked to true",
     ),
     Case(
         "0830",
         value("kube_scheduler_extra_args", args("feature-gates", value="NodeSwap=true,SchedulerQueueingHints=true")),
         "kube_scheduler_extra_args",
-        "feature gate 'SchedulerQueueingHints' is gone since Kubernetes 1.37",
+        "feature gate 'SchedulerQueueingHints'",
     ),
     Case(
         "0830",
         value("kube_apiserver_extra_args", args("feature-gates", value="GitRepoVolumeDriver=true")),
         "kube_apiserver_extra_args",
-        "is always off",
+        "locked to false",
     ),
     Case(
         "0835",
         value("kube_apiserver_extra_args", args("anonymous-auth", value="false")),
         "kube_apiserver_extra_args",
-        "name the paths that are open",
+        "authentication-config",
     ),
     Case(
         "0835",
@@ -165,7 +165,7 @@ WRONG = [
         "0835",
         value(CONF, {"apiServer": {"extraArgs": args("bind-address", value="127.0.0.1")}}),
         CONF,
-        "hides API servers",
+        "bind-address '127.0.0.1'",
     ),
     Case(
         "0836",
@@ -178,8 +178,8 @@ WRONG = [
         Case("0837", value("kube_kubelet_config", {key: setting}), "kube_kubelet_config", text)
         for key, setting, text in (
             ("staticPodPath", "/etc/kubelet.d", "is not /etc/kubernetes/manifests"),
-            ("enableServer", False, "leave it out"),
-            ("healthzPort", 0, "lets nobody ask"),
+            ("enableServer", False, "enableServer"),
+            ("healthzPort", 0, "healthzPort"),
         )
     ),
     *(
@@ -196,7 +196,7 @@ WRONG = [
             value("kube_kubelet_extra_args", args("reserved-cpus", value="0"), "cp1", "cp2", "cp3", "w1"),
         ),
         "w2 kube_kubelet_config",
-        "wants processors",
+        "reservedSystemCPUs",
         fix=value(KUBELET, {"cpuManagerPolicy": "static", "kubeReserved": {"cpu": "100m"}}),
     ),
     Case(

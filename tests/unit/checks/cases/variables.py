@@ -140,7 +140,7 @@ WRONG = [
         "0904",
         lambda w: w.raw.broken["w1"].update(kube_node_ip="'private_address' is undefined"),
         "w1 kube_node_ip",
-        "cannot be worked out: 'private_address' is undefined",
+        "'private_address' is undefined",
         fix=lambda w: w.raw.broken["w1"].clear(),
     ),
     *(
@@ -153,7 +153,7 @@ WRONG = [
         )
         for name, missing, text in (
             ("kube_backup_passphrase", "vault_passphrase", "'vault_passphrase' is undefined. Fix: define vault_"),
-            ("kube_node_labels", "ansible_play_hosts", "ansible_play_hosts, which has another value in each play"),
+            ("kube_node_labels", "ansible_play_hosts", "uses ansible_play_hosts"),
         )
     ),
     Case(
@@ -177,7 +177,7 @@ WRONG = [
         "is required and is empty",
         fix=value("kube_version", "1.37.1"),
     ),
-    Case("0906", value("kube_api_endpoint", None), "kube_api_endpoint", "is set to nothing (null)"),
+    Case("0906", value("kube_api_endpoint", None), "kube_api_endpoint", "null"),
     Case("0908", value("kube_basic_auth", True), "kube_basic_auth", "has no effect"),
     Case(
         "0908",
@@ -220,14 +220,14 @@ WRONG = [
             w.without_files("/srv/cni.yml"),
         ],
         "kube_network_manifests",
-        "'/srv/cni.yml' is not there",
+        "'/srv/cni.yml'",
         fix=lambda w: w.without_files(),
     ),
     Case(
         "0926",
         without_owner(Orphan("group_vars/k8s_cluster", "k8s_cluster", ("kube_pods_subnet",))),
         "group_vars/k8s_cluster",
-        "no group is called k8s_cluster, and has kube_pods_subnet. Fix: add [k8s_cluster:children]",
+        "kube_pods_subnet. Fix: add [k8s_cluster:children]",
     ),
     Case(
         "0927",
@@ -237,7 +237,7 @@ WRONG = [
             Orphan("host_vars/w9", "w9", ("kube_node_ip",)),
         ),
         "group_vars/gpu.yml, group_vars/prod.yml, host_vars/w9:",
-        "read for no host",
+        "kube_own_groups",
         fix=(without_owner(), value("kube_own_groups", ["gpu", "prod", "w9"])),
     ),
     *(
@@ -253,7 +253,7 @@ WRONG = [
         "0943",
         lambda w: w.raw.repeated.update(kube_pod_subnet=FILE),
         "kube_pod_subnet (group_vars/all/cluster.yml)",
-        "stands there twice",
+        "twice",
         fix=lambda w: w.raw.repeated.clear(),
     ),
     Case(
