@@ -188,6 +188,18 @@
     __operation: after_restore
   when: not quorum_plan.restore_only | default(false)
 
+- name: Verify the cluster if the settings were not applied
+  hosts: "{{ groups['quorum_first'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Wait until it is healthy
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: verify
+      when: quorum_plan.restore_only | default(false)
+
 - name: Release the lock if the settings were not applied
   ansible.builtin.import_playbook: steps/unlock.yml
   when: quorum_plan.restore_only | default(false)

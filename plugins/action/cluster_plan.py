@@ -11,7 +11,7 @@ from ..module_utils.checks import report, scope
 from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..module_utils.core.module import Json, Result
 from ..module_utils.plan import cluster
-from ..module_utils.plan import facts as plan_facts
+from ..module_utils.facts.model import HostFacts
 from ..plugin_utils import say
 from ..plugin_utils.ansible_types import HostVars, TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
@@ -34,12 +34,12 @@ class ActionModule(ControllerAction):
         inventory, purpose = read_inventory(self, task_vars), self.arguments["purpose"]
         results = {host: _registered(task_vars["hostvars"], host) for host in inventory.hosts}
         gathered = {
-            host: plan_facts.read(dict(one["host"]))
+            host: HostFacts.from_json(dict(one["host"]))
             for host, one in results.items()
             if isinstance(one.get("host"), dict) and one["host"]
         }
         loop = cast("Json", task_vars.get(DELEGATED) or {}).get("results") or []
-        delegated = {str(one["item"]): plan_facts.read(dict(one["host"])) for one in loop if one.get("host")}
+        delegated = {str(one["item"]): HostFacts.from_json(dict(one["host"])) for one in loop if one.get("host")}
         # Without a cluster, the hosts that --limit excludes would have to build one first.
         if not cluster.existing_control_planes(inventory, delegated):
             delegated = {}

@@ -60,23 +60,23 @@ class Problem(NamedTuple):
 
 def managed_fields(inventory: Inventory) -> Iterator[Finding]:
     """ClusterConfiguration does not contradict the variables."""
-    for path, wrong, fix in _contradictions(inventory, inventory.mapping(CONFIGURATION)):
+    for path, wrong, fix in _contradictions(inventory):
         yield about(inventory, "0831", CONFIGURATION, wrong, fix, seen=path)
 
 
-def _contradictions(inventory: Inventory, configuration: Mapping[str, object]) -> Iterator[tuple[str, str, str]]:
+def _contradictions(inventory: Inventory) -> Iterator[tuple[str, str, str]]:
     for path, instead in _MANAGED_FIELDS.items():
-        if nested(configuration, *path.split(".")) is not None:
+        if inventory.nested(CONFIGURATION, path) is not None:
             yield (
                 path,
                 "is managed by this collection, because other components depend on it",
                 f"remove it and {instead}",
             )
     for path, directory in _FIXED.items():
-        if nested(configuration, *path.split(".")) not in (None, directory):
+        if inventory.nested(CONFIGURATION, path) not in (None, directory):
             wrong = f"is not {directory}, which backups, joins and resets rely on"
             yield path, wrong, "remove it; to use another disk, mount it there"
-    if inventory.etcd_hosts and nested(configuration, "etcd", "local") is not None:
+    if inventory.etcd_hosts and inventory.nested(CONFIGURATION, "etcd.local") is not None:
         wrong = "configures stacked etcd, but this cluster has external etcd"
         yield "etcd.local", wrong, "remove it and set kube_etcd_config"
 
@@ -100,9 +100,9 @@ def variable_flags(inventory: Inventory) -> dict[str, dict[tuple[str, str], str]
 
 
 def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
-    """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat every non-default one."""
+    """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat the non-default ones."""
     for section, own in variable_flags(inventory).items():
-        listed = nested(inventory.mapping(CONFIGURATION), section, "extraArgs")
+        listed = inventory.nested(CONFIGURATION, f"{section}.extraArgs")
         repeated = {drift.meaning("=".join(flag)) for flag in flags(listed)}
         lost = {
             variable: None

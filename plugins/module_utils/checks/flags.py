@@ -127,7 +127,7 @@ def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
     """Whether a managed flag has the value that it gets anyway, or one that nothing depends on."""
     if flag.name == "allocate-node-cidrs":
         plugin = inventory.text("kube_network_plugin")
-        ipam = nested(inventory.mapping("kube_cilium_values"), "ipam", "mode") or "kubernetes"
+        ipam = inventory.nested("kube_cilium_values", "ipam.mode") or "kubernetes"
         return is_true(flag.value) or not (plugin == "flannel" or (plugin == "cilium" and ipam == "kubernetes"))
     if flag.name.startswith("node-cidr-mask-size"):
         return (flag.name, flag.text) in documents.variable_flags(inventory)[SECTIONS[CONTROLLER_MANAGER]]
@@ -301,7 +301,7 @@ def files(inventory: Inventory) -> Iterator[Finding]:
 
 def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
     """The innermost volume that contains this container path."""
-    own = nested(inventory.mapping(CONFIGURATION), SECTIONS[component], "extraVolumes")
+    own = inventory.nested(CONFIGURATION, f"{SECTIONS[component]}.extraVolumes")
     volumes = [
         *(own if isinstance(own, list) else []),
         *({"mountPath": one, "readOnly": True} for one in _MOUNTED[component]),

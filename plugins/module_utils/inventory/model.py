@@ -240,6 +240,13 @@ class Inventory:
         value = self.value(name, host)
         return dict(value) if isinstance(value, dict) else {}
 
+    def nested(self, name: str, path: str) -> object:
+        """The value at a dotted path in a variable of kind dict, None if it is not set."""
+        value = self.value(name)
+        for key in path.split("."):
+            value = value.get(key) if isinstance(value, Mapping) else None
+        return value
+
     def origin(self, name: str, host: str = "") -> str:
         """The file that a value comes from, "" if Ansible does not know it."""
         return self.origins.get(host or self.deciding_host(name), {}).get(name, "")

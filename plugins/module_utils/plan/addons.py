@@ -12,7 +12,8 @@ from typing import Callable
 from ..core.addresses import canonical
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
-from .facts import Facts, mapping, strings, text
+from .endpoint_move import stored_sans
+from ..facts.model import HostFacts
 
 #: The kubelet setting that requests a serving certificate which the cluster's CA signs.
 SIGNED = "serverTLSBootstrap"
@@ -34,12 +35,8 @@ def requests_certificates(inventory: Inventory) -> bool:
     if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SIGNED) is True:
         return True
     flags = (flag for host in inventory.nodes for flag in inventory.records("kube_kubelet_extra_args", host))
-    return any(text(flag, "name") == _SIGNED_FLAG and text(flag, "value").lower() == "true" for flag in flags)
+    return any(flag.get("name") == _SIGNED_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)
 
-
-def installed(facts: Facts | None) -> tuple[str, ...]:
-    """The managed add-ons that are installed in the cluster."""
-    return strings((facts.cluster or {}).get("addons")) if facts else ()
 
 
 def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
@@ -49,18 +46,18 @@ def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
     return (80, 443) if uses_host_ports and inventory.takes_pods(host) else ()
 
 
-def groups(inventory: Inventory, host: str, own: Facts | None, is_first: bool) -> dict[str, bool]:
+def groups(inventory: Inventory, host: str, own: HostFacts | None, is_first: bool) -> dict[str, bool]:
     """The host's membership in the groups that manage tools, add-ons and the approval of kubelet certificates."""
     has_tools = bool(inventory.strings("kube_tools") or (own and own.tools))
     return {
         "tools": has_tools and inventory.is_control_plane(host),
-        "addons": is_first and bool(inventory.strings("kube_addons") or installed(own)),
+        "addons": is_first and bool(inventory.strings("kube_addons") or (own and own.stored_config.addons)),
         "kubelet_certificates": inventory.is_control_plane(host)
         and (bool(own and own.kubelet_certificates) or requests_certificates(inventory)),
     }
 
 
-def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str], list[str]]) -> dict[str, list[str]]:
+def kubelets(inventory: Inventory, first: HostFacts | None, addresses: Callable[[str], list[str]]) -> dict[str, list[str]]:
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
     `addresses` returns a host's node IPs. If there are none (the node is unreachable or not in the inventory), its
@@ -69,7 +66,7 @@ def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str
     if not requests_certificates(inventory):
         return {}
     known = {inventory.node_name(host): addresses(host) for host in inventory.nodes}
-    reported = {text(node, "name"): text(node, "internal_ip") for node in (first.cluster_nodes if first else [])}
+    reported = {node["name"]: node["internal_ip"] for node in (first.cluster_nodes if first else [])}
     reserved = _api_names(inventory, first) | {canonical(one) for host in inventory.hosts for one in addresses(host)}
     claims = Counter(map(canonical, reported.values()))
     found = {
@@ -82,13 +79,13 @@ def kubelets(inventory: Inventory, first: Facts | None, addresses: Callable[[str
     return found | {name: own for name, own in known.items() if own}
 
 
-def _api_names(inventory: Inventory, first: Facts | None) -> set[str]:
+def _api_names(inventory: Inventory, first: HostFacts | None) -> set[str]:
     """The API server's names and addresses. A kubelet certificate for one of them could impersonate it."""
     names = [endpoint_host(inventory.text("kube_api_endpoint")), inventory.text("kube_api_vip")]
     names += inventory.strings("kube_cert_extra_sans")
     if first:
-        names += strings(first.configuration.get("sans"))
-        names += strings(mapping(first.cluster_configuration, "apiServer").get("certSANs"))
+        names += first.running_config.sans
+        names += stored_sans(first)
     return {canonical(name) for name in names if name}
 
 

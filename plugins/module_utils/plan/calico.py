@@ -5,17 +5,16 @@
 from __future__ import annotations
 
 from ..inventory.model import Inventory
-from .facts import Facts, mapping, text
+from ..facts.model import HostFacts
 
 NODE_ADDRESS = "kubernetes-internal-ip"
 
 
-def autodetection(inventory: Inventory, first: Facts | None) -> str:
+def autodetection(inventory: Inventory, first: HostFacts | None) -> str:
     """Calico's IP_AUTODETECTION_METHOD, "" for its own default. `first` is the first control plane.
 
     That default takes the last interface, which may be a storage network or a VPN. But a running Calico keeps its
     method, because a change may move its traffic to another network.
     """
-    network = mapping(first.cluster or {}, "network") if first else {}
-    current = text(network, "autodetection") if text(network, "calico") else NODE_ADDRESS
+    current = first.pod_network.autodetection if first and first.pod_network.calico else NODE_ADDRESS
     return inventory.text("kube_calico_ip_autodetection") or current

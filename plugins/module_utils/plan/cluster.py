@@ -21,7 +21,7 @@ from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
 from . import images as plan_images
-from .facts import Facts, mapping, strings, text
+from ..facts.model import HostFacts
 from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan
 from .rollout import Rollout
 
@@ -36,7 +36,7 @@ _COMMANDS = {INIT: "init", JOIN_CONTROL_PLANE: "join", JOIN_WORKER: "join"}
 UNKNOWN = "unknown"
 
 
-def node_addresses(inventory: Inventory, host: str, facts: Facts | None) -> list[str]:
+def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
     """The host's node IPs: from variables, or else what its name resolves to, or else its only address.
 
     With dual stack the second one is the only address of the other family on the same interface. The list is empty if
@@ -49,20 +49,20 @@ def node_addresses(inventory: Inventory, host: str, facts: Facts | None) -> list
     primary = facts.interface_of(chosen[0])
     others = [
         address.address
-        for address in facts.addresses
+        for address in facts.addresses or ()
         if primary and address.interface == primary.interface and (":" in address.address) != (":" in chosen[0])
     ]
     others = [address for address in others if _is_routable(address)]
     return chosen + (others if len(others) == 1 else [])
 
 
-def _detected_address(inventory: Inventory, host: str, facts: Facts | None) -> list[str]:
+def _detected_address(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
     if facts is None:
         return []
     vip = parse_address(inventory.text("kube_api_vip"))
-    own = [address.address for address in facts.addresses if _is_routable(address.address) and address.ip != vip]
+    own = [address.address for address in facts.addresses or () if _is_routable(address.address) and address.ip != vip]
     for name in (inventory.plain_text(host, "ansible_host"), host):
-        found = [address for address in facts.resolved.get(name, ()) if address in own]
+        found = [address for address in (facts.resolved or {}).get(name, ()) if address in own]
         if found:
             return found[:1]
     return own if len(own) == 1 else []
@@ -73,12 +73,12 @@ def _is_routable(address: str) -> bool:
     return parsed is not None and not (parsed.is_loopback or parsed.is_link_local)
 
 
-def first_addresses(inventory: Inventory, facts: Mapping[str, Facts]) -> dict[str, str]:
+def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
     """Each host's first node IP, "" if unknown."""
     return {host: next(iter(node_addresses(inventory, host, facts.get(host))), "") for host in inventory.hosts}
 
 
-def correct_states(inventory: Inventory, facts: Mapping[str, Facts]) -> dict[str, Facts]:
+def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, HostFacts]:
     """The facts, with each host's state checked against the cluster.
 
     A complete host whose Node object or etcd member is gone has to rejoin, and counts as partial. This does not apply
@@ -102,12 +102,12 @@ def correct_states(inventory: Inventory, facts: Mapping[str, Facts]) -> dict[str
     return result
 
 
-def _lost_membership(own: Facts, name: str, first: Facts) -> bool:
+def _lost_membership(own: HostFacts, name: str, first: HostFacts) -> bool:
     """Whether the etcd members agree that this control plane is not one of them.
 
     With external etcd no control plane is a member, so the first control plane must be one itself.
     """
-    agreed = mapping(first.cluster or {}, "etcd").get("agreement") is True
+    agreed = bool(first.cluster and first.cluster.etcd and first.cluster.etcd["agreement"])
     return (
         agreed
         and _has_member(first, first.node_name, first)
@@ -115,21 +115,17 @@ def _lost_membership(own: Facts, name: str, first: Facts) -> bool:
     )
 
 
-def _has_member(view: Facts, name: str, of: Facts) -> bool:
+def _has_member(view: HostFacts, name: str, of: HostFacts) -> bool:
     """Whether `view` lists an etcd member of the host `of`, by name or by peer URL."""
-    found = mapping(view.cluster or {}, "etcd").get("members")
-    members = [member for member in found if isinstance(member, dict)] if isinstance(found, (list, tuple)) else []
-    urls = {etcd_peer_url(one.address) for one in of.addresses}
-    return any(
-        text(member, "name") == name or urls.intersection(member.get("peer_urls") or ()) for member in members if name
-    )
+    urls = {etcd_peer_url(one.address) for one in of.addresses or ()}
+    return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in view.etcd_members)
 
 
-def _node_names(facts: Facts) -> set[str]:
-    return {text(node, "name") for node in facts.cluster_nodes}
+def _node_names(facts: HostFacts) -> set[str]:
+    return {node["name"] for node in facts.cluster_nodes}
 
 
-def existing_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def existing_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Control planes of an existing cluster. Those with a ready API server come first."""
     complete = [
         host
@@ -139,7 +135,7 @@ def existing_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) ->
     return sorted(complete, key=lambda host: not facts[host].api_ready)
 
 
-def replaced_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Control planes that rejoin while etcd still lists their old member.
 
     Until they have joined, no other member may restart, so no other control plane can be changed.
@@ -152,7 +148,7 @@ def replaced_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) ->
     return [host for host in joining if _has_member(first, inventory.node_name(host), facts[host])]
 
 
-def begun_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def begun_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Control planes on which kubeadm init or join did not complete."""
     return [
         host
@@ -161,7 +157,7 @@ def begun_control_planes(inventory: Inventory, facts: Mapping[str, Facts]) -> li
     ]
 
 
-def first_control_plane(inventory: Inventory, facts: Mapping[str, Facts]) -> str:
+def first_control_plane(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
     """The control plane that queries and changes the cluster, "" if there is none.
 
     In order of preference: an existing one, one with an incomplete cluster (its data must not be lost), the first one.
@@ -177,7 +173,7 @@ def etcd_version(inventory: Inventory) -> str:
 
 
 def _etcd(
-    inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapping[str, str], stored: Mapping[str, object]
+    inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str], stored: Mapping[str, object]
 ) -> Etcd:
     """The etcd topology. `stored` is the cluster's ClusterConfiguration."""
     members = [
@@ -195,20 +191,20 @@ def _etcd(
     }
 
 
-def older_kubelet(inventory: Inventory, own: Facts | None) -> str:
+def older_kubelet(inventory: Inventory, own: HostFacts | None) -> str:
     """The node's kubelet version if it is older than the cluster's. Only upgrade.yml drains and upgrades a node."""
     desired = versions.parse(inventory.text("kube_version"))
-    found = versions.parse(own.versions.get("kubelet", "")) if own and own.state == COMPLETE else None
+    found = versions.parse((own.versions or {}).get("kubelet", "")) if own and own.state == COMPLETE else None
     return str(found) if found and desired and found < desired else ""
 
 
-def stored_changes(first: Facts, configuration: Sequence[dict[str, object]]) -> list[str]:
+def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]]) -> list[str]:
     """The kubeadm ConfigMaps that differ from the inventory."""
-    return list(drift.kept_changes(plan_changes.stored(first), drift.of_documents(configuration)))
+    return list(drift.kept_changes(first.stored_config, drift.of_documents(configuration)))
 
 
 def make(
-    inventory: Inventory, facts: Mapping[str, Facts], builds: bool = True, delegates: Collection[str] = ()
+    inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool = True, delegates: Collection[str] = ()
 ) -> Plan:
     """The plan. `builds` says whether the playbook carries out the hosts' actions.
 
@@ -221,7 +217,7 @@ def make(
 class _Planner:
     """Computes the cluster-wide values once, and builds the plan of the cluster and of each host from them."""
 
-    def __init__(self, inventory: Inventory, facts: Mapping[str, Facts], builds: bool, delegates: Collection[str]):
+    def __init__(self, inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool, delegates: Collection[str]):
         self.inventory, self.facts, self.builds, self.delegates = inventory, facts, builds, delegates
         self.initialized = initialized = bool(existing_control_planes(inventory, facts))
         self.is_new = all(facts[host].state == NONE for host in inventory.control_planes if host in facts)
@@ -241,7 +237,7 @@ class _Planner:
             inventory.text("kube_api_vip"),
             [{"name": host, "address": addresses[host]} for host in inventory.load_balancers],
             inventory.strings("kube_cert_extra_sans"),
-            endpoint_move.certificate_names(self.former_endpoints, stored),
+            endpoint_move.old_sans(self.former_endpoints, facts[first]) if initialized else [],
         )
         self.etcd = _etcd(inventory, facts, addresses, stored)
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
@@ -289,7 +285,7 @@ class _Planner:
             "images": self.images,
             "load_balancer": self.load_balancer,
             "flannel_interface": flannel.interface(inventory, self.addresses, first),
-            "flannel_selector": cast("dict[str, str]", flannel.found(first).get("selector") or {}),
+            "flannel_selector": dict(installed.selector) if (installed := flannel.installed(first)) else {},
             "calico_autodetection": calico.autodetection(inventory, first),
             "etcd": self.etcd,
             "versions": plan_images.component_versions(inventory),
@@ -301,6 +297,7 @@ class _Planner:
             "rollout_order": self.rollout.order(),
             "changes": self.changes,
             "change_order": plan_changes.control_plane_order(inventory, facts),
+            "kubelet_canary": plan_changes.kubelet_canary(inventory, facts, self.changes),
             "postponed": sorted(self.changes.keys() - self.changing),
         }
 
@@ -334,14 +331,14 @@ class _Planner:
             "forget_member": self.initialized and own is not None and (clean or own.state == NONE),
             "schedulable": inventory.takes_pods(host),
             "version": older_kubelet(inventory, own) if self.builds else "",
-            "os": {"id": own.os_id, "codename": own.os_codename} if own else {},
-            "router_interfaces": list(own.router_interfaces) if own else [],
+            "os": {"id": own.os["id"] if own.os else "", "codename": own.os["codename"] if own.os else ""} if own else {},
+            "router_interfaces": list(own.router_interfaces or ()) if own else [],
             "packages": packages.wanted(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
             "allow_downgrade": packages.allows_downgrade(own),
             "sysctls": packages.sysctls(inventory, self.facts, host),
             "images": images,
-            "missing_images": missing_images(images, own.images if own else ()),
+            "missing_images": missing_images(images, (own and own.images) or ()),
             "rollout": cast("HostRollout", self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.networks, self.endpoint.host),
@@ -365,7 +362,7 @@ class _Planner:
 
     def _groups(self, host: str, action: str) -> list[str]:
         own = self.facts.get(host)
-        has_drained_backends = own is not None and bool(strings(own.load_balancer.get("drained")))
+        has_drained_backends = bool(own and own.load_balancer and own.load_balancer["drained"])
         may_have_drained = not self.builds or has_drained_backends
         groups = {
             action: self.builds,

@@ -12,7 +12,7 @@ from ..core import versions
 from ..facts.pod_network import CILIUM_VALUES
 from ..inventory.model import Inventory
 from ..kubeadm.documents import merge
-from .facts import mapping, text
+from ..facts.model import UnmanagedCni
 
 _VALUES = "kube_cilium_values"
 
@@ -30,15 +30,13 @@ class Change(NamedTuple):
     path: tuple[str, ...] = ()
 
 
-def changes(inventory: Inventory, unmanaged: Mapping[str, object]) -> list[Change]:
-    """The settings that the next run would change. `unmanaged` is the fact of that name."""
-    plugin = text(unmanaged, "plugin")
-    if plugin != inventory.text("kube_network_plugin"):
+def changes(inventory: Inventory, cni: UnmanagedCni) -> list[Change]:
+    """The settings that the next run would change."""
+    if cni.plugin != inventory.text("kube_network_plugin"):
         return []
-    settings = {key: str(value) for key, value in mapping(unmanaged, "settings").items()}
-    found = list({"cilium": _cilium, "calico": _calico, "flannel": _flannel}[plugin](inventory, settings))
-    variable = f"kube_{plugin}_version"
-    running, desired = versions.parse(text(unmanaged, "version")), versions.parse(inventory.text(variable))
+    found = list({"cilium": _cilium, "calico": _calico, "flannel": _flannel}[cni.plugin](inventory, cni.settings))
+    variable = f"kube_{cni.plugin}_version"
+    running, desired = versions.parse(cni.version), versions.parse(inventory.text(variable))
     if running and desired and running > desired:
         found.append(Change("version", str(running), variable, str(running)))
     return found
@@ -64,15 +62,13 @@ def advice(found: list[Change]) -> str:
 
 def cilium_value(inventory: Inventory, path: str, default: object = None) -> object:
     """The value at a dotted path of kube_cilium_values."""
-    value: object = inventory.mapping(_VALUES)
-    for key in path.split("."):
-        value = value.get(key) if isinstance(value, Mapping) else None
+    value = inventory.nested(_VALUES, path)
     return default if value is None else value
 
 
 def has_kube_proxy(inventory: Inventory) -> bool:
     """Whether kubeadm installs kube-proxy."""
-    return mapping(inventory.mapping("kube_cluster_configuration"), "proxy").get("disabled") is not True
+    return inventory.nested("kube_cluster_configuration", "proxy.disabled") is not True
 
 
 def as_text(value: object) -> str:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from typing import Callable, NamedTuple
+from typing import Callable, NamedTuple, cast
 
 from ..api import charts
 from ..core.errors import QuorumError
@@ -15,7 +15,6 @@ from ..host.images import Image, image_of
 from ..inventory.model import Inventory
 from . import addons, cluster
 from . import images as plan_images
-from .facts import sequence
 
 _IMAGE = re.compile(r"""^[ -]*image: *["']?([^\s"'#]+)""", re.MULTILINE)
 _ARCHITECTURES = ("amd64", "arm64")
@@ -33,7 +32,7 @@ def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
     found = [
         *plan_images.everything(inventory),
         *(name for text in manifests for name in _IMAGE.findall(text)),
-        *(str(name) for addon in addons.chosen(inventory).values() for name in sequence(addon["images"])),
+        *(str(name) for addon in addons.chosen(inventory).values() for name in cast("list[object]", addon["images"])),
     ]
     return list(dict.fromkeys(map(image_of, found)))
 

@@ -16,44 +16,50 @@ from ..kubeadm.host_state import COMPLETE
 from ..kubeadm.kubeconfigs import differences
 from ..kubeadm.sans import endpoint_host, of_endpoints
 from . import load_balancer
-from .changes import running
+from .load_balancer import listeners
 from .endpoint import USER, Endpoint, haproxy_port
-from .facts import Facts, mapping, strings, text
+from ..facts.model import HostFacts
 from .model import Listeners
 
 
-def former(facts: Mapping[str, Facts], desired: Endpoint) -> list[str]:
+def former(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     """Old endpoints that the cluster still refers to, as host:port. The move is complete when there are none."""
     in_use = {one for own in facts.values() if own.state == COMPLETE for one in own.endpoints.values()}
     return sorted(in_use - {str(desired)}) if desired.host else []
 
 
-def certificate_names(former: Sequence[str], stored: Mapping[str, object]) -> list[str]:
-    """The SANs of old endpoints, which stay in the API server certificates. `stored` is the ClusterConfiguration."""
-    names = strings(mapping(stored, "apiServer").get("certSANs"))
-    return [*map(endpoint_host, former), *of_endpoints(names)]
+def stored_sans(first: HostFacts) -> list[str]:
+    """`apiServer.certSANs` in the cluster's ClusterConfiguration."""
+    section = first.cluster_configuration.get("apiServer")
+    sans = section.get("certSANs") if isinstance(section, Mapping) else None
+    return [str(name) for name in sans] if isinstance(sans, list) else []
 
 
-def kubeconfigs(inventory: Inventory, facts: Mapping[str, Facts], documents: Sequence[dict[str, object]]) -> list[str]:
+def old_sans(former: Sequence[str], first: HostFacts) -> list[str]:
+    """The SANs of old endpoints, which stay in the API server certificates."""
+    return [*map(endpoint_host, former), *of_endpoints(stored_sans(first))]
+
+
+def kubeconfigs(inventory: Inventory, facts: Mapping[str, HostFacts], documents: Sequence[dict[str, object]]) -> list[str]:
     """Control planes whose kubeconfigs still point to an old endpoint."""
     desired = drift.of_documents(documents).cluster
     return [
         host
         for host in inventory.control_planes
-        if host in facts and facts[host].state == COMPLETE and differences(running(facts[host]).servers, desired)
+        if host in facts and facts[host].state == COMPLETE and differences(facts[host].running_config.servers, desired)
     ]
 
 
-def before(inventory: Inventory, facts: Mapping[str, Facts], kind: str) -> dict[str, Listeners]:
+def before(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, Listeners]:
     """The old ports and virtual IPs of each host with haproxy. They stay until the endpoint has moved."""
     port = haproxy_port(inventory, kind)
     vip = parse_address(inventory.text("kube_api_vip"))
     found: dict[str, Listeners] = {}
     for host in (host for host in load_balancer.hosts(inventory, kind) if host in facts):
-        binds, vips = (strings(facts[host].load_balancer.get(name)) for name in ("binds", "addresses"))
+        current = listeners(facts[host])
         found[host] = {
-            "binds": [bind for bind in binds if not bind.endswith(f":{port}")],
-            "addresses": [line for line in vips if parse_address(line.partition("/")[0]) != vip],
+            "binds": [bind for bind in current["binds"] if not bind.endswith(f":{port}")],
+            "addresses": [line for line in current["addresses"] if parse_address(line.partition("/")[0]) != vip],
         }
     for host in (host for host in inventory.load_balancers if vip and host in facts):
         if not _has_vips(facts[host]):
@@ -62,17 +68,17 @@ def before(inventory: Inventory, facts: Mapping[str, Facts], kind: str) -> dict[
     return {host: one for host, one in found.items() if any(one.values())}
 
 
-def _has_vips(own: Facts) -> bool:
-    return bool(own.load_balancer.get("addresses"))
+def _has_vips(own: HostFacts) -> bool:
+    return bool(listeners(own)["addresses"])
 
 
-def _with_peers(inventory: Inventory, host: str, own: Facts, served: Sequence[Listeners]) -> Listeners:
+def _with_peers(inventory: Inventory, host: str, own: HostFacts, served: Sequence[Listeners]) -> Listeners:
     """A new load balancer also gets the old listeners of its peers, because it may become VRRP master at once."""
-    taken = {*own.ports, *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else [])}
+    taken = {*(own.ports or ()), *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else [])}
     binds = [bind for one in served for bind in one["binds"] if bind.rpartition(":")[2] not in taken]
     addresses = []
     for cidr in dict.fromkeys(line.split()[0] for one in served for line in one["addresses"]):
-        interfaces = [one.interface for one in own.addresses if in_subnet(_address(cidr), one.address, one.prefix)]
+        interfaces = [one.interface for one in own.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)]
         addresses.append(f"{cidr} dev {interfaces[0]}" if interfaces else cidr)
     return {"binds": list(dict.fromkeys([*served[0]["binds"], *binds])), "addresses": addresses}
 
@@ -82,47 +88,46 @@ def _address(line: str) -> str:
     return canonical(line.split()[0].partition("/")[0])
 
 
-def still_resolved(inventory: Inventory, facts: Mapping[str, Facts], desired: Endpoint) -> list[str]:
+def still_resolved(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     """The listeners (address:port) that kube_api_endpoint resolves to, and that the inventory would remove."""
     if desired.kind != USER:
         return []
-    targets = {canonical(one) for own in facts.values() for one in own.resolved.get(desired.host, ())}
+    targets = {canonical(one) for own in facts.values() for one in (own.resolved or {}).get(desired.host, ())}
     targets.add(canonical(desired.host))
     vip = canonical(inventory.text("kube_api_vip"))
     keeps_port = inventory.number("kube_load_balancer_port") == desired.port
     dropped = set()
     for host, own in facts.items():
-        vips = {_address(line) for line in strings(own.load_balancer.get("addresses"))}
-        binds = [bind for bind in strings(own.load_balancer.get("binds")) if not bind.startswith("127.")]
+        vips = {_address(line) for line in listeners(own)["addresses"]}
+        binds = [bind for bind in listeners(own)["binds"] if not bind.startswith("127.")]
         if any(bind.endswith(f":{desired.port}") for bind in binds):
             stays = keeps_port and host in inventory.load_balancers
-            dropped |= vips - {vip} if stays else vips | {canonical(one.address) for one in own.addresses}
+            dropped |= vips - {vip} if stays else vips | {canonical(one.address) for one in own.addresses or ()}
     if keeps_port and inventory.load_balancers:
         dropped.discard(vip)  # the load balancers of the inventory serve it
     return [join_host_port(address, desired.port) for address in sorted(targets & dropped)]
 
 
-def unseen_nodes(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def unseen_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Nodes whose kubeconfigs this run has not read: unreachable, excluded by --limit, or not in the inventory."""
     known = {inventory.node_name(host) for host in inventory.nodes} | {own.node_name for own in facts.values()}
-    in_cluster = {text(node, "name") for own in facts.values() for node in own.cluster_nodes}
+    in_cluster = {node["name"] for own in facts.values() for node in own.cluster_nodes}
     return [host for host in inventory.nodes if host not in facts] + sorted(in_cluster - known)
 
 
-def keeps_old(inventory: Inventory, facts: Mapping[str, Facts], desired: Endpoint) -> bool:
+def keeps_old(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> bool:
     """Whether this run leaves old addresses and ports on the load balancers, because clients may still use them."""
     return bool(still_resolved(inventory, facts, desired) or unseen_nodes(inventory, facts))
 
 
-def unneeded(inventory: Inventory, facts: Mapping[str, Facts], kind: str) -> dict[str, list[str]]:
+def unneeded(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, list[str]]:
     """The managed haproxy and keepalived services that the desired endpoint does not need, by host."""
     vip_hosts = inventory.load_balancers if inventory.text("kube_api_vip") else ()
-    services = (
-        ("keepalived", "addresses", set(vip_hosts)),
-        ("haproxy", "binds", set(load_balancer.hosts(inventory, kind))),
-    )
-    found = {
-        host: [name for name, fact, needed in services if own.load_balancer.get(fact) and host not in needed]
-        for host, own in facts.items()
-    }
-    return {host: names for host, names in found.items() if names}
+    haproxy_hosts = set(load_balancer.hosts(inventory, kind))
+    found: dict[str, list[str]] = {}
+    for host, own in facts.items():
+        if _has_vips(own) and host not in vip_hosts:
+            found[host] = ["keepalived"]
+        if listeners(own)["binds"] and host not in haproxy_hosts:
+            found.setdefault(host, []).append("haproxy")
+    return found

@@ -7,18 +7,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..inventory.model import Inventory
-from .facts import Facts, mapping, strings, text
+from ..facts.model import Flannel, HostFacts
 
 OWN_ADDRESS = "$(NODE_IP)"
 """Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
 
 
-def found(first: Facts | None) -> dict[str, object]:
-    """The facts about the installed flannel, {} if there is none. `first` is the first control plane."""
-    return mapping(first.cluster or {}, "flannel") if first else {}
+def installed(first: HostFacts | None) -> Flannel | None:
+    """The installed flannel, if any. `first` is the first control plane."""
+    return (first.cluster.flannel or None) if first and first.cluster else None
 
 
-def interface(inventory: Inventory, addresses: Mapping[str, str], first: Facts | None) -> str:
+def interface(inventory: Inventory, addresses: Mapping[str, str], first: HostFacts | None) -> str:
     """The value of flannel's --iface, "" for the interface with the default route.
 
     The default route may go through a NAT that gives all hosts the same address. But a running flannel that uses the
@@ -30,7 +30,7 @@ def interface(inventory: Inventory, addresses: Mapping[str, str], first: Facts |
     by_ipv6 = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
     if chosen or by_ipv6:
         return chosen
-    running = found(first).get("arguments")
-    used = [address for node in (first.cluster_nodes if first else []) if (address := text(node, "flannel_ip"))]
-    uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in strings(running))
+    running = installed(first)
+    used = [node["flannel_ip"] for node in (first.cluster_nodes if first else ()) if node["flannel_ip"]]
+    uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in running.arguments)
     return "" if uses_default_route and len(used) == len(set(used)) else OWN_ADDRESS

@@ -7,10 +7,10 @@ from __future__ import annotations
 from collections.abc import Container, Mapping, Sequence
 
 from ..api import node_changes
-from ..api.nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT
+from ..api.nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, NodeSummary
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE
-from .facts import Facts, mapping, sequence, text
+from ..facts.model import HostFacts
 from .model import Handover, Node
 
 
@@ -27,18 +27,18 @@ def nodes(inventory: Inventory, reached: Container[str]) -> list[Node]:
 
 
 def remaining(
-    desired: Sequence[Node], changed: list[str], first: Facts | None, admin: Facts | None, is_new: bool
+    desired: Sequence[Node], changed: list[str], first: HostFacts | None, admin: HostFacts | None, is_new: bool
 ) -> Handover:
     """The steps that this run needs. `first` is the first control plane, `admin` has the admin kubeconfig."""
-    cluster = (first.cluster if first else None) or {}
-    current = {text(node, "name"): _labels_and_taints(node) for node in (first.cluster_nodes if first else ())}
+    may_have_tokens = not (first and first.cluster) or first.cluster.tokens != []
+    current = {node["name"]: _labels_and_taints(node) for node in (first.cluster_nodes if first else ())}
     if is_new:
         current = {node["name"]: _kubeadm_defaults(node) for node in desired}
     return {
         "nodes": [node for node in desired if node_changes.differs(current.get(node["name"]), dict(node))],
         # When nodes join a new cluster, the last step of the join deletes all tokens.
-        "tokens": cluster.get("tokens") != [] and not (is_new and len(desired) > 1),
-        "admin": text(admin.cluster or {}, "admin") if admin and admin.state == COMPLETE else "",
+        "tokens": may_have_tokens and not (is_new and len(desired) > 1),
+        "admin": admin.cluster.admin if admin and admin.cluster and admin.state == COMPLETE else "",
         "changed": changed,
     }
 
@@ -50,7 +50,6 @@ def _kubeadm_defaults(node: Node) -> dict[str, object]:
     return {"labels": CONTROL_PLANE_LABELS, "taints": [CONTROL_PLANE_TAINT] if node["control_plane_taint"] else []}
 
 
-def _labels_and_taints(node: Mapping[str, object]) -> dict[str, object]:
+def _labels_and_taints(node: NodeSummary) -> dict[str, object]:
     """The labels and the well-formed taints of a node."""
-    taints = (mapping({"": one}, "") for one in sequence(node.get("taints")))
-    return {"labels": mapping(node, "labels"), "taints": [one for one in taints if one.keys() >= {"key", "effect"}]}
+    return {"labels": node["labels"], "taints": [one for one in node["taints"] if one.keys() >= {"key", "effect"}]}

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 
 from ..core import versions
 from ..inventory.model import Inventory
-from .facts import mapping, text
 from .model import Images, Versions
 
 _KUBERNETES_REGISTRY = "registry.k8s.io"
+_CILIUM_VALUES, _CONFIGURATION = "kube_cilium_values", "kube_cluster_configuration"
 
 # The Envoy and certgen image tags for each Cilium version, from the default values of its chart.
 _CILIUM_ENVOY = {"1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359"}
@@ -32,41 +31,39 @@ def _pod_network(inventory: Inventory) -> list[str]:
 
 
 def _cilium(inventory: Inventory) -> list[str]:
-    version, values = inventory.text("kube_cilium_version"), inventory.mapping("kube_cilium_values")
-    envoy = mapping(values, "envoy")
-    found = [
-        _chart_image(mapping(values, "image"), "quay.io/cilium/cilium", f"v{version}"),
-        _chart_image(
-            mapping(mapping(values, "operator"), "image"), "quay.io/cilium/operator", f"v{version}", "-generic"
-        ),
-    ]
-    if envoy.get("enabled") is not False:
-        found.append(
-            _chart_image(mapping(envoy, "image"), "quay.io/cilium/cilium-envoy", _CILIUM_ENVOY.get(version, ""))
-        )
-    return [image for image in found if not image.endswith(":")]
+    version = inventory.text("kube_cilium_version")
+    found = _cilium_image(inventory, "image", "cilium", f"v{version}")
+    found += _cilium_image(inventory, "operator.image", "operator", f"v{version}", "-generic")
+    if inventory.nested(_CILIUM_VALUES, "envoy.enabled") is not False:
+        found += _cilium_image(inventory, "envoy.image", "cilium-envoy", _CILIUM_ENVOY.get(version, ""))
+    return found
 
 
 def _on_some_nodes(inventory: Inventory) -> list[str]:
     """The CNI images that a node pulls only when such a pod is scheduled on it."""
-    plugin, values = inventory.text("kube_network_plugin"), inventory.mapping("kube_cilium_values")
+    plugin, version = inventory.text("kube_network_plugin"), inventory.text("kube_cilium_version")
     if plugin == "calico":
         return [f"quay.io/calico/kube-controllers:v{inventory.text('kube_calico_version')}"]
     if plugin != "cilium" or not inventory.flag("kube_cilium_hubble"):
         return []
-    version, relay = inventory.text("kube_cilium_version"), mapping(mapping(values, "hubble"), "relay")
-    certgen = mapping(mapping(values, "certgen"), "image")
-    found = [
-        _chart_image(mapping(relay, "image"), "quay.io/cilium/hubble-relay", f"v{version}"),
-        _chart_image(certgen, "quay.io/cilium/certgen", _CILIUM_CERTGEN.get(version, "")),
-    ]
-    return [image for image in found if not image.endswith(":")]
+    relay = _cilium_image(inventory, "hubble.relay.image", "hubble-relay", f"v{version}")
+    return relay + _cilium_image(inventory, "certgen.image", "certgen", _CILIUM_CERTGEN.get(version, ""))
 
 
-def _chart_image(image: Mapping[str, object], repository: str, tag: str, kind: str = "") -> str:
-    """The image name that the Cilium chart builds from these values."""
-    name = f"{text(image, 'repository') or repository}{kind}{text(image, 'suffix')}"
-    return text(image, "override") or f"{name}:{text(image, 'tag') or tag}"
+def _cilium_image(inventory: Inventory, path: str, name: str, tag: str, flavor: str = "") -> list[str]:
+    """The image that the Cilium chart builds from the values at `path`. The list is empty if its tag is unknown."""
+
+    def value(key: str) -> str:
+        return _setting(inventory, _CILIUM_VALUES, f"{path}.{key}")
+
+    base = value("repository") or f"quay.io/cilium/{name}"
+    image = value("override") or f"{base}{flavor}{value('suffix')}:{value('tag') or tag}"
+    return [] if image.endswith(":") else [image]
+
+
+def _setting(inventory: Inventory, variable: str, path: str) -> str:
+    value = inventory.nested(variable, path)
+    return "" if value is None else str(value)
 
 
 def sandbox(inventory: Inventory, components: versions.Components) -> str:
@@ -77,22 +74,19 @@ def sandbox(inventory: Inventory, components: versions.Components) -> str:
 
 def repository(inventory: Inventory) -> str:
     """The registry of Kubernetes' own images."""
-    custom = text(inventory.mapping("kube_cluster_configuration"), "imageRepository")
-    return custom or inventory.text("kube_image_repository")
+    return _setting(inventory, _CONFIGURATION, "imageRepository") or inventory.text("kube_image_repository")
 
 
 def _coredns(inventory: Inventory, components: versions.Components) -> str:
     """As in kubeadm's GetDNSImage, the path has a second `coredns` only in registry.k8s.io."""
-    dns = mapping(inventory.mapping("kube_cluster_configuration"), "dns")
-    registry = text(dns, "imageRepository") or repository(inventory)
+    registry = _setting(inventory, _CONFIGURATION, "dns.imageRepository") or repository(inventory)
     path = "coredns/coredns" if registry == _KUBERNETES_REGISTRY else "coredns"
-    return "{}/{}:{}".format(registry, path, text(dns, "imageTag") or components.coredns)
+    return f"{registry}/{path}:{_setting(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
 
 
 def _etcd(inventory: Inventory, components: versions.Components) -> str:
-    local = mapping(mapping(inventory.mapping("kube_cluster_configuration"), "etcd"), "local")
-    registry = text(local, "imageRepository") or repository(inventory)
-    return "{}/etcd:{}".format(registry, text(local, "imageTag") or components.etcd)
+    registry = _setting(inventory, _CONFIGURATION, "etcd.local.imageRepository") or repository(inventory)
+    return f"{registry}/etcd:{_setting(inventory, _CONFIGURATION, 'etcd.local.imageTag') or components.etcd}"
 
 
 def wanted(inventory: Inventory) -> Images:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ..core.addresses import join_host_port
 from ..inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
-from .facts import Facts, mapping, strings
+from ..facts.model import ExistingSetup, HaproxySection, HostFacts
 from .model import Listeners, LoadBalancer, VipHost
 
 _HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes failover fast
@@ -28,42 +28,47 @@ def hosts(inventory: Inventory, kind: str) -> list[str]:
     return list(inventory.nodes if kind == endpoint.LOCAL else inventory.load_balancers)
 
 
-def of_others(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, list[str]]:
+def listeners(own: HostFacts | None) -> Listeners:
+    """The ports and virtual IPs on which a host serves the API now."""
+    current = own.load_balancer if own else None
+    return {"binds": current["binds"] if current else [], "addresses": current["addresses"] if current else []}
+
+
+def of_others(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> dict[str, list[str]]:
     """The haproxy and keepalived sections on this host that serve something other than the Kubernetes API."""
     if host not in facts or host not in hosts(inventory, endpoint.kind_of(inventory)):
         return {}
     servers = _api_servers(inventory, facts)
-    proxies, instances = (mapping(facts[host].theirs, program) for program in ("haproxy", "keepalived"))
+    setup = facts[host].existing_setup or ExistingSetup()
 
     def is_api(name: str) -> bool:
-        proxy = mapping(proxies, name)
-        targets, backends = strings(proxy.get("servers")), strings(proxy.get("uses"))
-        if name in _MANAGED or not (targets or backends):
-            return name in _MANAGED or proxy.get("stats") is True
-        return servers.issuperset(targets) and all(is_api(f"backend {backend}") for backend in backends)
+        section = setup.haproxy.get(name, HaproxySection())
+        if name in _MANAGED or not (section.servers or section.uses):
+            return name in _MANAGED or section.stats
+        return servers.issuperset(section.servers) and all(is_api(f"backend {backend}") for backend in section.uses)
 
-    found = {"haproxy": [name for name in proxies if not is_api(name)]}
+    found = {"haproxy": [name for name in setup.haproxy if not is_api(name)]}
     vip = inventory.text("kube_api_vip")
     if vip and host in inventory.load_balancers:
         others = [
-            name for name, addresses in instances.items() if name not in _MANAGED and strings(addresses) != (vip,)
+            name for name, addresses in setup.keepalived.items() if name not in _MANAGED and list(addresses) != [vip]
         ]
         found["keepalived"] = others
     return {program: names for program, names in found.items() if names}
 
 
-def _api_servers(inventory: Inventory, facts: Mapping[str, Facts]) -> set[str]:
+def _api_servers(inventory: Inventory, facts: Mapping[str, HostFacts]) -> set[str]:
     """Every host:port by which haproxy's configuration may refer to an API server."""
     names = set()
     for host in inventory.control_planes:
         names |= {host, inventory.node_name(host), inventory.plain_text(host, "ansible_host")}
-        names |= {one.address for one in facts[host].addresses} if host in facts else set()
+        names |= {one.address for one in facts[host].addresses or ()} if host in facts else set()
     return {join_host_port(name, inventory.number("kube_api_port")) for name in names}
 
 
 def settings(
     inventory: Inventory,
-    facts: Mapping[str, Facts],
+    facts: Mapping[str, HostFacts],
     addresses: Mapping[str, str],
     before: dict[str, Listeners],
     unneeded: dict[str, list[str]],
@@ -83,7 +88,7 @@ def settings(
     }
 
 
-def _vip_hosts(inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapping[str, str]) -> dict[str, VipHost]:
+def _vip_hosts(inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str]) -> dict[str, VipHost]:
     """The keepalived settings of each load balancer. The first in the group has the highest priority."""
     result: dict[str, VipHost] = {}
     sources = {
@@ -102,15 +107,15 @@ def _vip_hosts(inventory: Inventory, facts: Mapping[str, Facts], addresses: Mapp
     return result
 
 
-def vrrp_address(inventory: Inventory, host: str, address: str, facts: Facts | None) -> str:
+def vrrp_address(inventory: Inventory, host: str, address: str, facts: HostFacts | None) -> str:
     """The address from which a load balancer sends VRRP. It has the virtual IP's family; "" if there is none.
 
     In order of preference: the node IP, another declared address, an address on the virtual IP's interface.
     """
     vip = parse_address(inventory.text("kube_api_vip"))
     interface, _prefix = vip_interface(inventory, host, address, facts)
-    found = [one for one in (facts.addresses if facts else ()) if one.interface == interface]
-    vips = [line.partition("/")[0] for line in strings(facts.load_balancer.get("addresses"))] if facts else []
+    found = [one for one in (facts and facts.addresses) or () if one.interface == interface]
+    vips = [line.partition("/")[0] for line in listeners(facts)["addresses"]]
     others = [one.address for one in found if one.ip and not one.ip.is_link_local and one.address not in vips]
     for candidate in (address, *inventory.declared_addresses(host), *others):
         parsed = parse_address(candidate)
@@ -119,7 +124,7 @@ def vrrp_address(inventory: Inventory, host: str, address: str, facts: Facts | N
     return ""
 
 
-def vip_interface(inventory: Inventory, host: str, address: str, facts: Facts | None) -> tuple[str, int]:
+def vip_interface(inventory: Inventory, host: str, address: str, facts: HostFacts | None) -> tuple[str, int]:
     """The interface and prefix length for the virtual IP on one load balancer.
 
     The interface is the configured one, or else the one with the node IP. The prefix length is that of the interface's
@@ -130,7 +135,7 @@ def vip_interface(inventory: Inventory, host: str, address: str, facts: Facts | 
     interface = inventory.text("kube_api_vip_interface", host) or (node_ip.interface if node_ip else "")
     if vip is None:
         return interface, 0
-    for candidate in facts.addresses if facts else ():
+    for candidate in (facts and facts.addresses) or ():
         if (
             candidate.interface == interface
             and candidate.ip != vip

@@ -165,7 +165,7 @@ class HostPlan(TypedDict):
     forget_member: bool  # Whether to remove a stale etcd member of this name first.
     schedulable: bool  # Whether the host runs ordinary pods.
     version: str  # Kubelet version if it is older than the cluster's, otherwise empty.
-    os: OperatingSystem  # Operating system, empty if unknown.
+    os: OperatingSystem  # Operating system, empty for an unreachable host.
     router_interfaces: list[str]  # Interfaces that rely on IPv6 router advertisements.
     packages: list[Package]  # Additional packages to install.
     containerd_version: str  # apt pattern for containerd.io, empty if the variable applies.
@@ -210,4 +210,5 @@ class Plan(TypedDict):
     rollout_order: list[str]  # Hosts in service, in the order in which they get changed host settings.
     changes: dict[str, list[str]]  # Components whose configuration differs from the inventory, by host.
     change_order: list[str]  # Control planes, in the order in which they are reconfigured.
+    kubelet_canary: list[str]  # The worker that gets new kubelet settings first, if there is one.
     postponed: list[str]  # Hosts whose changes wait, as a control plane is replaced or none is within C(--limit).

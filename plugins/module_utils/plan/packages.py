@@ -8,17 +8,17 @@ from collections.abc import Collection, Mapping
 from fnmatch import fnmatchcase
 
 from ..core import versions
-from ..host import apparmor
+from ..host import apparmor, runtime
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE, NONE
-from .facts import Facts
+from ..facts.model import HostFacts
 from .model import Package
 
-CONTAINERD = "containerd.io"
+CONTAINERD = runtime.CONTAINERD.package
 CONTAINERD_VARIABLE = "kube_containerd_version"
 
 
-def sysctls(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> dict[str, int]:
+def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> dict[str, int]:
     """The kernel parameters that the host's containerd version needs."""
     return {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {}
 
@@ -33,22 +33,22 @@ def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[
     return [{"name": name} for name, is_needed in needed.items() if is_needed]
 
 
-def installed(own: Facts | None, package: str) -> versions.Version | None:
+def installed(own: HostFacts | None, package: str) -> versions.Version | None:
     """The upstream version of an installed package."""
     return versions.parse_package(own.packages.get(package, "")) if own else None
 
 
-def allows_downgrade(own: Facts | None) -> bool:
+def allows_downgrade(own: HostFacts | None) -> bool:
     """Whether packages may be downgraded: only on a host without any cluster state."""
     return own is not None and own.state == NONE
 
 
-def containerd_pattern(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> str:
+def containerd_pattern(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> str:
     """The apt pattern that the host's containerd.io has to match."""
     return containerd_line(inventory, facts, host) or inventory.text(CONTAINERD_VARIABLE, host)
 
 
-def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> str:
+def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> str:
     """The pattern that replaces the default of kube_containerd_version on this host; "" if the variable applies.
 
     The default is for new clusters: a new default must not restart a running containerd. A new node gets the release
@@ -66,27 +66,27 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, Facts], host: str)
     return ""
 
 
-def kept_containerd(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> versions.Version | None:
+def kept_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> versions.Version | None:
     """The installed containerd.io, if the inventory pins no version and the desired Kubernetes supports it."""
     own, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
     found = installed(own, CONTAINERD)
     if own and own.state == COMPLETE and not own.packages:  # dpkg-query failed, which is no reason for an upgrade
-        found = versions.parse_package(own.versions.get("containerd", ""))
+        found = versions.parse_package((own.versions or {}).get("containerd", ""))
     if found is None or kubernetes is None or inventory.has(host, CONTAINERD_VARIABLE):
         return None
     is_supported = found.major >= versions.CONTAINERD_CONFIG_MAJOR and versions.containerd_accepted(kubernetes, found)
     return found if is_supported else None
 
 
-def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, Facts], host: str) -> bool:
+def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> bool:
     """Whether the node needs `apparmor.RESTRICTION` at 0, because its containerd may have the old profile.
 
     Once disabled, it stays so: the old profile remains loaded after an upgrade, and a second run must change nothing.
     """
     own = facts.get(host)
-    if own is None or not own.apparmor or host not in inventory.nodes:
+    if own is None or not own.machine or not own.machine["apparmor"] or host not in inventory.nodes:
         return False
-    if own.apparmor == apparmor.DISABLED:
+    if own.machine["apparmor"] == apparmor.DISABLED:
         return True
     pattern, present = containerd_pattern(inventory, facts, host), installed(own, CONTAINERD)
     possible = [present] if present else []

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ..core.addresses import ETCD_CLIENT_PORT, ETCD_PEER_PORT
 from ..inventory.model import Inventory
 
 CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load balancers", "etcd hosts"
@@ -31,8 +32,8 @@ FLOWS = (
     Flow("kube_api_port", "tcp", "API server", CONTROL_PLANES, (NODES, BALANCERS)),
     Flow("kube_load_balancer_port", "tcp", "haproxy", BALANCERS, (NODES,)),
     Flow(0, "vrrp", "keepalived, with `kube_api_vip`", BALANCERS, (BALANCERS,)),
-    Flow(2379, "tcp", "etcd", ETCD, (CONTROL_PLANES,)),
-    Flow(2380, "tcp", "etcd", ETCD, (ETCD,)),
+    Flow(ETCD_CLIENT_PORT, "tcp", "etcd", ETCD, (CONTROL_PLANES,)),
+    Flow(ETCD_PEER_PORT, "tcp", "etcd", ETCD, (ETCD,)),
     Flow(10250, "tcp", "kubelet", NODES, (CONTROL_PLANES,)),
     Flow(10250, "tcp", "kubelet, with the metrics-server add-on", NODES, (NODES,), "metrics-server"),
     *(Flow(7946, one, "MetalLB, the load-balancer add-on", NODES, (NODES,), "load-balancer") for one in ("tcp", "udp")),

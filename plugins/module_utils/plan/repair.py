@@ -10,18 +10,14 @@ from ..inventory.model import Inventory
 from ..kubeadm import cluster_objects
 from ..kubeadm.cluster_objects import ADMIN_BINDING, ClusterObject
 from ..kubeadm.host_state import COMPLETE
-from .facts import Facts, mapping, strings
+from ..facts.model import HostFacts
 from .model import Repair
 
 
-def failed_queries(own: Facts) -> dict[str, str]:
-    """The error of each API server or etcd query that failed on a control plane."""
-    return {name: str(reason) for name, reason in mapping(own.cluster or {}, "failed").items()}
 
-
-def is_locked_out(own: Facts) -> bool:
+def is_locked_out(own: HostFacts) -> bool:
     """Whether the API server denies access to admin.conf. Other missing objects cannot be detected then."""
-    return cluster_objects.is_forbidden([failed_queries(own).get("nodes", "")])
+    return own.cluster is not None and cluster_objects.is_forbidden([own.cluster.failed.get("nodes", "")])
 
 
 def disabled(inventory: Inventory) -> list[str]:
@@ -34,23 +30,23 @@ def has_unmanaged_network(inventory: Inventory) -> bool:
     return inventory.text("kube_network_plugin") in ("manifests", "none")
 
 
-def objects(inventory: Inventory, facts: Mapping[str, Facts], first: str) -> list[ClusterObject]:
+def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first: str) -> list[ClusterObject]:
     """The objects to restore, according to the first control plane. An incomplete kubeadm init creates them itself."""
     own = facts.get(first)
     if own is None or own.state != COMPLETE:
         return []
     if is_locked_out(own):
         return [ADMIN_BINDING]
-    absent = strings((own.cluster or {}).get("missing"))
+    absent = (own.cluster.missing or ()) if own.cluster else ()
     return cluster_objects.to_restore(
         absent, disabled(inventory), has_unmanaged_network(inventory), _joins(inventory, facts)
     )
 
 
-def options(inventory: Inventory, facts: Mapping[str, Facts]) -> Repair:
+def options(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Repair:
     """The options of kubeadm_repair, other than the kubeadm configuration."""
     return {"unmanaged_network": has_unmanaged_network(inventory), "joins": _joins(inventory, facts)}
 
 
-def _joins(inventory: Inventory, facts: Mapping[str, Facts]) -> bool:
+def _joins(inventory: Inventory, facts: Mapping[str, HostFacts]) -> bool:
     return any(facts[host].state != COMPLETE for host in inventory.nodes if host in facts)

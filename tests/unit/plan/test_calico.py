@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import calico, facts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import calico
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 
@@ -21,5 +22,5 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
     ],
 )
 def test_the_method(network: dict[str, str] | None, chosen: str, method: str) -> None:
-    first = facts.read({"cluster": {"network": network}}) if network else None
+    first = HostFacts.from_json({"cluster": {"api_ready": True, "network": network}}) if network else None
     assert calico.autodetection(world().set("kube_calico_ip_autodetection", chosen).inventory, first) == method

@@ -14,6 +14,8 @@ import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import FIELD_MANAGER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import UnmanagedCni
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import from_json
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cni_takeover
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
@@ -67,11 +69,11 @@ def flannel(*arguments: str, **backend: object) -> dict[str, Any]:
 )
 def test_the_advised_lines_keep_the_settings(cni: dict[str, Any], lines: dict[str, object]) -> None:
     made = world().set("kube_network_plugin", cni["plugin"])
-    advice = cni_takeover.advice(cni_takeover.changes(made.inventory, cni))
+    advice = cni_takeover.advice(cni_takeover.changes(made.inventory, from_json(UnmanagedCni, cni)))
     assert (yaml.safe_load("\n".join(re.findall("`(.*?)`", advice))) or {}) == lines
     for name, value in lines.items():
         made.set(name, value)
-    assert cni_takeover.changes(made.inventory, cni) == []
+    assert cni_takeover.changes(made.inventory, from_json(UnmanagedCni, cni)) == []
 
 
 @pytest.mark.parametrize(
@@ -84,7 +86,7 @@ def test_the_advised_lines_keep_the_settings(cni: dict[str, Any], lines: dict[st
     ],
 )
 def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: dict[str, Any], setting: str) -> None:
-    found = cni_takeover.changes(world().set("kube_network_plugin", cni["plugin"]).inventory, cni)
+    found = cni_takeover.changes(world().set("kube_network_plugin", cni["plugin"]).inventory, from_json(UnmanagedCni, cni))
     assert cni_takeover.described(found) == setting
     assert "kube_network_plugin: none" in cni_takeover.advice(found)
 
@@ -115,4 +117,4 @@ def test_the_comparison_knows_the_values_of_the_role(variables: dict[str, object
     made = world().set("kube_network_plugin", "cilium")
     for name, value in variables.items():
         made.set(name, value)
-    assert cni_takeover.changes(made.inventory, {"plugin": "cilium", "settings": settings}) == []
+    assert cni_takeover.changes(made.inventory, UnmanagedCni("cilium", settings=settings)) == []
