@@ -1,17 +1,17 @@
 ---
-# Save a snapshot of etcd and the encrypted PKI in one file, and copy it to the controller. The snapshot is verified by
+# Save an etcd snapshot and the encrypted PKI in one file, and copy it to the controller. The snapshot is verified by
 # restoring it. The passphrase comes from ansible-vault or from KUBE_BACKUP_PASSPHRASE in the environment.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: backup
 
-- name: Look at the hosts
+- name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
-    __looked_at: ~^(kube_control_plane|etcd)$
+    __queried_hosts: ~^(kube_control_plane|etcd)$
 
 - name: Encrypt the CA of external etcd
   hosts: "{{ groups['etcd'] | default([]) }}"
@@ -19,12 +19,12 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Encrypt the files that only these hosts have
+    - name: Encrypt the etcd CA for the backup
       ansible.builtin.import_role:
         name: quorum.kubernetes.backup
         tasks_from: seal
 
-- name: Back the cluster up
+- name: Back up the cluster
   hosts: quorum_first
   gather_facts: false
   become: true
@@ -33,11 +33,11 @@
     __etcd_hosts: "{{ groups['quorum_sealed'] | default([]) }}"
     __sealed: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_sealed', 'sealed']) }}"
   tasks:
-    - name: Back the cluster up
+    - name: Back up the cluster
       ansible.builtin.import_role:
         name: quorum.kubernetes.backup
       vars:
         backup_more_secrets: "{{ dict(__etcd_hosts | zip(__sealed)) }}"
 
-- name: Let others run again
+- name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

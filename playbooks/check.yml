@@ -1,10 +1,10 @@
 ---
-# Say what is wrong with a cluster, and what causes it. Nothing is changed, and no lock is needed. The exit status is 2 if
-# there is an error. Dead hosts are part of the answer.
+# Report the health of a cluster and the causes of its problems. It changes nothing and takes no lock.
+# The exit status is 2 if there is an error. Unreachable hosts are included in the report.
 #   ansible-playbook quorum.kubernetes.check -e kube_check_json=cluster.json
-#   ansible-playbook quorum.kubernetes.check -e kube_version=1.37.1     also says whether it may be upgraded
+#   ansible-playbook quorum.kubernetes.check -e kube_version=1.37.1     also checks whether it can be upgraded
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: check
@@ -19,8 +19,8 @@
     - role: quorum.kubernetes.check
       check_control_planes: "{{ groups['kube_control_plane'] | default([]) }}"
 
-# As upgrade.yml --tags plan, but in check mode, which takes no lock.
-- name: Look at the hosts as an upgrade does
+# Like upgrade.yml --tags plan, but in check mode, which takes no lock.
+- name: Run the preflight checks of an upgrade
   hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_older' in groups else [] }}"
   gather_facts: false
   become: true
@@ -30,14 +30,14 @@
     - role: quorum.kubernetes.preflight
       preflight_purpose: upgrade
 
-- name: Say what an upgrade would do
+- name: Preview the upgrade
   hosts: "{{ groups['quorum_first'] if 'quorum_older' in groups else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   check_mode: true
   tasks:
-    - name: Show the plan
+    - name: Show the upgrade plan
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: plan

@@ -1,35 +1,35 @@
 ---
 # Build a cluster, apply changed settings, add nodes. It can be run again at any time and only does what is missing.
-#   ansible-playbook quorum.kubernetes.cluster --tags inventory     checks the inventory alone
+#   ansible-playbook quorum.kubernetes.cluster --tags inventory     only validates the inventory
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin, kube_overwrite_manual_changes]
   tags: [inventory]
 
-- name: Look at the hosts
+- name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
 
-- name: Restore deleted objects of kubeadm
+- name: Restore deleted kubeadm objects
   ansible.builtin.import_playbook: steps/repair.yml
 
 - name: Prepare packages, kernel, container runtime and load balancers
   ansible.builtin.import_playbook: steps/prepare.yml
 
-- name: Let kubelets get certificates that add-ons can check
+- name: Set up approval of kubelet serving certificates
   ansible.builtin.import_playbook: steps/kubelet_certificates.yml
 
-- name: Build and change external etcd
+- name: Install and configure external etcd
   ansible.builtin.import_playbook: steps/external_etcd.yml
 
-- name: Put API servers back that an interrupted run took out of the load balancers
+- name: Re-enable API servers that an interrupted run disabled in the load balancers
   ansible.builtin.import_playbook: steps/balance.yml
 
-- name: Change living nodes, and the endpoint if it moves
+- name: Reconfigure existing nodes and move the API endpoint
   ansible.builtin.import_playbook: steps/changes.yml
 
-- name: Initialise the first control plane
+- name: Initialize the first control plane
   hosts: "{{ groups['quorum_init'] | default([]) }}"
   gather_facts: false
   become: true
@@ -52,7 +52,7 @@
     - role: quorum.kubernetes.network
       when: not ansible_check_mode or quorum_plan.can_check_cluster
 
-# All at once, for there is nothing to lose yet. Only the members of etcd are added one after the other.
+# All at once, because a new cluster has no data to protect. Only the etcd members are added one at a time.
 - name: Join the other nodes of a new cluster
   hosts: "{{ groups['quorum_join_together'] | default([]) }}"
   gather_facts: false
@@ -63,8 +63,8 @@
     - role: quorum.kubernetes.control_plane
       control_plane_action: join_control_plane
 
-# Copying the data of a living cluster may take minutes. Each waits until etcd is healthy with the one before.
-# A host whose old member or learner is left comes first, because etcd is not healthy with that.
+# One at a time: copying the etcd data may take minutes, and etcd must be healthy before the next member is added.
+# A host with a stale member or learner goes first, because etcd is unhealthy until that is replaced.
 - name: Join the other control planes
   hosts: >-
     {{ (groups['quorum_replaced'] | default([]) + groups['quorum_join_control_plane'] | default([])) | unique
@@ -87,17 +87,17 @@
     - role: quorum.kubernetes.worker
       worker_documents: "{{ quorum_host.documents }}"
 
-- name: Serve no former endpoint any more
+- name: Remove the old API endpoint
   ansible.builtin.import_playbook: steps/old_endpoint.yml
 
-- name: Save etcd at set times
+- name: Schedule etcd snapshots
   ansible.builtin.import_playbook: steps/snapshots.yml
 
-- name: Hand the cluster over
+- name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 
 - name: Install and remove add-ons
   ansible.builtin.import_playbook: steps/addons.yml
 
-- name: Let others run again
+- name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

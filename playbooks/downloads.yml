@@ -1,7 +1,7 @@
 ---
-# Print every package, image and file that this inventory needs, for a mirror. Connects to no host, and needs no cluster.
+# List every package, image and file that a mirror needs for this inventory. Needs no cluster and no connection to a host.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __warnings: false
@@ -11,7 +11,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Print the list
+    - name: List the packages, images and files
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: downloads

@@ -1,38 +1,38 @@
 ---
-# Remove nodes from a living cluster, healthy or dead, workers or control planes:
+# Remove nodes from a running cluster. They can be workers or control planes, healthy or failed:
 #   ansible-playbook quorum.kubernetes.remove_node -e kube_remove_hosts=w3,cp2
-# They stay in the inventory until this is done. Run it again after an interruption.
+# Keep them in the inventory until the playbook has finished. If it is interrupted, run it again.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: remove_node
 
-- name: Check the names of the hosts
+- name: Validate the host names
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check the names of the hosts
+    - name: Validate the host names
       ansible.builtin.import_role:
         name: quorum.kubernetes.remove_node
         tasks_from: check
       vars:
         remove_node_nodes: "{{ (groups['kube_control_plane'] | default([]) + groups['kube_node'] | default([])) | unique }}"
 
-# Dead hosts are removed too, so they need not answer.
-- name: Look at the hosts, of which some may be dead
+# Failed hosts can be removed too, so they need not be reachable.
+- name: Gather facts and plan, allowing unreachable hosts
   hosts: ~^(kube_control_plane|kube_node|load_balancer)$
   gather_facts: false
   become: true
   ignore_unreachable: true
   tasks:
-    - name: Ask every host
+    - name: Run the preflight checks
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
       vars:
         preflight_purpose: maintain
-    - name: Find the control planes that stay
+    - name: Find the remaining control planes
       ansible.builtin.import_role:
         name: quorum.kubernetes.remove_node
         tasks_from: speaker
@@ -52,20 +52,20 @@
         name: quorum.kubernetes.remove_node
         tasks_from: plan
 
-- name: Sort the hosts to remove
+- name: Group the hosts to remove
   hosts: "{{ kube_remove_hosts | default([], true) }}"
   gather_facts: false
   tasks:
-    - name: Group the hosts by the kind of their removal
+    - name: Group the hosts by role and health
       ansible.builtin.import_role:
         name: quorum.kubernetes.remove_node
         tasks_from: sort
       vars:
         remove_node_speakers: "{{ groups['quorum_speaker'] }}"
 
-# One at a time, so that pods find room on the other nodes. Dead control planes go before healthy ones, because they count
-# against etcd's quorum.
-- name: Remove the workers and the dead control planes
+# One at a time, so that evicted pods fit on the other nodes. Failed control planes go before healthy ones, because they
+# count against etcd's quorum.
+- name: Remove the workers and the failed control planes
   hosts: "{{ groups['quorum_remove_worker'] | default([]) + groups['quorum_remove_dead_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
@@ -89,17 +89,17 @@
   roles:
     - role: quorum.kubernetes.remove_node
 
-- name: Say what is left to do
+- name: Report the result of the removal
   hosts: "{{ groups['quorum_speaker'] | default([]) | first | default([], true) }}"
   gather_facts: false
   become: true
   vars: *remove
   tasks:
-    - name: Report
+    - name: Verify the cluster and list the remaining steps
       ansible.builtin.import_role:
         name: quorum.kubernetes.remove_node
         tasks_from: report
 
-# The first control plane of the plan has the lock, even if it was removed.
-- name: Let others run again
+# The plan's first control plane holds the lock, even if it was removed.
+- name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

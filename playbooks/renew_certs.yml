@@ -1,17 +1,17 @@
 ---
-# Show every certificate with the days that are left, and renew those of the control planes that expire within
+# Show when each certificate expires, and renew the control plane certificates that expire within
 # kube_renew_days. Also works after all of them have expired.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: renew_certs
 
-- name: Look at the hosts
+- name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
-    __looked_at: ~^(kube_control_plane|kube_node|load_balancer)$
+    __queried_hosts: ~^(kube_control_plane|kube_node|load_balancer)$
 
 - name: Report the certificates
   hosts: kube_control_plane:kube_node
@@ -24,7 +24,7 @@
         name: quorum.kubernetes.renew_certs
         tasks_from: report
 
-# One at a time: static pods restart, also etcd, and the others must be healthy meanwhile. Control planes with expired
+# One at a time: static pods restart, including etcd, and the others must stay healthy. Control planes with expired
 # certificates come first, because the others wait for a healthy etcd, which may need these members.
 - name: Renew the certificates
   hosts: "{{ __control_planes | select('in', __expired) | list + __control_planes | select('in', __due) | list }}"
@@ -39,23 +39,23 @@
   roles:
     - role: quorum.kubernetes.renew_certs
 
-- name: Put API servers back into the load balancers
+- name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/balance.yml
 
-# If all certificates had expired, etcd has its quorum only now.
+# If all certificates had expired, etcd has only just regained quorum.
 - name: Wait for the API server
   hosts: quorum_first
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Wait until it answers
+    - name: Wait until the API server responds
       ansible.builtin.import_role:
         name: quorum.kubernetes.renew_certs
         tasks_from: answer
 
-- name: Hand the cluster over
+- name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 
-- name: Let others run again
+- name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

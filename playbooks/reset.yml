@@ -3,13 +3,13 @@
 # -e kube_confirm_reset=NAME. With --limit only those hosts are cleaned, and their Node objects stay.
 # With -e kube_reset_packages=true the packages are removed too.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: reset
     __confirmations: [kube_confirm_reset, reset_confirm]
 
-- name: Take the cluster apart
+- name: Reset the cluster
   hosts: ~^(kube_control_plane|kube_node|load_balancer|etcd)$
   gather_facts: false
   become: true
@@ -18,9 +18,9 @@
     __etcd_hosts: "{{ groups['etcd'] | default([]) }}"
     __balancers: "{{ groups['load_balancer'] | default([]) }}"
     __is_node: "{{ inventory_hostname in __control_planes + (groups['kube_node'] | default([])) }}"
-    __nodes_balance: "{{ not __balancers and not kube_api_endpoint | default('') and __control_planes | length > 1 }}"
+    __has_local_haproxy: "{{ not __balancers and not kube_api_endpoint | default('') and __control_planes | length > 1 }}"
   pre_tasks:
-    - name: Make sure that no other run works on this cluster
+    - name: Acquire the cluster lock
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: lock
@@ -32,9 +32,9 @@
       reset_leave_cluster: "{{ ansible_limit is defined }}"
       reset_etcd: "{{ inventory_hostname in __etcd_hosts or (__etcd_hosts | length > 0 and inventory_hostname in __control_planes) }}"
       reset_etcd_member: "{{ inventory_hostname in __etcd_hosts }}"
-      reset_load_balancer: "{{ inventory_hostname in __balancers or __nodes_balance }}"
+      reset_load_balancer: "{{ inventory_hostname in __balancers or __has_local_haproxy }}"
   post_tasks:
-    - name: Let others run again
+    - name: Release the cluster lock
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: unlock

@@ -1,15 +1,15 @@
 ---
-# Restore a cluster from a backup: roll a living one back, or build it again after all control planes or all etcd hosts are
+# Restore a cluster from a backup: roll back a running cluster, or rebuild it after all control planes or all etcd hosts are
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: restore
     __confirmations: [kube_confirm_restore, restore_confirm]
 
-- name: Look at the hosts
+- name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: restore
@@ -22,19 +22,19 @@
   vars:
     __hosts: "{{ (groups['kube_control_plane'] + groups['etcd'] | default([])) | unique }}"
     __states: "{{ quorum_plan.hosts | dict2items }}"
-    # The CA of the living cluster, or of the workers of a lost one.
+    # The CA hash of the running cluster, or the one that the workers of a lost cluster trust.
     __infos: "{{ groups['all'] | map('extract', hostvars, '__preflight_info') | select('defined') }}"
-    __pins: "{{ __infos | map(attribute='host.kubeadm.ca_sha256', default='') | unique }}"
+    __ca_hashes: "{{ __infos | map(attribute='host.kubeadm.ca_sha256', default='') | unique }}"
     __etcd_data: &etcd_data "{{ kube_etcd_data_directory | default('/var/lib/etcd') }}"
-    __silent: "{{ __states | selectattr('value.state', 'equalto', 'unknown') | map(attribute='key') }}"
+    __unreachable: "{{ __states | selectattr('value.state', 'equalto', 'unknown') | map(attribute='key') }}"
   roles:
     - role: quorum.kubernetes.restore
-      restore_ca_cert_hash: "{{ ([quorum_plan.ca_cert_hash] + __pins) | select | first | default('') }}"
-      restore_silent_hosts: "{{ __hosts | select('in', __silent) }}"
+      restore_ca_cert_hash: "{{ ([quorum_plan.ca_cert_hash] + __ca_hashes) | select | first | default('') }}"
+      restore_silent_hosts: "{{ __hosts | select('in', __unreachable) }}"
       restore_data_directory: "{{ __etcd_data if inventory_hostname in groups['etcd'] | default([]) else '/var/lib/etcd' }}"
       restore_can_keep_etcd: "{{ quorum_plan.etcd.external and not quorum_plan.initialized }}"
 
-- name: Make sure that etcd is healthy if its data is kept
+- name: Check that etcd is healthy if its data is kept
   hosts: "{{ (groups['etcd'] | default([]))[:1] if __keeps_etcd else [] }}"
   gather_facts: false
   become: true
@@ -43,7 +43,7 @@
     __keeps_etcd: &keeps_etcd >-
       {{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_restore_keep_etcd | default(false) | bool }}
   tasks:
-    - name: Ask all members
+    - name: Check the health of all etcd members
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
         tasks_from: gate
@@ -51,7 +51,7 @@
         etcd_hosts: "{{ groups['etcd'] }}"
         etcd_members: "{{ quorum_plan.etcd.members }}"
 
-# From here on the API does not answer. All members stop at once: one that kept running would keep the old data.
+# From here on the API is unavailable. All members stop at once: one that kept running would keep the old data.
 - name: Stop the control planes
   hosts: kube_control_plane
   gather_facts: false
@@ -67,7 +67,7 @@
       when: (quorum_plan.initialized and quorum_plan.hosts[inventory_hostname].state != 'none') or __has_lost_data
 
 # The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration.
-- name: Put the private keys back
+- name: Restore the private keys
   hosts: kube_control_plane
   gather_facts: false
   become: true
@@ -84,19 +84,19 @@
       when: __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a first build.
-- name: Put the data of stacked etcd back
+- name: Restore the data of stacked etcd
   hosts: kube_control_plane
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars:
     __complete: "{{ quorum_plan.hosts | dict2items | selectattr('value.state', 'equalto', 'complete') | map(attribute='key') }}"
-    __whole: "{{ groups['kube_control_plane'] | select('in', __complete) }}"
-    __hosts: "{{ __whole if quorum_plan.initialized else [quorum_plan.first_control_plane] }}"
+    __complete_control_planes: "{{ groups['kube_control_plane'] | select('in', __complete) }}"
+    __hosts: "{{ __complete_control_planes if quorum_plan.initialized else [quorum_plan.first_control_plane] }}"
     __names: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_name') }}"
     __addresses: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_ip') }}"
   tasks:
-    - name: Put the data of this member back
+    - name: Restore the member's data directory
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: data
@@ -105,7 +105,7 @@
         restore_members: "{{ dict(__names | zip(__addresses)) | dict2items(key_name='name', value_name='address') }}"
       when: not quorum_plan.etcd.external and inventory_hostname in __hosts
 
-- name: Put the data of external etcd back
+- name: Restore the data of external etcd
   hosts: "{{ [] if __keeps_etcd else groups['etcd'] | default([]) }}"
   gather_facts: false
   become: true
@@ -115,13 +115,13 @@
     etcd_hosts: "{{ groups['etcd'] }}"
     etcd_members: "{{ quorum_plan.etcd.members }}"
     etcd_version: "{{ quorum_plan.etcd.version }}"
-    etcd_in_use: false  # what it had is lost or replaced here
+    etcd_in_use: false  # its data is lost, or replaced by this play
   tasks:
-    - name: Stop the members
+    - name: Stop the etcd members
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
         tasks_from: stop
-    - name: Put the CA back if it is lost
+    - name: Restore the etcd CA if it is missing
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: ca
@@ -130,7 +130,7 @@
         name: quorum.kubernetes.etcd
       vars:
         etcd_start: false
-    - name: Put the data of this member back
+    - name: Restore the member's data directory
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: data
@@ -139,12 +139,12 @@
         restore_members: "{{ quorum_plan.etcd.members }}"
         restore_owner: etcd
         restore_data_directory: *etcd_data
-    - name: Start the members
+    - name: Start the etcd members
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
         tasks_from: start
 
-# A control plane that had lost its data has it again if it is the first one. The others join it.
+# A control plane that had lost its data starts only if it is the first one, which was restored. The others rejoin.
 - name: Start the control planes
   hosts: kube_control_plane
   gather_facts: false
@@ -161,27 +161,27 @@
         quorum_plan.hosts[inventory_hostname].state == 'complete'
         or (__has_lost_data and not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane)
 
-- name: Remove what was opened
+- name: Remove the extracted backup
   hosts: ~^(kube_control_plane|etcd)$
   gather_facts: false
   become: true
   tasks:
-    - name: Remove what was opened
+    - name: Remove the extracted backup
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: clean
-    - name: Remove what a killed run of the first release had opened
+    - name: Remove files left by an interrupted restore of the first release
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: earlier
-    - name: Record that the restore confirms the rejoin of control planes with other etcd data
+    - name: Allow control planes with outdated etcd data to rejoin
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: done
 
-# Lost control planes join, nodes are checked, the kubeconfig is fetched. If no node is missing and a setting is wrong,
-# the plan says restore_only, and the rest is skipped.
-- name: Build what is missing
+# Lost control planes join, nodes are checked, the kubeconfig is fetched. If no node is missing and a setting is invalid,
+# the plan sets restore_only, and the rest is skipped.
+- name: Rejoin missing nodes and apply the settings
   ansible.builtin.import_playbook: cluster.yml
   vars:
     __is_restored: true
@@ -194,7 +194,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Wait until it is healthy
+    - name: Wait until the cluster is healthy
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: verify

@@ -1,16 +1,16 @@
 ---
-# Upgrade a living cluster to the next patch or minor version: set kube_version, look at the plan, then run it.
+# Upgrade a running cluster to the next patch or minor version: set kube_version, review the plan, then run it.
 #   ansible-playbook quorum.kubernetes.upgrade --tags plan
 #   ansible-playbook quorum.kubernetes.upgrade
-# Run it again after an interruption. It continues where it was.
+# If it is interrupted, run it again. It resumes where it stopped.
 
-- name: Check the inventory
+- name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __confirmations: [kube_overwrite_manual_changes]
   tags: [plan]
 
-- name: Look at the hosts
+- name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: upgrade
@@ -23,7 +23,7 @@
   any_errors_fatal: true
   tags: [plan]
   tasks:
-    - name: Show what is left to do
+    - name: Show the upgrade plan
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: plan
@@ -33,19 +33,19 @@
           {{ (groups['kube_control_plane'] + groups['kube_node'] | default([]) | select('in', groups['quorum_planned']) | list)
              | unique }}
 
-- name: Sort the hosts
+- name: Group the hosts to upgrade
   hosts: kube_control_plane:kube_node
   gather_facts: false
   tags: [plan]
   tasks:
-    - name: Group the hosts by what is left to do
+    - name: Group the hosts by pending upgrade step
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: group
 
 # Before the upgrade, so that no host waits for downloads while it is out of service. Control planes one at a time, because
-# etcd needs the disk that unpacking uses. Then all workers at once.
-- name: Fetch packages and images
+# unpacking competes with etcd for the disk. Then all workers at once.
+- name: Download packages and images
   hosts: "{{ __control_planes + groups['quorum_upgrade_worker'] | default([]) }}"
   gather_facts: false
   become: true
@@ -54,23 +54,23 @@
   vars:
     __control_planes: "{{ groups['quorum_upgrade_control_plane'] | default([]) }}"
   tasks:
-    - name: Fetch what this host needs
+    - name: Download the packages and images of the new version
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: fetch
 
-- name: Take a snapshot of etcd
+- name: Take an etcd snapshot
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_upgrade_control_plane'] | default([]) else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Take it and verify it
+    - name: Take and verify the snapshot
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: snapshot
 
-# One at a time: its API server and its etcd member stop, and the others must be healthy meanwhile.
+# One at a time: the API server and the etcd member restart, and the others must stay healthy.
 - name: Upgrade the control planes
   hosts: "{{ groups['kube_control_plane'] | default([]) | select('in', groups['quorum_upgrade_control_plane'] | default([])) }}"
   gather_facts: false
@@ -83,7 +83,7 @@
         name: quorum.kubernetes.upgrade
         tasks_from: control_plane
 
-# In batches, so that the pods of drained workers find room on the others.
+# In batches, so that the pods of drained workers fit on the others.
 - name: Upgrade the workers
   hosts: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
   gather_facts: false
@@ -92,13 +92,13 @@
   roles:
     - role: quorum.kubernetes.upgrade
 
-- name: Put API servers back into the load balancers
+- name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/balance.yml
 
-- name: Save etcd at set times
+- name: Schedule etcd snapshots
   ansible.builtin.import_playbook: steps/snapshots.yml
 
-- name: Hand the cluster over
+- name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 
 - name: Upgrade the add-ons
@@ -106,6 +106,6 @@
   vars:
     __has_cluster: true
 
-- name: Let others run again
+- name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
   tags: [plan]

@@ -15,8 +15,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variab
 TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
 HEAD = "# Written by `make docs` from the table of public variables; do not edit.\n---\n"
 PLAN = """\
-quorum_plan: {}  # preflight sets it
-quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # preflight sets it too
+quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
+quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
 """
 
 
@@ -37,8 +37,8 @@ def main() -> int:
 def render() -> str:
     """Return the whole file.
 
-    What has to be decided has no default, so that its absence is an error. Paths on the controller are worked out by
-    the roles that use them.
+    Required variables have no default, so that their absence is an error. Paths on the controller are computed by the
+    roles that use them.
     """
     found = [variable for variable in VARIABLES.values() if not variable.required and "{{" not in str(variable.default)]
     defaults = {variable.name: variable.default for variable in found}

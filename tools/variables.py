@@ -33,18 +33,18 @@ The column "for" says where a variable can be set:
 - **cluster**: the same for all hosts, in `group_vars/all`.
 - **host**: each host can have its own value, in the inventory, `group_vars` or `host_vars`.
 
-INI files and `-e NAME=VALUE` give text. It may be a number, `false` or `true`, and for a list of str `a,b`. All other
+INI files and `-e NAME=VALUE` pass strings. These work for numbers, `false`, `true`, and lists of str as `a,b`. All other
 lists and dicts belong in a YAML file.
 """
 
 PERMISSIONS = """## Permissions
 
-Each allows one thing that is refused otherwise, because it is usually a mistake. Set it to `true`.
+Each variable overrides a check that usually indicates a mistake. Set it to `true`.
 """
 
 NAMED = """## Variables of single roles
 
-All variables of the roles are on [a page of their own](roles.md). This manual tells you to set these:
+All variables of the roles are listed on [a separate page](roles.md). The guides refer to these:
 """
 
 ROLES_HEAD = """# Variables of the roles
@@ -109,7 +109,7 @@ def public_page(manual: set[str]) -> str:
     """Return the page of public variables, with those of roles that are among the words of the manual."""
     parts = [PUBLIC_HEAD]
     for title, section in variables.SECTIONS.items():
-        parts += [f"## {title}\n", table("variable | for | type | default | what it decides", map(public_row, section))]
+        parts += [f"## {title}\n", table("variable | for | type | default | description", map(public_row, section))]
     allowed = ((f"`{name}`", meaning, links(name)) for name, meaning in codes.OVERRIDES.items())
     parts += [PERMISSIONS, table("variable | what it allows | code", allowed)]
     named = (
@@ -118,7 +118,7 @@ def public_page(manual: set[str]) -> str:
         for one in options(role)
         if one.name in manual
     )
-    return "\n".join([*parts, NAMED, table("variable | role | default | what it decides", named)])
+    return "\n".join([*parts, NAMED, table("variable | role | default | description", named)])
 
 
 def public_row(variable: variables.Variable) -> tuple[str, ...]:
@@ -142,7 +142,7 @@ def roles_page() -> str:
         starts = [f"- `{name}`: {text}" for name, text in points.items()] if len(points) > 1 else [f"{points['main']}."]
         rows = ((f"`{one.name}`", *one[1:]) for one in options(role))
         more = f"[More about this role](../roles/{role}/README.md)"
-        parts += [f"## {role}\n", *starts, "", more, "", table("variable | type | default | what it decides", rows)]
+        parts += [f"## {role}\n", *starts, "", more, "", table("variable | type | default | description", rows)]
     return "\n".join(parts)
 
 

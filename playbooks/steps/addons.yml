@@ -1,6 +1,6 @@
 ---
-# Add-ons and tools that the inventory chooses, and those that are still there. With `__has_cluster`, check mode asks the
-# cluster what would change.
+# Install the add-ons and tools that the inventory lists, and remove the others. With `__has_cluster`, check mode queries
+# the cluster for what would change.
 
 - name: Install and remove add-ons
   hosts: "{{ groups['quorum_addons'] | default([]) }}"
@@ -17,7 +17,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install the chosen programs, and remove the others
+    - name: Install the tools in kube_tools and remove the others
       ansible.builtin.import_role:
         name: quorum.kubernetes.addons
         tasks_from: tools

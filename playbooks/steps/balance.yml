@@ -1,12 +1,12 @@
 ---
-# An interrupted run may have left an API server out of the load balancers.
+# An interrupted run may have left an API server disabled in the load balancers.
 
-- name: Put API servers back into the load balancers
+- name: Re-enable API servers in the load balancers
   hosts: "{{ groups['quorum_load_balancer'] | default([]) }}"
   gather_facts: false
   become: true
   tasks:
-    - name: Send requests to all API servers again
+    - name: Enable all API servers in haproxy
       ansible.builtin.import_role:
         name: quorum.kubernetes.load_balancer
         tasks_from: balance

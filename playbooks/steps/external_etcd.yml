@@ -1,7 +1,7 @@
 ---
-# etcd on hosts of its own. Without the group etcd none of this runs.
+# etcd on dedicated hosts. These plays have no hosts unless the inventory has the group etcd.
 
-# Control planes get the client certificate of the API server.
+# Control planes get the API server's etcd client certificate.
 - name: Prepare etcd
   hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_planned' in groups and groups['etcd'] | default([]) else [] }}"
   gather_facts: false
@@ -13,8 +13,8 @@
   roles:
     - role: quorum.kubernetes.etcd
 
-# One at a time: etcd takes only one new member at a time.
-- name: Let etcd members join
+# One at a time: etcd accepts only one learner.
+- name: Add new etcd members
   hosts: "{{ groups['quorum_etcd_join'] | default([]) }}"
   gather_facts: false
   become: true

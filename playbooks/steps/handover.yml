@@ -1,7 +1,7 @@
 ---
-# Set labels and taints, wait until the cluster is healthy, fetch the administrator's kubeconfig.
+# Set labels and taints, wait until the cluster is healthy, fetch the admin kubeconfig.
 
-- name: Hand the cluster over
+- name: Finalize the cluster
   hosts: "{{ groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
@@ -10,7 +10,7 @@
     - role: quorum.kubernetes.handover
       when: not ansible_check_mode or quorum_plan.can_check_cluster
 
-- name: Finalize the hosts of a run that leaves out all control planes
+- name: Finalize the hosts when --limit excludes all control planes
   hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
   gather_facts: false
   become: true

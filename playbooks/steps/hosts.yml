@@ -1,17 +1,17 @@
 ---
-# Sets `quorum_plan` and the groups `quorum_*` of hosts that have something to do. `__purpose` is that of the playbook.
+# Sets `quorum_plan`, `quorum_host` and the `quorum_*` groups. `__purpose` is the purpose option of cluster_plan.
 
-# Ansible goes through all hosts of a play whatever --tags says. Without hosts here there is no plan, and later plays have none.
-- name: Look at the hosts
-  hosts: "{{ [] if 'inventory' in ansible_run_tags else __looked_at | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}"
+# Ansible iterates over a play's hosts regardless of --tags. With no hosts here there is no plan, so later plays are empty too.
+- name: Gather facts and plan
+  hosts: "{{ [] if 'inventory' in ansible_run_tags else __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Ask them, and plan what each has to do
+    - name: Run the preflight checks and compute the plan
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
-        # The inventory is checked, and this would begin a process for each host.
+        # The inventory is already validated, and this would fork a process for each host.
         rolespec_validate: false
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"

@@ -1,15 +1,15 @@
 ---
-# Runs before any host is asked. `__confirmations` are variables that must come from the command line. `__warnings` says
+# Runs before any host is contacted. `__confirmations` are variables that must come from the command line. `__warnings` says
 # whether warnings are printed. `__operation` decides which errors stop the playbook (module_utils/checks/scope.py).
 
-# One host is enough, and localhost if there is none, since that is an error too. Ansible would collect the variables of
-# every host in the play. With --limit nobody knows which hosts are left.
-- name: Check the inventory
+# The play has one host, because Ansible collects the variables of every host in a play. localhost stands in for an empty
+# inventory, which must fail too. With --limit it is unknown which hosts remain, so the play has all of them.
+- name: Validate the inventory
   hosts: "{{ 'all:localhost' if ansible_limit is defined else (groups['all'] + ['localhost'])[:1] }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check every variable and group
+    - name: Validate all variables and groups
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: inventory
@@ -18,8 +18,8 @@
         __preflight_warnings: "{{ __warnings | default(true) }}"
         __preflight_operation: "{{ 'inventory' if 'inventory' in ansible_run_tags else __operation | default('build') }}"
 
-    - name: Sum up a check of the inventory alone
+    - name: Report the result of --tags inventory
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: right
-      tags: [never]  # but for --tags inventory, which cluster.yml knows
+      tags: [never]  # runs only with cluster.yml --tags inventory

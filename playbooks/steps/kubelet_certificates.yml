@@ -1,18 +1,18 @@
 ---
-# Before kubelets ask for certificates: until they have one, nobody can read the logs of their pods.
+# Runs before kubelets request serving certificates: kubectl logs fails for a node until its request is approved.
 
-- name: Approve certificates of kubelets
+- name: Set up approval of kubelet serving certificates
   hosts: "{{ groups['quorum_kubelet_certificates'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Start or remove what approves them
+    - name: Install or remove the certificate approver
       ansible.builtin.import_role:
         name: quorum.kubernetes.addons
         tasks_from: certificates
 
-- name: Tell the control planes that --limit leaves out about new nodes
+- name: Update the certificate approvers that --limit excludes
   hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
   gather_facts: false
   become: true
@@ -22,7 +22,7 @@
       {{ quorum_plan.hosts | dict2items | selectattr('value.state', 'equalto', 'complete')
          | selectattr('value.groups', 'contains', 'quorum_kubelet_certificates') | map(attribute='key') }}
   tasks:
-    - name: Update their list of nodes
+    - name: Update the approver's list of nodes
       ansible.builtin.include_role:
         name: quorum.kubernetes.addons
         tasks_from: certificates

@@ -1,12 +1,12 @@
 ---
-# Until here a former endpoint works. Now every node knows the new one.
+# The old API endpoint is served until this point, when every node uses the new one.
 
-- name: Keep the old endpoint for hosts that were lost before they knew the new one
+- name: Keep the old API endpoint if a host became unreachable
   ansible.builtin.import_playbook: together.yml
   vars:
     __followers: "{{ groups['quorum_planned'] if groups['quorum_old_endpoint'] | default([]) else [] }}"
 
-- name: Take away what only a former endpoint needed
+- name: Remove the old API endpoint from the load balancers
   hosts: "{{ groups['quorum_old_endpoint'] | default([]) }}"
   gather_facts: false
   become: true
@@ -16,7 +16,7 @@
       load_balancer_before: {}
       when: quorum_host.has_load_balancer
   tasks:
-    - name: Stop the programs that only it needed
+    - name: Stop haproxy and keepalived where they are no longer needed
       ansible.builtin.import_role:
         name: quorum.kubernetes.load_balancer
         tasks_from: absent

@@ -1,6 +1,6 @@
 ---
 # New hosts are prepared all at once. Hosts in service only validate what would change, and are changed by the next play.
-# Where roles run on all hosts, Ansible does not check their arguments: that costs as much as a task, and modules check them too.
+# Argument validation is off for roles that run on all hosts: it costs as much as a task, and the modules validate too.
 - name: Prepare the hosts
   hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
   gather_facts: false
@@ -19,14 +19,14 @@
       vars:
         host_rollout: "{{ quorum_host.rollout.step }}"
 
-    - name: Group the hosts that have something to change
+    - name: Group the hosts with pending changes
       ansible.builtin.import_role:
         name: quorum.kubernetes.host
         tasks_from: group
         rolespec_validate: false
 
 # Broken hosts, one worker as a canary, load balancers and control planes go one at a time. The other workers follow in
-# batches. A host that fails is rolled back, and ends the run.
+# batches. A host that fails is rolled back, and the run stops.
 - name: Roll out changed host settings
   hosts: "{{ __one_by_one + __workers[1:] }}"
   gather_facts: false
@@ -40,15 +40,15 @@
       {{ groups['quorum_rollout_broken'] | default([]) + __workers[:1] + groups['quorum_rollout_server'] | default([]) }}
     __batch: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
   tasks:
-    - name: Change the host and verify it
+    - name: Apply the settings and verify the host
       ansible.builtin.import_role:
         name: quorum.kubernetes.host
         rolespec_validate: false
       vars:
         host_rollout: apply
 
-# Only when all else has succeeded. If one host had new settings and its peer the old ones, both might take the address.
-- name: Start keepalived where it waited for its peers
+# Last, after everything else has succeeded: peers with different settings could both claim the virtual IP.
+- name: Start keepalived now that its peers are configured
   hosts: "{{ groups['quorum_keepalived'] | default([]) }}"
   gather_facts: false
   become: true

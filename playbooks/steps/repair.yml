@@ -1,5 +1,5 @@
 ---
-# Restore what kubeadm installed and somebody deleted. Both plays have hosts only if something is missing.
+# Recreate objects that kubeadm installed and that were deleted. Both plays have hosts only if something is missing.
 
 # The group has all hosts of the run and the task is delegated, so that it also runs under --limit.
 - name: Restore kubeadm's objects
@@ -10,8 +10,8 @@
   roles:
     - role: quorum.kubernetes.repair
 
-# Without access or kubeadm's ConfigMaps, the first plan could not see changed settings, nor run all checks.
+# Without API access or kubeadm's ConfigMaps, the first plan could not detect changed settings or run all checks.
 - name: Gather facts and plan again
   ansible.builtin.import_playbook: hosts.yml
   vars:
-    __looked_at: "{{ [] if ansible_check_mode else groups['quorum_repair'] | default([]) }}"
+    __queried_hosts: "{{ [] if ansible_check_mode else groups['quorum_repair'] | default([]) }}"

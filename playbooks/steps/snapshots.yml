@@ -1,13 +1,13 @@
 ---
-# The timer with which hosts save etcd by themselves, where one is wanted or has to go.
+# Install or remove the systemd timer that takes etcd snapshots.
 
-- name: Save etcd at set times
+- name: Schedule etcd snapshots
   hosts: "{{ groups['quorum_etcd_snapshot'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install or remove the timer
+    - name: Install or remove the snapshot timer
       ansible.builtin.import_role:
         name: quorum.kubernetes.backup
         tasks_from: schedule

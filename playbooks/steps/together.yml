@@ -1,12 +1,12 @@
 ---
-# A lost connection does not stop a run. The next play must not begin before all of `__followers` have done their part.
+# Ansible continues when a host becomes unreachable. This play fails the run if that happened to one of `__followers`.
 
-- name: Go on only with all hosts
+- name: Stop if a host became unreachable
   hosts: "{{ __followers | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Make sure that no host was lost
+    - name: Check that all hosts are still reachable
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: together

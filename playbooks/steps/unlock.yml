@@ -1,6 +1,6 @@
 ---
-# Any host of this run can do it: `--limit` may have left out the control plane that has the lock.
-- name: Let others run again
+# Delegated from any host of the run, because --limit may exclude the control plane that holds the lock.
+- name: Release the cluster lock
   hosts: "{{ groups['quorum_planned'] | default([]) }}"
   gather_facts: false
   become: true

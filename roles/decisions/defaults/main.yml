@@ -1,7 +1,7 @@
 # Written by `make docs` from the table of public variables; do not edit.
 ---
-quorum_plan: {}  # preflight sets it
-quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # preflight sets it too
+quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
+quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
 kube_cluster_name: kubernetes
 kube_dns_domain: cluster.local
 kube_pod_subnet: 10.244.0.0/16

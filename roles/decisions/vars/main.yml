@@ -1,5 +1,5 @@
 ---
-# For everything that is downloaded on this host.
+# The proxy environment for all downloads on this host.
 quorum_proxy: "{{ __quorum_proxy if __quorum_proxy.https_proxy else {} }}"
 __quorum_proxy:
   http_proxy: "{{ kube_http_proxy }}"

@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Check every host and plan what each of them has to do
+    short_description: Run preflight checks and plan the changes for each host
     options:
       preflight_purpose:
         type: str
         choices: [build, upgrade, maintain, restore]
         default: build
-        description: What the playbook does. An upgrade has other checks than a build.
+        description: The playbook's operation, which selects the checks.
       preflight_node_name:
         type: str
         description: Name of the node in Kubernetes.
@@ -22,10 +22,10 @@ argument_specs:
         description: Port of the local haproxy on nodes.
       preflight_endpoint:
         type: str
-        description: Your own load balancer as C(host:port). Empty means none.
+        description: External load balancer as C(host:port). Empty means none.
       preflight_resolver_file:
         type: str
-        description: File with the name servers of pods, if it is not the host's own.
+        description: The resolv.conf for pods, if it is not the host's default.
       preflight_paths:
         type: list
         elements: path
@@ -35,13 +35,13 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Control planes on which C(tasks_from=lock) takes the lock.
+        description: Control planes on which C(tasks_from=lock) acquires the lock.
   lock:
-    short_description: Take the lock on all control planes, for playbooks without a plan
+    short_description: Acquire the lock on all control planes, for playbooks without a plan
     options:
       preflight_control_planes: *control_planes
   downloads:
-    short_description: List what hosts download, without connecting to one
+    short_description: List the downloads without connecting to any host
     options:
       preflight_downloads_directory:
         type: str

@@ -1,6 +1,6 @@
-# Without __preflight_confirmations, as in a playbook of the user, all confirmations must come from the command line.
+# Without __preflight_confirmations, as in a user's own playbook, all confirmations must come from the command line.
 ---
-- name: Check the whole inventory before any host is asked
+- name: Validate the inventory
   quorum.kubernetes.validate_inventory:
     confirmations: "{{ __preflight_confirmations | default(omit) }}"
     warnings: "{{ __preflight_warnings | default(true) }}"

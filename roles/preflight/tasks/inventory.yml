@@ -1,3 +1,3 @@
 ---
-- name: Check the whole inventory before any host is asked
+- name: Validate the inventory
   ansible.builtin.import_tasks: "{{ lookup('quorum.kubernetes.after_variables', 'check.yml') }}"

@@ -1,5 +1,5 @@
 ---
-- name: Gather the facts of the host
+- name: Gather host facts
   quorum.kubernetes.kubeadm_info:
     node_name: "{{ preflight_node_name }}"
     resolve: "{{ __preflight_names | unique }}"
@@ -8,9 +8,9 @@
     paths: "{{ preflight_paths }}"
     asked: "{{ now().timestamp() }}"
   register: __preflight_info
-  any_errors_fatal: false  # the plan knows which hosts the run can do without
+  any_errors_fatal: false  # the plan decides which hosts may be unreachable
 
-- name: Gather the facts of the servers that --limit leaves out
+- name: Gather facts from the servers that --limit excludes
   quorum.kubernetes.kubeadm_info:
     resolve: "{{ ([item, hostvars[item].ansible_host | default(item)] + __preflight_endpoint_name) | unique }}"
     resolver_file: "{{ preflight_resolver_file }}"
@@ -23,18 +23,18 @@
   run_once: true
   ignore_unreachable: true  # one control plane is enough
 
-- name: Check the hosts and plan what each has to do
+- name: Run preflight checks and compute the plan
   quorum.kubernetes.cluster_plan:
     purpose: "{{ preflight_purpose }}"
   register: __preflight_plan
   run_once: true
 
-- name: Keep the plan for all roles
+- name: Store the plan for all roles
   ansible.builtin.set_fact:  # noqa: var-naming[no-role-prefix] - all roles share it
     quorum_plan: "{{ __preflight_plan.plan }}"
   run_once: true
 
-# One task for all hosts, since group_by needs one on each. A host finds its own part of the plan without the others'.
+# add_host runs once, while group_by would run for each host. quorum_host spares a host from templating the whole plan.
 - name: Group the hosts by their next step
   ansible.builtin.add_host:
     name: "{{ item }}"
@@ -44,7 +44,7 @@
   changed_when: false
 
 # With run_once, a lock that another run holds stops this run on all hosts.
-- name: Take the lock, so that no other run changes the cluster at the same time
+- name: Acquire the cluster lock
   quorum.kubernetes.kube_lock:
   delegate_to: "{{ quorum_plan.first_control_plane }}"
   run_once: true

@@ -1,5 +1,5 @@
 ---
-- name: Say that the inventory is right
+- name: Report that the inventory is valid
   ansible.builtin.debug:
-    msg: The inventory is right. No host was asked. With --check --diff you see what would change on them.
+    msg: The inventory is valid. No host was contacted. Run with --check --diff to preview the changes.
   run_once: true

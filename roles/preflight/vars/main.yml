@@ -1,5 +1,5 @@
 ---
-# The ports of Kubernetes' components, etcd, the load balancers and the add-on gateway.
+# The ports of Kubernetes' components, etcd, the load balancers and the gateway add-on.
 __preflight_ports:
   - 80
   - 443

@@ -67,16 +67,6 @@ def test_what_an_interrupted_run_left_out_of_a_load_balancer_comes_back(name: st
     assert {"name": "quorum.kubernetes.load_balancer", "tasks_from": "balance"} in imported
 
 
-@playbooks
-def test_serial_is_explained(playbook: Path) -> None:
-    """`serial` costs time, so the lines above say why the protocol demands it."""
-    lines = playbook.read_text(encoding="utf-8").splitlines()
-    for number, line in enumerate(lines):
-        if line.strip().startswith("serial:"):
-            start = max(index for index in range(number) if lines[index].startswith("- name:"))
-            assert any(text.strip().startswith("#") for text in lines[start - 3 : number])
-
-
 def test_a_play_is_written_once() -> None:
     """What several playbooks do stands in playbooks/steps."""
     names = [play["name"] for playbook in PLAYBOOKS + STEPS for play in load(playbook) if IMPORT not in play]

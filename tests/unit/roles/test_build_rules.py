@@ -30,24 +30,24 @@ def _place(name: str) -> int:
 
 def test_nothing_goes_on_after_an_error() -> None:
     others = [play["name"] for play in PLAYS if play.get("any_errors_fatal") is not True]
-    assert others == ["Put API servers back into the load balancers"], "one broken haproxy must not end an upgrade"
+    assert others == ["Re-enable API servers in the load balancers"], "one broken haproxy must not end an upgrade"
 
 
 def test_every_play_has_its_place() -> None:
     names = [
-        "Check the inventory",
-        "Look at the hosts",
+        "Validate the inventory",
+        "Gather facts and plan",
         "Prepare the hosts",
         "Change living control planes",
         "Store the configuration in the cluster",
         "Change living workers",
-        "Initialise the first control plane",
+        "Initialize the first control plane",
         "Install the pod network",
         "Join the other nodes of a new cluster",
         "Join the other control planes",
         "Join the workers",
-        "Hand the cluster over",
-        "Let others run again",
+        "Finalize the cluster",
+        "Release the cluster lock",
     ]
     places = [_place(name) for name in names]
     assert places == sorted(places)

@@ -32,7 +32,7 @@ def told(play: str, tasks_from: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("given", [{}, {"kube_etcd_data_directory": "/data/etcd"}])
 def test_data_of_external_etcd_goes_where_its_members_look_for_it(given: dict[str, str]) -> None:
-    expression = told("Put the data of external etcd back", "data")["restore_data_directory"]
+    expression = told("Restore the data of external etcd", "data")["restore_data_directory"]
     assert render("restore", expression.strip("{} "), **given) == render("etcd", "etcd_data_directory", **given)
 
 
