@@ -10,8 +10,8 @@ from typing import ClassVar, cast
 from ..module_utils.checks import report, scope
 from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..module_utils.core.module import Json, Result
-from ..module_utils.plan import cluster
 from ..module_utils.facts.model import HostFacts
+from ..module_utils.plan import cluster
 from ..plugin_utils import say
 from ..plugin_utils.ansible_types import HostVars, TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory

@@ -194,7 +194,7 @@ plan:
         version: {type: str, description: "Kubelet version if it is older than the cluster's, otherwise empty."}
         os:
           type: dict
-          description: "Operating system, empty if unknown."
+          description: "Operating system, empty for an unreachable host."
           contains:
             id: {type: str, description: "Distribution, such as C(debian)."}
             codename: {type: str, description: "Release codename."}
@@ -235,6 +235,8 @@ plan:
     changes: {type: dict, description: "Components whose configuration differs from the inventory, by host."}
     change_order: {type: list, elements: str, description: "Control planes, in the order in which they are
       reconfigured."}
+    kubelet_canary: {type: list, elements: str, description: "The worker that gets new kubelet settings first, if there
+      is one."}
     postponed: {type: list, elements: str, description: "Hosts whose changes wait, as a control plane is replaced or
       none is within C(--limit)."}
 """

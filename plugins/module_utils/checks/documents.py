@@ -16,7 +16,7 @@ from ..inventory.variables import VARIABLES, default_of
 from ..kubeadm import drift
 from ..kubeadm.documents import DUAL_STACK_MASKS, LEADER_ELECTION_FLAGS, extra_args
 from ..plan import documents
-from .common import Rule, about, flags, nested
+from .common import Rule, about, flags
 from .findings import Finding
 from .releases import accepted_by
 from .settings import CONFIGURATION, SECTIONS

@@ -16,7 +16,7 @@ from ..inventory.spelling import closest
 from ..inventory.values import show
 from ..plan import addons
 from . import documents, settings
-from .common import Rule, about, flags, nested
+from .common import Rule, about, flags
 from .findings import Finding
 from .releases import accepted_by
 from .settings import (

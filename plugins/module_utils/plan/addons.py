@@ -10,10 +10,10 @@ from fnmatch import fnmatchcase
 from typing import Callable
 
 from ..core.addresses import canonical
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
 from .endpoint_move import stored_sans
-from ..facts.model import HostFacts
 
 #: The kubelet setting that requests a serving certificate which the cluster's CA signs.
 SIGNED = "serverTLSBootstrap"
@@ -38,7 +38,6 @@ def requests_certificates(inventory: Inventory) -> bool:
     return any(flag.get("name") == _SIGNED_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)
 
 
-
 def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
     """The host ports of the gateway add-on. With the load-balancer add-on it uses a Service IP instead."""
     names = inventory.strings("kube_addons")
@@ -57,7 +56,9 @@ def groups(inventory: Inventory, host: str, own: HostFacts | None, is_first: boo
     }
 
 
-def kubelets(inventory: Inventory, first: HostFacts | None, addresses: Callable[[str], list[str]]) -> dict[str, list[str]]:
+def kubelets(
+    inventory: Inventory, first: HostFacts | None, addresses: Callable[[str], list[str]]
+) -> dict[str, list[str]]:
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
     `addresses` returns a host's node IPs. If there are none (the node is unreachable or not in the inventory), its

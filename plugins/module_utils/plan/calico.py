@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ..inventory.model import Inventory
 from ..facts.model import HostFacts
+from ..inventory.model import Inventory
 
 NODE_ADDRESS = "kubernetes-internal-ip"
 

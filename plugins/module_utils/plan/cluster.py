@@ -11,6 +11,7 @@ from typing import cast
 from ..core import versions
 from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..etcd.release import default_version
+from ..facts.model import HostFacts
 from ..host.images import missing_images
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm import drift
@@ -21,7 +22,6 @@ from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
 from . import images as plan_images
-from ..facts.model import HostFacts
 from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan
 from .rollout import Rollout
 
@@ -331,7 +331,9 @@ class _Planner:
             "forget_member": self.initialized and own is not None and (clean or own.state == NONE),
             "schedulable": inventory.takes_pods(host),
             "version": older_kubelet(inventory, own) if self.builds else "",
-            "os": {"id": own.os["id"] if own.os else "", "codename": own.os["codename"] if own.os else ""} if own else {},
+            "os": {"id": own.os["id"] if own.os else "", "codename": own.os["codename"] if own.os else ""}
+            if own
+            else {},
             "router_interfaces": list(own.router_interfaces or ()) if own else [],
             "packages": packages.wanted(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),

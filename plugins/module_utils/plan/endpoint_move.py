@@ -10,15 +10,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ..core.addresses import canonical, join_host_port
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory, in_subnet, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE
 from ..kubeadm.kubeconfigs import differences
 from ..kubeadm.sans import endpoint_host, of_endpoints
 from . import load_balancer
-from .load_balancer import listeners
 from .endpoint import USER, Endpoint, haproxy_port
-from ..facts.model import HostFacts
+from .load_balancer import listeners
 from .model import Listeners
 
 
@@ -40,7 +40,9 @@ def old_sans(former: Sequence[str], first: HostFacts) -> list[str]:
     return [*map(endpoint_host, former), *of_endpoints(stored_sans(first))]
 
 
-def kubeconfigs(inventory: Inventory, facts: Mapping[str, HostFacts], documents: Sequence[dict[str, object]]) -> list[str]:
+def kubeconfigs(
+    inventory: Inventory, facts: Mapping[str, HostFacts], documents: Sequence[dict[str, object]]
+) -> list[str]:
     """Control planes whose kubeconfigs still point to an old endpoint."""
     desired = drift.of_documents(documents).cluster
     return [
@@ -74,11 +76,16 @@ def _has_vips(own: HostFacts) -> bool:
 
 def _with_peers(inventory: Inventory, host: str, own: HostFacts, served: Sequence[Listeners]) -> Listeners:
     """A new load balancer also gets the old listeners of its peers, because it may become VRRP master at once."""
-    taken = {*(own.ports or ()), *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else [])}
+    taken = {
+        *(own.ports or ()),
+        *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else []),
+    }
     binds = [bind for one in served for bind in one["binds"] if bind.rpartition(":")[2] not in taken]
     addresses = []
     for cidr in dict.fromkeys(line.split()[0] for one in served for line in one["addresses"]):
-        interfaces = [one.interface for one in own.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)]
+        interfaces = [
+            one.interface for one in own.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)
+        ]
         addresses.append(f"{cidr} dev {interfaces[0]}" if interfaces else cidr)
     return {"binds": list(dict.fromkeys([*served[0]["binds"], *binds])), "addresses": addresses}
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..inventory.model import Inventory
 from ..facts.model import Flannel, HostFacts
+from ..inventory.model import Inventory
 
 OWN_ADDRESS = "$(NODE_IP)"
 """Selects the interface with the node IP. The network role sets this variable in each flannel pod."""

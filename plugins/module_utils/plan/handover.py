@@ -4,13 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Sequence
 
 from ..api import node_changes
 from ..api.nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, NodeSummary
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE
-from ..facts.model import HostFacts
 from .model import Handover, Node
 
 

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-
 from ..core import versions
 from ..inventory.model import Inventory
 from .model import Images, Versions

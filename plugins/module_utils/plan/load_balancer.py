@@ -7,9 +7,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..core.addresses import join_host_port
+from ..facts.model import ExistingSetup, HaproxySection, HostFacts
 from ..inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
-from ..facts.model import ExistingSetup, HaproxySection, HostFacts
 from .model import Listeners, LoadBalancer, VipHost
 
 _HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes failover fast
@@ -88,7 +88,9 @@ def settings(
     }
 
 
-def _vip_hosts(inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str]) -> dict[str, VipHost]:
+def _vip_hosts(
+    inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str]
+) -> dict[str, VipHost]:
     """The keepalived settings of each load balancer. The first in the group has the highest priority."""
     result: dict[str, VipHost] = {}
     sources = {

@@ -8,10 +8,10 @@ from collections.abc import Collection, Mapping
 from fnmatch import fnmatchcase
 
 from ..core import versions
+from ..facts.model import HostFacts
 from ..host import apparmor, runtime
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE, NONE
-from ..facts.model import HostFacts
 from .model import Package
 
 CONTAINERD = runtime.CONTAINERD.package

@@ -7,8 +7,8 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Collection, Iterable
 
-from ..inventory.model import Inventory, IPNetwork, parse_address, split_list
 from ..facts.model import Address
+from ..inventory.model import Inventory, IPNetwork, parse_address, split_list
 
 _ASSUMED_PREFIX = {4: 24, 6: 64}
 """The prefix length assumed for other hosts' subnets, by IP version."""

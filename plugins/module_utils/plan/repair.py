@@ -6,13 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 from ..kubeadm import cluster_objects
 from ..kubeadm.cluster_objects import ADMIN_BINDING, ClusterObject
 from ..kubeadm.host_state import COMPLETE
-from ..facts.model import HostFacts
 from .model import Repair
-
 
 
 def is_locked_out(own: HostFacts) -> bool:

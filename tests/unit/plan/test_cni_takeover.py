@@ -86,7 +86,9 @@ def test_the_advised_lines_keep_the_settings(cni: dict[str, Any], lines: dict[st
     ],
 )
 def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: dict[str, Any], setting: str) -> None:
-    found = cni_takeover.changes(world().set("kube_network_plugin", cni["plugin"]).inventory, from_json(UnmanagedCni, cni))
+    found = cni_takeover.changes(
+        world().set("kube_network_plugin", cni["plugin"]).inventory, from_json(UnmanagedCni, cni)
+    )
     assert cni_takeover.described(found) == setting
     assert "kube_network_plugin: none" in cni_takeover.advice(found)
 
