@@ -33,7 +33,7 @@ The column "for" says where a variable can be set:
 - **cluster**: the same for all hosts, in `group_vars/all`.
 - **host**: each host can have its own value, in the inventory, `group_vars` or `host_vars`.
 
-INI files and `-e NAME=VALUE` pass strings. These work for numbers, `false`, `true`, and lists of str as `a,b`. All other
+INI files and `-e NAME=VALUE` pass strings. They work for numbers, `false`, `true`, and lists of str as `a,b`. Other
 lists and dicts belong in a YAML file.
 """
 

@@ -100,7 +100,7 @@ def variable_flags(inventory: Inventory) -> dict[str, dict[tuple[str, str], str]
 
 
 def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
-    """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat the non-default ones."""
+    """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat non-default ones."""
     for section, own in variable_flags(inventory).items():
         listed = inventory.nested(CONFIGURATION, f"{section}.extraArgs")
         repeated = {drift.meaning("=".join(flag)) for flag in flags(listed)}
