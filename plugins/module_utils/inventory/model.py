@@ -65,14 +65,13 @@ def parse_networks(text: str) -> tuple[IPNetwork, ...]:
 class Unread(NamedTuple):
     """A part of the inventory that Ansible skipped.
 
-    `line` is 0 for a whole file. Without `fix`, `wrong` is the error of Ansible's parser for the line `text`.
+    `line` is 0 for a whole file.
     """
 
     file: str
     line: int
     wrong: str
-    fix: str = ""
-    text: str = ""
+    fix: str
     code: str = "0118"
     blocks: str = ALWAYS
 

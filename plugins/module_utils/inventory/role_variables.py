@@ -11,13 +11,13 @@ from collections.abc import Iterator
 
 from . import own_variables
 from .model import Inventory, RawInventory
-from .variables import HOST, KUBEADM_SETTINGS, VARIABLES
+from .variables import HOST, VARIABLES
 
 CONTROL_PLANE, WORKER = "control_plane", "worker"
 
 #: Settings whose kube_* variable other roles also read.
 SHARED = ("cluster_name", "pod_subnet", "dns_domain", "api_port", "proxy_mode")
-_CLUSTER_SETTINGS = tuple(name for name in KUBEADM_SETTINGS if name not in ("timeouts", "version"))
+_CLUSTER_SETTINGS = tuple(name.removeprefix("kube_") for name, variable in VARIABLES.items() if variable.in_role)
 _REPLACING = {CONTROL_PLANE: (*_CLUSTER_SETTINGS, "kubelet_extra_args"), WORKER: ("kubelet_extra_args",)}
 NAMES: dict[str, str] = {
     f"{role}_{name}": f"kube_{name}" for role, names in _REPLACING.items() for name in (*names, "timeouts", "version")

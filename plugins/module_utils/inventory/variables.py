@@ -36,7 +36,7 @@ class Variable(NamedTuple):
     needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: hosts may also disagree
     only_with: Literal["external_etcd", "load_balancers", "local_haproxy"] | None = None  # otherwise it has no effect
     path_on: Literal["controller", "hosts"] | None = None  # the value is an absolute path there
-    kubeadm: bool = False  # kubeadm_documents gets the value, under the name without kube_
+    in_role: bool = False  # the control_plane role has a variable of the same name, which overrides it
     merged_into: str = ""  # the configuration type whose fields the value has
     field: str = ""  # the ClusterConfiguration field that it sets, which users must not set directly
     flags: tuple[str, ...] = ()  # the flags that it sets, which users must not set directly: "COMPONENT --FLAG"
@@ -50,7 +50,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "",
             "Kubernetes version, such as `1.37.1`.",
             required=True,
-            kubeadm=True,
             field="kubernetesVersion",
         ),
         Variable(
@@ -58,7 +57,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "kubernetes",
             "Cluster name, used in contexts and file names.",
-            kubeadm=True,
+            in_role=True,
             field="clusterName",
             flags=("kube-controller-manager --cluster-name",),
         ),
@@ -67,7 +66,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "cluster.local",
             "DNS domain of Services.",
-            kubeadm=True,
+            in_role=True,
             field="networking.dnsDomain",
             flags=("kubelet --cluster-domain",),
         ),
@@ -86,7 +85,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "10.244.0.0/16",
             "Pod CIDR. For dual stack, set two as `a,b`.",
-            kubeadm=True,
+            in_role=True,
             field="networking.podSubnet",
             flags=("kube-controller-manager --cluster-cidr",),
         ),
@@ -95,7 +94,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "10.96.0.0/12",
             "Service CIDR. For dual stack, set two as `a,b`.",
-            kubeadm=True,
+            in_role=True,
             field="networking.serviceSubnet",
             flags=("kube-apiserver --service-cluster-ip-range", "kube-controller-manager --service-cluster-ip-range"),
         ),
@@ -104,7 +103,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             24,
             "Prefix length of each node's IPv4 pod CIDR.",
-            kubeadm=True,
+            in_role=True,
             flags=(
                 "kube-controller-manager --node-cidr-mask-size",
                 "kube-controller-manager --node-cidr-mask-size-ipv4",
@@ -115,7 +114,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             64,
             "Prefix length of each node's IPv6 pod CIDR.",
-            kubeadm=True,
+            in_role=True,
             flags=("kube-controller-manager --node-cidr-mask-size-ipv6",),
         ),
         Variable(
@@ -178,7 +177,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "iptables",
             "kube-proxy mode.",
             choices=("iptables", "nftables", "ipvs"),
-            kubeadm=True,
+            in_role=True,
         ),
     ),
     "Add-ons": (
@@ -198,7 +197,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             6443,
             "API server port on every control plane.",
-            kubeadm=True,
+            in_role=True,
             flags=("kube-apiserver --secure-port",),
         ),
         Variable(
@@ -269,7 +268,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         ),
     ),
     "Packages and images": (
-        Variable("kube_image_repository", "str", "registry.k8s.io", "Registry of the Kubernetes images.", kubeadm=True),
+        Variable("kube_image_repository", "str", "registry.k8s.io", "Registry of the Kubernetes images.", in_role=True),
         Variable("kube_sandbox_image", "str", "", "Pause image. Defaults to the one that this kubeadm version uses."),
         Variable(
             "kube_registry_mirrors",
@@ -376,7 +375,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-apiserver flags.",
             needed_by="control_planes",
-            kubeadm=True,
+            in_role=True,
         ),
         Variable(
             "kube_controller_manager_extra_args",
@@ -384,7 +383,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-controller-manager flags.",
             needed_by="control_planes",
-            kubeadm=True,
+            in_role=True,
         ),
         Variable(
             "kube_scheduler_extra_args",
@@ -392,7 +391,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-scheduler flags.",
             needed_by="control_planes",
-            kubeadm=True,
+            in_role=True,
         ),
         Variable("kube_kubelet_extra_args", "args", [], "Additional kubelet flags.", scope=HOST),
         Variable(
@@ -400,7 +399,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "dict",
             {},
             "Settings merged into the KubeletConfiguration, such as `{maxPods: 100}`.",
-            kubeadm=True,
+            in_role=True,
             merged_into="KubeletConfiguration",
             flags=("kubelet --config",),
         ),
@@ -409,7 +408,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "dict",
             {},
             "Settings merged into the KubeProxyConfiguration, such as `{configSyncPeriod: 10m}`.",
-            kubeadm=True,
+            in_role=True,
             merged_into="KubeProxyConfiguration",
         ),
         Variable(
@@ -418,7 +417,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             {},
             "Settings merged into kubeadm's ClusterConfiguration, such as `{encryptionAlgorithm: ECDSA-P256}`.",
             needed_by="control_planes",
-            kubeadm=True,
+            in_role=True,
             merged_into="ClusterConfiguration",
         ),
         Variable(
@@ -428,7 +427,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Leader election of the controller manager and the scheduler, such as `{leaseDuration: 60s, renewDeadline: "
             "40s, retryPeriod: 8s}`. Kubernetes' defaults are 15s, 10s and 2s.",
             needed_by="control_planes",
-            kubeadm=True,
+            in_role=True,
             flags=tuple(f"{one} --{flag}" for one in _LEADER_ELECTED for flag in LEADER_ELECTION_FLAGS.values()),
         ),
         Variable(
@@ -436,7 +435,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "dict",
             {},
             "kubeadm's timeouts, such as `{kubernetesAPICall: 2m}`.",
-            kubeadm=True,
             merged_into="Timeouts",
         ),
         Variable("kube_ignore_preflight_errors", "list", [], "kubeadm preflight checks to ignore.", scope=HOST),
@@ -613,9 +611,6 @@ VARIABLES: dict[str, Variable] = {
     variable.name: variable for section in (*SECTIONS.values(), _OVERRIDES) for variable in section
 }
 """Public variables by name."""
-
-KUBEADM_SETTINGS = tuple(name.removeprefix("kube_") for name, variable in VARIABLES.items() if variable.kubeadm)
-"""The cluster-wide settings of the kubeadm configuration."""
 
 _VERSIONED = ("flannel", "calico", "cilium", "helm", "etcd")
 VERSIONS: tuple[str, ...] = ("kube_version", *(f"kube_{component}_version" for component in _VERSIONED))

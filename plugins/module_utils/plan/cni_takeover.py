@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ..core import versions
+from ..facts.model import UnmanagedCni
 from ..facts.pod_network import CILIUM_VALUES
 from ..inventory.model import Inventory
 from ..kubeadm.documents import merge
-from ..facts.model import UnmanagedCni
 
 _VALUES = "kube_cilium_values"
 

@@ -15,7 +15,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import UnmanagedCni
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import from_json
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cni_takeover
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
@@ -25,14 +24,14 @@ NAMES = {"cilium": "cilium", "calico": "calico-node", "flannel": "kube-flannel-d
 HELM_DEFAULTS = {"ipam": "cluster-pool", "cluster-pool-ipv4-cidr": "10.0.0.0/8", "routing-mode": "tunnel"}
 
 
-def fact(plugin: str, data: dict[str, str], manager: str = "helm", **container: Any) -> dict[str, Any]:
+def fact(plugin: str, data: dict[str, str], manager: str = "helm", **container: Any) -> Any:
     metadata = {"name": NAMES[plugin], "namespace": "x", "managedFields": [{"manager": manager}]}
     daemon_set = {"metadata": metadata, "spec": {"template": {"spec": {"containers": [container]}}}}
     runner = FakeRunner().on("get configmap", Result(0, json.dumps({"data": data})))
     return pod_network.unmanaged(kubectl_of(runner), [daemon_set])
 
 
-def flannel(*arguments: str, **backend: object) -> dict[str, Any]:
+def flannel(*arguments: str, **backend: object) -> Any:
     config = {"Network": "10.244.0.0/16", "EnableNFTables": False, "Backend": {"Type": "vxlan", **backend}}
     return fact("flannel", {"net-conf.json": json.dumps(config)}, args=["--ip-masq", "--kube-subnet-mgr", *arguments])
 
@@ -67,13 +66,13 @@ def flannel(*arguments: str, **backend: object) -> dict[str, Any]:
         (flannel(VNI=1, DirectRouting=False), {}),
     ],
 )
-def test_the_advised_lines_keep_the_settings(cni: dict[str, Any], lines: dict[str, object]) -> None:
-    made = world().set("kube_network_plugin", cni["plugin"])
-    advice = cni_takeover.advice(cni_takeover.changes(made.inventory, from_json(UnmanagedCni, cni)))
+def test_the_advised_lines_keep_the_settings(cni: UnmanagedCni, lines: dict[str, object]) -> None:
+    made = world().set("kube_network_plugin", cni.plugin)
+    advice = cni_takeover.advice(cni_takeover.changes(made.inventory, cni))
     assert (yaml.safe_load("\n".join(re.findall("`(.*?)`", advice))) or {}) == lines
     for name, value in lines.items():
         made.set(name, value)
-    assert cni_takeover.changes(made.inventory, from_json(UnmanagedCni, cni)) == []
+    assert cni_takeover.changes(made.inventory, cni) == []
 
 
 @pytest.mark.parametrize(
@@ -85,10 +84,8 @@ def test_the_advised_lines_keep_the_settings(cni: dict[str, Any], lines: dict[st
         (fact("calico", {"calico_backend": "bird"}), "calico_backend=bird"),
     ],
 )
-def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: dict[str, Any], setting: str) -> None:
-    found = cni_takeover.changes(
-        world().set("kube_network_plugin", cni["plugin"]).inventory, from_json(UnmanagedCni, cni)
-    )
+def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: UnmanagedCni, setting: str) -> None:
+    found = cni_takeover.changes(world().set("kube_network_plugin", cni.plugin).inventory, cni)
     assert cni_takeover.described(found) == setting
     assert "kube_network_plugin: none" in cni_takeover.advice(found)
 
