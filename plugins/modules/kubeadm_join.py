@@ -132,7 +132,7 @@ from ..module_utils.etcd import data_directory, lost_data
 from ..module_utils.facts import gather
 from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, kubelet, turns
 from ..module_utils.kubeadm.command import CommonParams, common_options, ignore_flag, run_module
-from ..module_utils.kubeadm.discovery import explained
+from ..module_utils.kubeadm.discovery import with_endpoint_advice
 
 TITLE = "kubeadm join"
 
@@ -243,7 +243,7 @@ def run(
         outcome = attempt()
     while not outcome.ok:
         if NODE_EXISTS not in outcome.log or clock() > deadline:
-            raise explained(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
+            raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
         sleep(PAUSE_SECONDS)
         cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         outcome = attempt()
@@ -255,7 +255,7 @@ def await_turn(params: Params, long_command: LongCommand, configuration: str) ->
         argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]
         outcome = long_command.run(TITLE, argv, params["timeout"], configuration)
         if not outcome.ok:
-            raise explained(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
+            raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
     turns.wait_for(params["after"], etcd_client.HttpGateway(etcd_client.Credentials()))
 
 

@@ -97,7 +97,7 @@ from ..module_utils.kubeadm import upgrade as kubeadm_upgrade
 from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
 from ..module_utils.kubeadm.journal import Journal
 from ..module_utils.kubeadm.static_pods import Containers
-from ..module_utils.kubeadm.upgrade_help import UpgradeHelp
+from ..module_utils.kubeadm.upgrade_watcher import UpgradeWatcher
 
 Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
@@ -210,7 +210,7 @@ def run(
         remove_copies(disk, connect)
         argv = kubeadm_upgrade.command(versions, params["version"], command.config_path)
         with writeback.in_portions(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
-            outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_help(runner, disk))
+            outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_watcher(runner, disk))
         if outcome.ok:
             remove_copies(disk, connect)
             return
@@ -219,15 +219,15 @@ def run(
         versions = read_versions(runner, disk)
 
 
-def upgrade_help(runner: Runner, disk: Disk) -> UpgradeHelp:
-    """The UpgradeHelp for this host. On a worker it finds no manifests and does nothing."""
+def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:
+    """The UpgradeWatcher for this host. On a worker it finds no manifests and does nothing."""
     api = disk_facts.read(disk).api or ("", "")
     ca_path = disk.path(paths.CA_CERTIFICATE)
 
     def serves_nodes() -> bool:
         return not cluster_facts.readyz(*api, ca_path, timeout=1, path=SERVES_NODES)
 
-    return UpgradeHelp(runner, disk, Containers(runner), serves_nodes)
+    return UpgradeWatcher(runner, disk, Containers(runner), serves_nodes)
 
 
 def main() -> None:

@@ -81,7 +81,7 @@ def _unmanaged(
         in_inventory = dict(drift.leaves(find(documents, kind) or {})).keys() - set(_ALWAYS_GENERATED)
         defaults = dict(drift.leaves(with_defaults))
         for path, value in drift.leaves(current):
-            ignored = path in in_inventory or path in drift.HOSTS_OWN or drift.is_unset(value)
+            ignored = path in in_inventory or path in drift.HOST_SPECIFIC or drift.is_unset(value)
             if not (ignored or drift.equivalent(value, value_of(defaults, path))):
                 yield part, f"{path}: {json.dumps(value)}"
 

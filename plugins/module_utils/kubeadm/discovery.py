@@ -12,7 +12,7 @@ from ..core.errors import QuorumError
 _NO_RESPONSE = re.compile(r'failed to request the cluster-info ConfigMap: Get "https://([^/"]+)[^"]*": (?!tls:|x509:)')
 
 
-def explained(error: QuorumError, log: str) -> QuorumError:
+def with_endpoint_advice(error: QuorumError, log: str) -> QuorumError:
     """Add advice to the error of a failed `kubeadm join` if its log shows that the endpoint was unreachable."""
     found = _NO_RESPONSE.search(log)
     if found is None:

@@ -72,7 +72,7 @@ _UNORDERED = ("feature-gates", "admission-plugins", "runtime-config", "cipher-su
 # Settings that kubeadm always overwrites.
 _KUBELET_FORCED = {"rotateCertificates": True}
 # Settings that kubeadm chooses on each host.
-HOSTS_OWN = ("resolvConf", "containerRuntimeEndpoint", "bindAddress")
+HOST_SPECIFIC = ("resolvConf", "containerRuntimeEndpoint", "bindAddress")
 
 _MOUNT = re.compile(r"mount (.+) at (.+?)( read-only)?")
 
@@ -323,7 +323,7 @@ def _field_differences(current: Mapping[str, object], desired: Mapping[str, obje
     removed = [
         f"- {path}: {json.dumps(value)}"
         for path, value in actual.items()
-        if not (path in target or path in HOSTS_OWN or is_unset(value))
+        if not (path in target or path in HOST_SPECIFIC or is_unset(value))
     ]
     changed = {path: value for path, value in target.items() if not equivalent(defaults.value_of(actual, path), value)}
     return [*removed, *(f"+ {path}: {json.dumps(value)}" for path, value in changed.items())]

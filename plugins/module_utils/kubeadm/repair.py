@@ -95,7 +95,7 @@ class Repair:
         kubelet = stored.kubelet
         if not kubelet:
             (running,) = self._kubectl.yaml_to_json([self._disk.read(paths.KUBELET_CONFIG)])
-            host_specific = set(drift.HOSTS_OWN).difference(self._desired.kubelet)
+            host_specific = set(drift.HOST_SPECIFIC).difference(self._desired.kubelet)
             kubelet = {name: value for name, value in running.items() if name not in host_specific}
         return Configuration(stored.cluster or self._running_cluster(), kubelet, stored.proxy or self._desired.proxy)
 

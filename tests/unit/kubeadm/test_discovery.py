@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.discovery import explained
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.discovery import with_endpoint_advice
 
 ERROR = QuorumError("E2111", "kubeadm join failed", "run again")
 FAILED = "couldn't validate the identity of the API Server: failed to request the cluster-info ConfigMap: "
@@ -16,7 +16,7 @@ GET = 'Get "https://10.0.0.100:6443/api/v1/namespaces/kube-public/configmaps/clu
 
 @pytest.mark.parametrize("reason", ["dial tcp 10.0.0.100:6443: connect: no route to host", "context deadline exceeded"])
 def test_an_endpoint_that_does_not_respond_is_named(reason: str) -> None:
-    error = explained(ERROR, FAILED + GET + reason)
+    error = with_endpoint_advice(ERROR, FAILED + GET + reason)
     assert (error.code, error.seen) == (ERROR.code, ERROR.seen)
     assert "10.0.0.100:6443" in error.fix
     assert "kube_api_endpoint" in error.fix
@@ -24,4 +24,4 @@ def test_an_endpoint_that_does_not_respond_is_named(reason: str) -> None:
 
 @pytest.mark.parametrize("reason", ['configmaps "cluster-info" not found', f"{GET}tls: failed to verify certificate"])
 def test_an_endpoint_that_responds_is_not_blamed(reason: str) -> None:
-    assert explained(ERROR, FAILED + reason) is ERROR
+    assert with_endpoint_advice(ERROR, FAILED + reason) is ERROR

@@ -18,7 +18,7 @@ from . import kubelet
 from .static_pods import API_SERVER_GRACE, Containers
 
 
-class UpgradeHelp:
+class UpgradeWatcher:
     """Polled during the upgrade. Stops the old API server, and restarts the kubelet once the new one is serving."""
 
     def __init__(self, runner: Runner, disk: Disk, containers: Containers, serves_nodes: Callable[[], bool]) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import static_pods
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.upgrade_help import UpgradeHelp
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.upgrade_watcher import UpgradeWatcher
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_static_pods import CONTAINERS, ended
@@ -24,7 +24,7 @@ def test_each_change_makes_way_once_and_restarts_the_kubelet_when_the_api_is_bac
     runner.on("systemctl restart kubelet.service")
     host = Host(tmp_path).write(f"{paths.MANIFESTS}/etcd.yaml", "old").write(paths.API_SERVER_MANIFEST, "old")
     ready = [True]
-    look = UpgradeHelp(runner, host.disk, static_pods.Containers(runner, lambda _seconds: None), lambda: ready[-1])
+    look = UpgradeWatcher(runner, host.disk, static_pods.Containers(runner, lambda _seconds: None), lambda: ready[-1])
 
     def restarts() -> int:
         return sum("systemctl restart" in call.line for call in runner.calls)
