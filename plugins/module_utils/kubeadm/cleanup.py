@@ -212,7 +212,7 @@ def reset(
     timeout: float,
     find_again: Callable[[Runner, Disk], Leftovers] = find,
 ) -> None:
-    """Remove what was found: first with kubeadm, then what it leaves behind.
+    """Run kubeadm reset, then remove what it leaves behind.
 
     etcd's data is removed before everything else. kubeadm deletes the CA, and without the CA a second run after an
     interruption could not tell which cluster the data belongs to.

@@ -127,7 +127,7 @@ def to_restore(
     removed = unmanaged_network and str(_PROXY_PODS) in absent and str(_PROXY_MAP) in absent
     skipped = {*disabled_phases, *([KUBE_PROXY] if removed else [])}
     candidates = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped]
-    # A phase creates all of its objects, also the optional ones.
+    # A phase creates all of its objects, including the optional ones.
     phases = {one.phase for one in candidates if joins or not one.optional}
     return [one for one in candidates if one.phase in phases]
 

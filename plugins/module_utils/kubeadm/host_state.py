@@ -13,22 +13,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
+from ..core import paths
 from ..core.errors import QuorumError
-from ..core.paths import (
-    BOOTSTRAP_CONF,
-    CA_CERTIFICATE,
-    COMPONENT_MANIFESTS,
-    CONTROL_PLANE_CONFS,
-    CONTROL_PLANE_FILES,
-    ETCD_MANIFEST,
-    KUBEADM_MANIFESTS,
-    KUBELET_CERTIFICATE,
-    KUBELET_CONF,
-    LOCAL_ETCD_FILES,
-    MANIFESTS,
-    PKI,
-    WORKER_FILES,
-)
 
 NONE = "none"
 PARTIAL = "partial"
@@ -48,7 +34,7 @@ MAX_LISTED_FILES = 4
 
 def static_pods(filled: Callable[[str], bool]) -> list[str]:
     """The kubeadm static pods that have a manifest. `filled` tests whether a file exists and is not empty."""
-    return [name.rpartition(".")[0] for name in KUBEADM_MANIFESTS if filled(f"{MANIFESTS}/{name}")]
+    return [name.rpartition(".")[0] for name in paths.KUBEADM_MANIFESTS if filled(f"{paths.MANIFESTS}/{name}")]
 
 
 @dataclass(frozen=True)
@@ -100,9 +86,9 @@ def classify(observed: Seen) -> State:
     unfinished = [*_missing(observed, role), *_unfinished(observed)]
     loss = observed.data_loss if observed.local_etcd else ""
     reasons = [*unfinished, *([f"its etcd member {loss}"] if loss else []), *_not_in_cluster(observed, role)]
-    leftovers = (BOOTSTRAP_CONF,) if BOOTSTRAP_CONF in observed.files and not reasons else ()
+    leftovers = (paths.BOOTSTRAP_CONF,) if paths.BOOTSTRAP_CONF in observed.files and not reasons else ()
     if leftovers:
-        reasons.append(f"{BOOTSTRAP_CONF} still exists: kubeadm join did not finish")
+        reasons.append(f"{paths.BOOTSTRAP_CONF} still exists: kubeadm join did not finish")
     return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else loss)
 
 
@@ -118,33 +104,38 @@ def allow_interrupted(current: State, clean: bool) -> None:
 
 def known_manifests(manifests: Iterable[str]) -> tuple[str, ...]:
     """The manifests that kubeadm has written."""
-    return tuple(name for name in manifests if name in KUBEADM_MANIFESTS)
+    return tuple(name for name in manifests if name in paths.KUBEADM_MANIFESTS)
 
 
 def unknown_manifests(manifests: Iterable[str]) -> tuple[str, ...]:
     """Other manifests that the kubelet runs. It reads every file whose name does not start with a dot."""
-    return tuple(name for name in manifests if name not in KUBEADM_MANIFESTS and not name.startswith("."))
+    return tuple(name for name in manifests if name not in paths.KUBEADM_MANIFESTS and not name.startswith("."))
 
 
 def _role(observed: Seen) -> str | None:
-    control_plane = {*CONTROL_PLANE_CONFS, f"{PKI}/ca.key", f"{PKI}/apiserver.crt", f"{PKI}/sa.key"}
+    control_plane = {
+        *paths.CONTROL_PLANE_CONFS,
+        f"{paths.PKI}/ca.key",
+        f"{paths.PKI}/apiserver.crt",
+        f"{paths.PKI}/sa.key",
+    }
     if known_manifests(observed.manifests) or observed.files & control_plane or observed.etcd_data:
         return CONTROL_PLANE
-    worker = {KUBELET_CONF, BOOTSTRAP_CONF, CA_CERTIFICATE}
+    worker = {paths.KUBELET_CONF, paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE}
     return WORKER if observed.files & worker else None
 
 
 def _missing(observed: Seen, role: str | None) -> list[str]:
-    required = list(CONTROL_PLANE_FILES if role == CONTROL_PLANE else WORKER_FILES)
-    manifests = list(COMPONENT_MANIFESTS if role == CONTROL_PLANE else ())
+    required = list(paths.CONTROL_PLANE_FILES if role == CONTROL_PLANE else paths.WORKER_FILES)
+    manifests = list(paths.COMPONENT_MANIFESTS if role == CONTROL_PLANE else ())
     if role == CONTROL_PLANE and observed.local_etcd:
-        required += LOCAL_ETCD_FILES
-        manifests.append(ETCD_MANIFEST)
+        required += paths.LOCAL_ETCD_FILES
+        manifests.append(paths.ETCD_MANIFEST)
     # Without rotation the certificate stays in kubelet.conf.
     if observed.kubelet_conf_embedded and not observed.rotates_certificates:
-        required.remove(KUBELET_CERTIFICATE)
+        required.remove(paths.KUBELET_CERTIFICATE)
     missing = [path for path in required if path not in observed.files]
-    missing += [f"{MANIFESTS}/{name}" for name in manifests if name not in observed.manifests]
+    missing += [f"{paths.MANIFESTS}/{name}" for name in manifests if name not in observed.manifests]
     if not missing:
         return []
     listed = ", ".join(missing[:MAX_LISTED_FILES])
@@ -155,7 +146,7 @@ def _missing(observed: Seen, role: str | None) -> list[str]:
 def _unfinished(observed: Seen) -> list[str]:
     """The last phase of kubeadm init (see kubeadm_init) replaces the embedded certificate with a path."""
     if observed.kubelet_conf_embedded and observed.rotates_certificates:
-        return [f"{KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
+        return [f"{paths.KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
     return []
 
 

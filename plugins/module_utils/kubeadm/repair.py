@@ -27,7 +27,7 @@ from .drift import Configuration
 KUBEADM_SECONDS = 300
 #: The group that the API server authorizes without RBAC.
 SUPERUSERS = "system:masters"
-# Before the DaemonSet of kube-proxy, kubeadm prints no line break after the separator.
+# Before the kube-proxy DaemonSet, kubeadm prints no line break after the separator.
 _DOCUMENT_START = re.compile(r"^---", re.MULTILINE)
 
 

@@ -2,13 +2,15 @@
 ---
 - name: Load balancer | Stop keepalived and remove its configuration
   quorum.kubernetes.host_config:
-    absent: "{{ __reset_keepalived_files }}"
+    absent: [/etc/keepalived/keepalived.conf, /etc/keepalived/check-haproxy]
     theirs: "{{ __reset_keepalived_theirs }}"
-    services: "{{ __reset_keepalived_services }}"
+    services: [{name: keepalived, state: stopped, enabled: false}]
   when: reset_vip | length > 0  # without a VIP, this collection does not manage keepalived
 
 - name: Load balancer | Stop haproxy and remove its configuration
   quorum.kubernetes.host_config:
-    absent: "{{ __reset_haproxy_files }}"
+    absent:
+      - /etc/haproxy/haproxy.cfg
+      - /var/lib/quorum/host-checkpoint.json  # the next cluster would roll back to it
     theirs: "{{ __reset_haproxy_theirs }}"
-    services: "{{ __reset_haproxy_services }}"
+    services: [{name: haproxy, state: stopped, enabled: false}]

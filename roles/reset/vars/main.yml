@@ -1,20 +1,6 @@
 ---
 __reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from every host in this run. Type the cluster name to continue"
 __reset_answer: "{{ reset_confirm or (__reset_question.user_input | default('')) }}"
-__reset_haproxy_files:
-  - /etc/haproxy/haproxy.cfg
-  - /var/lib/quorum/host-checkpoint.json  # the next cluster would roll back to it
-__reset_haproxy_services:
-  - name: haproxy
-    state: stopped
-    enabled: false
-__reset_keepalived_files:
-  - /etc/keepalived/keepalived.conf
-  - /etc/keepalived/check-haproxy
-__reset_keepalived_services:
-  - name: keepalived
-    state: stopped
-    enabled: false
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
