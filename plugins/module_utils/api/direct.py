@@ -3,7 +3,7 @@
 
 """Reads common objects directly over HTTPS, because starting kubectl takes ten times as long as the request.
 
-This is only an optimization. Any failure falls back to kubectl, with its retries and error messages.
+This is only an optimization. Every failure falls back to kubectl, with its retries and error messages.
 """
 
 from __future__ import annotations

@@ -156,7 +156,7 @@ def _unbound_claim(pod: Pod, events: Sequence[Event]) -> str:
     for name in _claims(pod):
         event = last_event(events, {"namespace": pod["metadata"]["namespace"], "name": name})
         if event.startswith(_UNBOUND_CLAIM_REASONS):
-            return f"no volume for {name}: {event}"
+            return f"PersistentVolumeClaim {name} is not bound: {event}"
     return ""
 
 

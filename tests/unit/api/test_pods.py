@@ -69,7 +69,7 @@ def test_a_claim_without_a_volume_is_why_its_pod_waits() -> None:
         assert "--field-selector=involvedObject.kind=PersistentVolumeClaim" in runner.lines()[0]
         return str(found["said"])
 
-    assert said("FailedBinding") == "no volume for data: FailedBinding: no storage class is set"
+    assert said("FailedBinding") == "PersistentVolumeClaim data is not bound: FailedBinding: no storage class is set"
     assert said("WaitForFirstConsumer").startswith("Unschedulable: ")
 
 

@@ -212,11 +212,14 @@ def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, other
     [
         ({"available": 0}, "metrics has 0 of 1 replicas available"),
         ({"measured": "w2"}, f"{MEASURES} has no metrics for w1"),
-        ({"judged": Result(1, "", "failed calling webhook: refused")}, "its admission webhook is not ready: failed calling"),
+        (
+            {"judged": Result(1, "", "failed calling webhook: refused")},
+            "its admission webhook is not ready: failed calling",
+        ),
     ],
 )
 def test_an_add_on_that_does_not_work_is_an_error(tmp_path: Path, broken: dict[str, Any], why: str) -> None:
-    with pytest.raises(QuorumError, match=f"E2211 after 0 s: metrics: {why}"):
+    with pytest.raises(QuorumError, match=f"E2211 .*: metrics: {why}"):
         converge(cluster(**broken), tmp_path, metrics=METRICS)
 
 

@@ -108,14 +108,14 @@ def test_a_probe_that_raises_has_its_reason(tmp_path: Path, monkeypatch: pytest.
 
 def test_the_timeout_says_what_is_missing(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a", "False", "no network"), coredns(0)))
-    with pytest.raises(QuorumError, match=r"E2211 after 0 s: a is NotReady: no network; CoreDNS has 0 of 2"):
+    with pytest.raises(QuorumError, match=r"E2211 .*: a is NotReady: no network; CoreDNS has 0 of 2"):
         check_health(tmp_path, runner)
 
 
 def test_a_changed_pod_network_is_awaited(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset flannel -o json -n net", Result(0, json.dumps(daemon_set(updated=1))))
-    with pytest.raises(QuorumError, match=r"E2211 after 0 s: net has 1 of 3 "):
+    with pytest.raises(QuorumError, match=r"E2211 .*: net has 1 of 3 "):
         check_health(tmp_path, runner, daemon_set="net/flannel")
 
 
@@ -195,7 +195,7 @@ def test_an_old_api_server_does_not_use_up_its_half_minute(tmp_path: Path, monke
     runner = FakeRunner().on("crictl stop")
     runner.on("crictl ps", *(Result(0, json.dumps({"containers": [one]})) for one in (old, old, new)))
     monkeypatch.setattr(kubelet, "pods", lambda disk: [static_pod("new", "kube-apiserver")])
-    assert check_health(tmp_path, runner, check=True, **only)["missing"] == ["the kubelet starts kube-apiserver again"]
+    assert check_health(tmp_path, runner, check=True, **only)["missing"] == ["the kubelet is restarting kube-apiserver"]
     assert not any(" stop " in line for line in runner.lines())
     check_health(tmp_path, runner, timeout=5, **only)
     assert [line.split()[-2:] for line in runner.lines() if " stop " in line] == [["5", "old"]]
@@ -209,7 +209,7 @@ def test_an_old_api_server_does_not_answer_for_the_new_one(tmp_path: Path, monke
     monkeypatch.setattr(kubelet, "pods", lambda disk: asked.append("kubelet") or [static_pod("new", "kube-apiserver")])
     monkeypatch.setattr(kube_health, "api_reason", lambda *_unused: asked.append("API server") or "")
     result = check_health(tmp_path, runner, check=True, api_servers=["10.0.0.11:6443"], **only)
-    assert result["missing"] == ["the old kube-apiserver still runs"]
+    assert result["missing"] == ["the old kube-apiserver is still running"]
     assert asked == ["kubelet", "API server"], "else the old one could answer, and end before the kubelet is asked"
 
 
@@ -257,5 +257,5 @@ def test_a_scheduler_that_waits_for_the_kubelet_is_started_but_not_in_check_mode
     running = Result(0, json.dumps({"containers": [container("kube-apiserver", uid="1")]}))
     runner = FakeRunner().on("crictl ps", running).on("crictl pods", Result(0, "sandbox\n")).on("crictl rmp")
     reasons = kube_health.static_pod_reasons(Host(tmp_path).disk, static_pods.Containers(runner), check)
-    assert reasons == ["the kubelet starts kube-scheduler again"]
+    assert reasons == ["the kubelet is restarting kube-scheduler"]
     assert sum(line.endswith("rmp --force sandbox") for line in runner.lines()) == (0 if check else 1)

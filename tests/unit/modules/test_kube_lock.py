@@ -29,8 +29,8 @@ def test_the_second_run_stops_with_who_and_since(tmp_path: Path) -> None:
     refused = lock(tmp_path, 50, run_id="r2")
     assert refused["failed"]
     assert refused["msg"] == (
-        "E2251 ann@a has worked on this cluster since 1970-01-01 00:00:00 UTC (run r1). "
-        "Fix: wait until it has ended; if it has died, its lock expires at 1970-01-01 00:01:40 UTC"
+        "E2251 ann@a has held the cluster lock since 1970-01-01 00:00:00 UTC (run r1). "
+        "Fix: wait for that run to finish; if it was killed, the lock expires at 1970-01-01 00:01:40 UTC"
     )
 
 
