@@ -13,6 +13,8 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
   - The file name of C(import_tasks) is evaluated earlier, so there this lookup can report each invalid file and line.
+notes:
+  - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
   _terms:
     description: The file to import.
@@ -48,7 +50,7 @@ class LookupModule(LookupBase):
 
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
-        workers.spare()  # here, because every playbook of this collection comes by before its first task
+        workers.tune()  # here, because every playbook of this collection runs this lookup before its first task
         broken = tuple(broken_variables.find(variables or {}, self._loader))
         if broken:
             say.outcome(report.check_inventory(RawInventory(unread=broken), date.today()), "the inventory")

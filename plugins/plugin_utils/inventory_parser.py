@@ -15,6 +15,7 @@ from ansible.plugins.loader import inventory_loader
 from ..module_utils.inventory.model import Unread
 
 _QUOTED_INPUT = re.compile(r",? (and )?got:.*|(?<=host definition) '.*'")
+_QUOTED_YAML = re.compile(r""" ['"]\S*\w.*""")  # a tag or alias may be an unquoted password
 
 
 def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str]) -> Unread | None:
@@ -41,7 +42,8 @@ def describe(path: str, error: Exception, line: int = 0) -> Unread:
     if isinstance(cause, UnicodeError):
         return Unread(path, 0, "is not encoded in UTF-8", "save it as UTF-8")
     if isinstance(cause, yaml.MarkedYAMLError) and cause.problem_mark:
-        reason = str(cause.problem if cause is error else error).partition(" '")[0].rstrip(".")
+        reason = " ".join(filter(None, (cause.context, cause.problem))) if cause is error else str(error)
+        reason = _QUOTED_YAML.sub("", reason.removeprefix("YAML parsing failed: ")).rstrip(".")
         fix = "check this line and the one above for wrong indentation, missing quotes and invisible characters"
         return Unread(path, cause.problem_mark.line + 1, f"cannot be parsed: {reason}", fix)
     reason = _QUOTED_INPUT.sub("", " ".join(str(cause).split())).rstrip(".")

@@ -32,7 +32,10 @@ def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Unre
     if any(key.value == "plugin" for key, _value in root.value):
         return []
     checker = _Checker(path, text, defined_groups)
-    checker.check_groups(root, is_top_level=True)
+    try:
+        checker.check_groups(root, is_top_level=True)
+    except yaml.YAMLError as error:  # a merge key without a mapping
+        return [inventory_parser.describe(path, error)]
     checker.check_children()
     return sorted(checker.problems)
 

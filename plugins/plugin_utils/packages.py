@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
@@ -56,7 +56,7 @@ def _distinct_nodes(inventory: Inventory) -> Iterable[str]:
     return {str([inventory.host_value(host, name) for name in _PER_HOST]): host for host in inventory.nodes}.values()
 
 
-def _variables(role: str, host_variables: Mapping[str, object], loader: DataLoader) -> dict[str, object]:
+def _variables(role: str, host_variables: Mapping[str, object], loader: DataLoader) -> dict[str, Any]:
     """A role's variables on a host, in Ansible's order of precedence."""
 
     def read(directory: str) -> dict[str, object]:

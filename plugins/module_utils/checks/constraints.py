@@ -290,7 +290,7 @@ def on_hosts(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(inventory.nodes):
         if context.purpose != (UPGRADE if facts.state == COMPLETE else BUILD):
             continue
-        found = kubelet_environment.flags(facts.kubelet_extra_args or ())
+        found = kubelet_environment.flags(tuple(facts.kubelet_extra_args or ()))
         host_flags = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
         for flag in host_flags:
             yield from flags.accepted(inventory, flag)

@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from ..inventory.codes import CATALOGUE, ERROR, OVERWRITE, WARNING
+from ..inventory import codes
+from ..inventory.codes import ERROR, OVERWRITE, WARNING
 from ..inventory.model import ALWAYS
 
 _MAX_HOSTS_LISTED = 3
@@ -36,12 +37,12 @@ class Finding:
     @property
     def severity(self) -> str:
         """E (error) stops the run; W (warning) does not."""
-        return WARNING if self.waived else CATALOGUE[self.code].severity
+        return WARNING if self.waived else codes.severity(self.code)
 
     @property
     def override(self) -> str:
         """The variable that allows this finding, "" if there is none."""
-        return CATALOGUE[self.code].override
+        return codes.override(self.code)
 
     @property
     def place(self) -> str:
@@ -54,14 +55,16 @@ class Finding:
         alternative = f", or set {self.override}: true" if self.override else ""
         if self.override == OVERWRITE:  # E0915 rejects it in a file
             alternative = f", or run with -e {self.override}=true"
-        line = f"{self.severity}{self.code} {self.place}: {problem}. Fix: {self.fix}{alternative}. {self.waived}"
+        label = self.severity + codes.number(self.code)
+        line = f"{label} {self.place}: {problem}. Fix: {self.fix}{alternative}. {self.waived}"
         return " ".join(line.split())
 
 
 def in_order(findings: Iterable[Finding]) -> list[Finding]:
     """Sort by severity, place and code. Identical findings on several hosts are merged."""
-    merged = _merge(findings)
-    return sorted(merged, key=lambda finding: (finding.severity != ERROR, finding.place, finding.code, finding.seen))
+    return sorted(
+        _merge(findings), key=lambda one: (one.severity != ERROR, one.place, codes.number(one.code), one.seen)
+    )
 
 
 def _merge(findings: Iterable[Finding]) -> list[Finding]:

@@ -7,9 +7,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import date
-from typing import Any, TypeVar
+from typing import TypeVar
 
-from ..inventory.codes import ERROR
+from ..inventory.codes import ERROR, number
 from ..inventory.model import ALWAYS, Inventory, RawInventory
 from ..inventory.reading import inventory_of
 from . import (
@@ -119,7 +119,7 @@ class Report:
     restore_only: bool = False
 
     @property
-    def deferred(self) -> dict[str, Any]:
+    def deferred(self) -> dict[str, object]:
         """Data for later tasks, which re-evaluate the waived errors once the state of the hosts is known."""
         findings = [asdict(finding) for finding in self.waived]
         return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.waived)}
@@ -142,7 +142,7 @@ class Report:
     @property
     def allowed_lines(self) -> list[str]:
         """A line for each allowed finding, with the variable that allows it."""
-        return [f"{finding.code} {finding.place} is allowed by {finding.override}" for finding in self.allowed]
+        return [f"{number(one.code)} {one.place} is allowed by {one.override}" for one in self.allowed]
 
 
 def ask(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
@@ -158,7 +158,7 @@ def ask(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
 
 def _crashed(code: str, error: Exception) -> Finding:
     wrong = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
-    return Finding("0999", f"check {code}", "", wrong, "report the bug, with your inventory minus its secrets")
+    return Finding("0999", f"check {number(code)}", "", wrong, "report the bug, with your inventory minus its secrets")
 
 
 def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scope, operation: str) -> Report:

@@ -8,8 +8,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import replace
 
-from ..inventory import credentials
-from ..inventory.codes import CATALOGUE
+from ..inventory import codes, credentials
 from ..inventory.model import Inventory
 from ..inventory.variables import VARIABLES
 from .findings import Finding
@@ -23,28 +22,26 @@ def words(value: object) -> frozenset[str]:
     return frozenset(word.strip(".-") for word in re.findall(r"[\w.-]+", str(value).lower()))
 
 
-_PUBLIC = words((CATALOGUE, VARIABLES))
-"""The collection's own vocabulary, which appears in messages regardless of any secret."""
-
-
 def hide(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     """The findings, with the text of any that would reveal a secret replaced by the title of its code."""
-    own = {name: words(values) for name, values in inventory.secrets.items()}
     findings = list(findings)
+    if not findings:
+        return []
+    by_variable = {name: words(values) for name, values in inventory.secrets.items()}
     # Hosts share the values of their groups.
-    values = {id(value): value for mine in inventory.values.values() for value in mine.values()} if findings else {}
+    values = {id(value): value for host_vars in inventory.values.values() for value in host_vars.values()}
     embedded = words(list(credentials.find(list(values.values()))))
-    secret_words = {
-        word for found in (*own.values(), embedded) for word in found - _PUBLIC if len(word) >= _MIN_SECRET_LENGTH
-    }
-    return [_redacted(one) if _reveals_secret(one, own.get(one.subject), secret_words) else one for one in findings]
+    secret_words = {word for word in embedded.union(*by_variable.values()) if len(word) >= _MIN_SECRET_LENGTH}
+    if secret_words:  # the collection's own vocabulary appears in messages regardless of any secret
+        secret_words -= words((codes.check_titles(), VARIABLES))
+    return [_redacted(one) if _reveals(one, by_variable.get(one.subject), secret_words) else one for one in findings]
 
 
-def _reveals_secret(finding: Finding, own: frozenset[str] | None, secret_words: set[str]) -> bool:
+def _reveals(finding: Finding, subject_words: frozenset[str] | None, secret_words: set[str]) -> bool:
+    """`subject_words` is None unless the finding is about a secret variable."""
     printed = words((finding.seen, finding.wrong, finding.fix))
-    return bool(printed & secret_words or (own is not None and (finding.seen or printed & own)))
+    return bool(printed & secret_words or (subject_words is not None and (finding.seen or printed & subject_words)))
 
 
 def _redacted(finding: Finding) -> Finding:
-    meaning = CATALOGUE[finding.code].meaning.rstrip(".")
-    return replace(finding, seen="(value not shown)", wrong=meaning, fix="correct the value")
+    return replace(finding, seen="(value not shown)", wrong=codes.title(finding.code), fix="correct the value")

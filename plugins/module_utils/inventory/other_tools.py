@@ -146,7 +146,7 @@ FEATURES: dict[str, str] = {
         "set kube_api_vip with hosts in load_balancer, or kube_api_endpoint for a load balancer of your own"
     ),
 }
-"""Variables of kubespray and of tutorials that cannot simply be renamed -> what to do instead. The first match counts."""
+"""Variables of kubespray and tutorials that cannot be renamed -> what to do instead. The first match counts."""
 
 GROUPS: dict[str, str] = {
     "kube_control_plane": "control_plane master server controller",

@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import Context
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import CATALOGUE
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import severity
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
 
 
@@ -23,7 +23,7 @@ def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
     found = checks_report.ask((Rule("0303", broken), *checks_report.HOST_RULES), made.context)
     assert [finding.code for finding in found] == ["0999", "1023"]
     assert "check 0303: raised KeyError" in str(found[0])
-    assert CATALOGUE["0999"].severity == "E"
+    assert severity("0999") == "E"
 
 
 def test_what_is_allowed_is_listed() -> None:

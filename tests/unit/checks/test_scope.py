@@ -82,7 +82,6 @@ def test_who_is_stopped_besides_cluster_yml(change: Change, others: str) -> None
 
 
 def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(codes.CATALOGUE, "0000", codes.Entry(codes.ERROR, "New."))
     rule: Rule[Any] = Rule("0000", lambda _subject: [Finding("0000", "kube_containerd_config", "", "is wrong", "fix")])
     for kind in ("RULES", "HOST_RULES"):
         with monkeypatch.context() as patch:
@@ -92,7 +91,7 @@ def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pyt
 
 def test_the_scopes_name_what_exists() -> None:
     for one in scope.SCOPES.values():
-        assert {codes.CATALOGUE[code].severity for code in one.codes or ()} <= {codes.ERROR}
+        assert {codes.severity(code) for code in one.codes or ()} <= {codes.ERROR}
         assert one.uses | one.evaluates <= VARIABLES.keys()
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import CATALOGUE
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import BY_FILE, CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
@@ -24,7 +24,7 @@ def answers(case: Case) -> list[str]:
 
 def is_answered(case: Case) -> bool:
     """Whether a line has the code, the place and the text."""
-    head = CATALOGUE[case.code].severity + case.code
+    head = codes.severity(case.code) + codes.number(case.code)
     return any(line.startswith(head) and case.place in line and case.text in line for line in answers(case))
 
 
@@ -41,12 +41,13 @@ def test_the_inventory_was_right_before_the_change(right: Callable[[], World]) -
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
 def test_one_mistake_gives_one_kind_of_error(case: Case) -> None:
     stopping = {line.split()[0] for line in answers(case) if line.startswith("E")}
-    assert stopping <= {"E" + case.code}, "\n".join(answers(case))
+    assert stopping <= {"E" + codes.number(case.code)}, "\n".join(answers(case))
 
 
 def test_every_code_has_a_case() -> None:
-    without = set(CATALOGUE) - {case.code for case in CASES} - {"0999"}
-    assert not without
+    covered = {codes.number(case.code) for case in CASES} | {codes.number("0999")}
+    raised_by_modules = {"E1001", "E1002", "E1003"}
+    assert {code for code in codes.check_titles() if codes.number(code) not in covered} <= raised_by_modules
 
 
 def test_lines_are_single_lines_with_a_fix() -> None:

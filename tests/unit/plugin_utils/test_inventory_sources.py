@@ -107,6 +107,7 @@ IN_YAML = {
     "a tab": ("kube_node:\n  hosts:\n\tw1:\n", 3),
     "wrong blanks": ("kube_node:\n  hosts:\n    w1:\n   w2:\n", 4),
     "a password that looks like an alias": ("kube_node:\n  vars:\n    ansible_password: *secret\n", 3),
+    "a merge key without a mapping": ("kube_node:\n  hosts:\n    <<: 1\n", 3),
     "a colon in a value": ("kube_node:\n  vars:\n    ansible_password: secret: 1\n", 3),
     "two documents": (f"---\n{GROUP}---\n{GROUP}", 5),
     "a playbook": (PLAYBOOK, 0),

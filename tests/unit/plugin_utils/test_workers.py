@@ -28,7 +28,7 @@ def test_only_workers_pass_over_what_is_there(monkeypatch) -> None:
     monkeypatch.setattr(workers.filter_loader, "get", loaded.append)
     before = gc.get_freeze_count()
     assert frozen() == before
-    workers.spare()
+    workers.tune()
     assert frozen() > before + 1000
     assert gc.get_freeze_count() == before
     (name,) = loaded
