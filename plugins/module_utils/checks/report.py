@@ -10,7 +10,7 @@ from datetime import date
 from typing import TypeVar
 
 from ..inventory.codes import ERROR, number
-from ..inventory.model import ALWAYS, Inventory, RawInventory
+from ..inventory.model import ALWAYS, Deferred, Inventory, RawInventory
 from ..inventory.reading import inventory_of
 from . import (
     addons,
@@ -119,7 +119,7 @@ class Report:
     restore_only: bool = False
 
     @property
-    def deferred(self) -> dict[str, object]:
+    def deferred(self) -> Deferred:
         """Data for later tasks, which re-evaluate the waived errors once the state of the hosts is known."""
         findings = [asdict(finding) for finding in self.waived]
         return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.waived)}
