@@ -55,7 +55,7 @@ argument_specs:
       kube_packages_containerd_version:
         type: str
         description: >-
-          Version of containerd.io. A trailing C(*) matches any suffix. Without C(kube_containerd_version) the playbooks keep a supported one.
+          Version of containerd.io. C(*) matches any suffix. Without C(kube_containerd_version) the playbooks keep a supported one.
       kube_packages_containerd_repository:
         type: dict
         description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are filled in.

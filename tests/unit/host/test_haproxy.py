@@ -81,7 +81,7 @@ def test_the_last_server_stays() -> None:
 
 def test_a_server_that_does_not_come_back_is_said() -> None:
     balancer = FakeHaproxy("cp1")
-    with pytest.raises(QuorumError, match="E2532 .* cp1 .* 5 s"):
+    with pytest.raises(QuorumError, match=r"E2532 .* cp1 .* 5 s"):
         balancer.server().ready(5)
 
 
