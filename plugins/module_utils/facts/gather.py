@@ -66,6 +66,7 @@ class Probes:
 
     def __init__(self) -> None:
         self.failed: dict[str, str] = {}
+        self.timed_out: list[str] = []
         self._results: dict[str, object] = {}
         self._pending: dict[str, Callable[[], object]] = {}
 
@@ -79,10 +80,11 @@ class Probes:
     def run(self, build: Callable[[], T], timeout: float) -> T:
         """Call `build` to queue its probes, run them, and call it again to get its value with their results."""
         build()
-        results, failed, _late = parallel(self._pending, timeout)
+        results, failed, late = parallel(self._pending, timeout)
         self._pending = {}
         self._results.update(results)
         self.failed.update(failed)
+        self.timed_out += late
         return build()
 
 

@@ -9,10 +9,11 @@ import re
 import socket
 import ssl
 from collections.abc import Sequence
+from typing import cast
 
 from ..api import addons
 from ..api.kubectl import Kubectl
-from ..api.schema import ConfigMap
+from ..api.schema import ConfigMap, Pod
 from ..core import paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
@@ -46,12 +47,12 @@ _COMMENT = re.compile(r"(?:^|\s)#.*")
 
 def kept(kubectl: Kubectl) -> Configuration:
     """The configuration in the cluster's ConfigMaps; QuorumError if the query fails."""
-    maps = kubectl.get_each("configmap", [*KEPT, addons.RECORD], "kube-system")
+    maps = cast("dict[str, ConfigMap]", kubectl.get_each("configmap", [*KEPT, addons.RECORD], "kube-system"))
     texts = {
         name: maps[name]["data"][key] for name, key in KEPT.items() if (maps.get(name, {}).get("data") or {}).get(key)
     }
     parsed = dict(zip(texts, kubectl.yaml_to_json(list(texts.values()))))
-    info = kubectl.get("configmap", kubeconfigs.CLUSTER_INFO, "kube-public") or {}
+    info = kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}
     servers = {
         kubeconfigs.CLUSTER_INFO: kubeconfigs.server((info.get("data") or {}).get("kubeconfig") or ""),
         PROXY_MAP: kubeconfigs.server(((maps.get(PROXY_MAP) or {}).get("data") or {}).get(PROXY_KUBECONFIG) or ""),
@@ -77,7 +78,7 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
     texts = [disk.read(paths.manifest(name)) for name in pods]
     found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
-    components = {name: pod_settings(pod) for name, pod in zip(pods, found)}
+    components = {name: pod_settings(cast("Pod", pod)) for name, pod in zip(pods, found)}
     journal = Journal(disk)
     return Running(
         components,
