@@ -11,41 +11,41 @@ sys.path.insert(0, str(ensure_link()))
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagnosis import CONDITIONS
 
 TARGET = ROOT / "docs" / "check.md"
-HEAD = """# What is wrong with a cluster?
+HEAD = """# Check a cluster's health
 
 Written by `make docs`; do not edit.
 
     ansible-playbook -i inventory.ini quorum.kubernetes.check
 
-It asks every host once, changes nothing in the cluster, and needs no lock, so it can run at any time. For a healthy
-cluster it prints one line. Otherwise the first line names the cause, and the worst that follows from it:
+It queries every host once, changes nothing in the cluster, and needs no lock, so it can run at any time. For a healthy
+cluster it prints one line. Otherwise the first line names the root cause and its worst effect:
 
 ```text
-error    HostsAnswer  cp2, cp3: no answer: timed out. So etcd has no quorum: 1 of 3 members answer, 2 are needed.
-         Also: the API does not answer: no API server is ready; cp2, cp3: the member of etcd does not answer.
-         Why it matters: Nothing is known about a host that does not answer, and what runs on it may be gone.
-         Fix: start the machine, or look at its network and at sshd; if it is lost, remove_node.yml takes it out.
+error    HostsAnswer  cp2, cp3: unreachable: timed out. Impact: etcd has no quorum: 1 of 3 members respond, ...
+         Also: the API is down: no API server is ready; cp2, cp3: the etcd member does not respond.
+         Why it matters: The state of an unreachable host is unknown, and its workloads may be down.
+         Fix: start the machine, or check its network and sshd; if it is lost, remove it with remove_node.yml.
 ```
 
-It also works when the API is away or hosts are dead, because the others tell what they see. The exit status is 2 if
+It also works while the API or some hosts are down, using the facts of the other hosts. The exit status is 2 if
 there is an error, and otherwise 0, so that cron and monitoring notice.
 
-| option | does |
+| option | effect |
 |---|---|
-| `-e kube_check_service=shop/web` | says why this service does not answer, from its name to its pods |
-| `-e kube_check_page=cluster.html` | writes a page for browsers, with a picture of the cluster |
-| `-e kube_check_json=cluster.json` | writes the result for programs |
-| `-e kube_version=1.37.1` | says also what an upgrade to this version would do, and what stands against it |
-| `-e kube_check_strict=true` | fails also when there are only warnings |
+| `-e kube_check_service=shop/web` | diagnoses this Service, from its DNS name to its pods |
+| `-e kube_check_page=cluster.html` | writes an HTML report with a diagram of the cluster |
+| `-e kube_check_json=cluster.json` | writes a JSON report |
+| `-e kube_version=1.37.1` | also shows what an upgrade to this version would do, and what blocks it |
+| `-e kube_check_strict=true` | fails on warnings too |
 | `-e kube_check_accept=SwapIsOff,NodesTakePods` | does not report these conditions |
-| `--skip-tags probe` | asks nothing from a pod's network, which each node otherwise makes for a moment |
+| `--skip-tags probe` | skips the probes from a temporary pod network namespace on each node |
 
 When another playbook stops because a host does not become healthy, its message ends with the cause that this check
 finds there.
 
 ## Conditions
 
-From the worst for the cluster to what can wait. A fault that another one explains is listed below its cause.
+In order of decreasing severity. A fault that another one explains is reported under its root cause.
 
 | condition | why it matters | what to do |
 |---|---|---|

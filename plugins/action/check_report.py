@@ -1,93 +1,80 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Says what is wrong with a cluster and what causes it, from the facts of check_info. Asks no host."""
+"""Action plugin of quorum.kubernetes.check_report: evaluates the results of check_info on the controller."""
 
 from __future__ import annotations
 
 import json
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
-from datetime import date
-from typing import Any
+from typing import ClassVar, cast
 
 import yaml
 from ansible import constants
-from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.conditions import diagnosis, model, nodes, report, settings
+from ..module_utils.conditions import diagnosis, model, report, settings
 from ..module_utils.core.errors import QuorumError
-from ..module_utils.inventory import reading
+from ..module_utils.core.module import Result
 from ..module_utils.kubeadm.drift import KEPT, Configuration
-from ..plugin_utils import check_page, inventory_reader, say
+from ..plugin_utils import check_page, say
+from ..plugin_utils.ansible_types import TaskVars
+from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
-INFO = "__check_info"
-"""The register with each host's result of `check_info`."""
-
-COLOURS = {model.ERROR: constants.COLOR_ERROR, model.WARNING: constants.COLOR_WARN, "ok": constants.COLOR_OK}
-
-_display = Display()
+REGISTER = "__check_info"
+COLORS = {model.ERROR: constants.COLOR_ERROR, model.WARNING: constants.COLOR_WARN, "ok": constants.COLOR_OK}
 
 
-class ActionModule(ActionBase):
+class ActionModule(ControllerAction):
     """The action `quorum.kubernetes.check_report`."""
 
-    TRANSFERS_FILES = False
-    _requires_connection = False
-    _supports_check_mode = True
+    ARGUMENT_SPEC: ClassVar = {
+        "accept": {"type": "list", "elements": "str", "default": []},
+        "strict": {"type": "bool", "default": False},
+        "json": {"type": "path", "default": ""},
+        "page": {"type": "path", "default": ""},
+    }
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Print the troubles; fail if there is an error."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        variables = task_vars or {}
-        _validation, arguments = self.validate_argument_spec(
-            {
-                "accept": {"type": "list", "elements": "str", "default": []},
-                "strict": {"type": "bool", "default": False},
-                "json": {"type": "path", "default": ""},
-                "page": {"type": "path", "default": ""},
-            }
-        )
-        inventory = reading.inventory_of(inventory_reader.read(variables, self._templar, self._loader), date.today())
-        told = {host: variables["hostvars"].raw_get(host).get(INFO) or {} for host in inventory.hosts}
-        cluster = model.cluster_of(inventory, told, time.time())
-        kept = stored(nodes.api_view(cluster))
-        cluster = replace(cluster, kept=kept, wanted=settings.wanted(inventory, kept))
+    def execute(self, task_vars: TaskVars) -> Result:
+        """Print the problems, and fail if there is an error."""
+        inventory = read_inventory(self, task_vars)
+        results = {host: task_vars["hostvars"].raw_get(host).get(REGISTER) or {} for host in inventory.hosts}
+        cluster = model.cluster_of(inventory, cast("dict[str, model.CheckInfo]", results), time.time())
+        stored = parse_stored(cluster.objects.stored_yaml)
+        cluster = replace(cluster, stored_config=stored, desired_config=settings.wanted(inventory, stored))
+        accepted = [name for name in self.arguments["accept"] if name]
+        result: Result = {}
         try:
-            accepted = known([name for name in arguments["accept"] if name])
-            troubles = diagnosis.look(cluster, accepted)
-            for state, line in report.lines(cluster, troubles):
-                _display.display(line, color=COLOURS.get(state))
-            result["report"] = report.document(cluster, troubles, accepted)
-            result["older"] = bool(nodes.api_view(cluster).get("older"))
-            if arguments["json"]:
-                say.write(arguments["json"], json.dumps(result["report"], indent=2) + "\n")
-            if arguments["page"]:
+            validate_names(accepted)
+            problems = diagnosis.look(cluster, accepted)
+            for state, line in report.lines(cluster, problems):
+                Display().display(line, color=COLORS.get(state))
+            result = {"report": report.document(cluster, problems, accepted), "older": cluster.objects.needs_upgrade}
+            if self.arguments["json"]:
+                say.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
+            if self.arguments["page"]:
                 name = inventory.text("kube_cluster_name")
-                say.write(arguments["page"], check_page.render(cluster, troubles, accepted, name))
+                say.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
         except QuorumError as error:
             return {**result, "failed": True, "msg": str(error), "code": error.code}
-        wrong = [one for one in troubles if one.fault.state == model.ERROR or arguments["strict"]]
-        if wrong:
-            result["msg"] = f"{len(wrong)} to mend, printed above; nothing was changed."
-        return {**result, "changed": False, "failed": bool(wrong)}
+        fatal = [one for one in problems if one.fault.state == model.ERROR or self.arguments["strict"]]
+        if fatal:
+            result["msg"] = f"{report.tally(fatal)}, printed above; nothing was changed."
+        return {**result, "changed": False, "failed": bool(fatal)}
 
 
-def stored(view: dict[str, Any]) -> Configuration:
-    """The configuration that the cluster has stored as YAML, which only the controller can read."""
+def parse_stored(texts: Mapping[str, str]) -> Configuration:
+    """Parse the YAML in kubeadm's ConfigMaps. Managed hosts have no YAML parser."""
     try:
-        found = {name: yaml.safe_load(text) or {} for name, text in view.get("kept", {}).items()}
-    except yaml.YAMLError:  # somebody changed it by hand
+        cluster, kubelet, proxy = (yaml.safe_load(texts.get(name, "")) or {} for name in KEPT)
+    except yaml.YAMLError:  # broken by a manual edit
         return Configuration()
-    cluster, kubelet, proxy = (found.get(name, {}) for name in KEPT)
     return Configuration(cluster, kubelet, proxy)
 
 
-def known(names: Collection[str]) -> Collection[str]:
-    """The names, if they are all names of conditions. A wrong one would silence nothing, and nobody would notice."""
-    wrong = [name for name in names if name not in diagnosis.ORDER]
-    if wrong:
-        raise QuorumError("E2700", f"there is no condition {', '.join(wrong)}", f"use {', '.join(diagnosis.ORDER)}")
-    return names
+def validate_names(names: Collection[str]) -> None:
+    """Reject unknown condition names. A misspelt name would otherwise go unnoticed."""
+    if unknown := [name for name in names if name not in diagnosis.ORDER]:
+        raise QuorumError("E2700", f"there is no condition {', '.join(unknown)}", f"use {', '.join(diagnosis.ORDER)}")

@@ -8,46 +8,42 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: check_info
-short_description: Gather what a host says about its health
+short_description: Gather health facts from a host
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Gathers in one call what M(quorum.kubernetes.check_report) needs to know about a host - disks, services,
-    certificates, containers that ended, and on control planes what the API server and etcd say.
-  - Changes nothing, takes no lock, and answers within 25 seconds. A host that cannot be reached, and an API server that
-    does not answer, are facts and not failures.
+  - Gathers the facts that M(quorum.kubernetes.check_report) evaluates - disks, services, certificates, crashed
+    containers, and on control planes the state of the API server and etcd.
+  - Changes nothing, takes no lock, and returns within 25 seconds. An unreachable host or API server is reported as a
+    fact and does not fail the task.
 options:
   paths:
-    description: Directories that must have room.
+    description: Directories whose free space is measured.
     type: list
     elements: path
     default: [/, /run, /tmp, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /var/log]
   version:
     description: >-
-      The version of Kubernetes that is wanted. If a node has an older one, the APIs in use that it no longer serves are
-      returned too.
+      The desired Kubernetes version. If a node is older, the facts include the APIs in use that this version removes.
     type: str
     default: ''
   service:
-    description: >-
-      A service that does not answer, as C(NAMESPACE/NAME). Control planes then tell the first broken link on the way to
-      its pods.
+    description: A Service to diagnose, as C(NAMESPACE/NAME). Control planes report the first broken link to its pods.
     type: str
     default: ''
   probe:
     description: >-
-      Whether to ask also from a network as a pod on this node gets it. The node's CNI plugins make it, and it is gone
-      afterwards.
+      Whether to also probe from a pod network namespace, which the node's CNI plugins create and remove again.
     type: bool
     default: false
   backups:
-    description: Where backup.yml keeps its files on control planes.
+    description: The directory on control planes in which backup.yml stores backups.
     type: path
     default: ''
   speaker:
     description: >-
-      The address of the control plane that tells for all of them what is the same on each, while its API server is
-      ready. Without it, each tells everything.
+      The IP address of the control plane that runs the cluster-wide queries. The other control planes skip them while
+      its API server is ready. By default, every control plane runs them.
     type: str
     default: ''
 attributes:
@@ -57,23 +53,23 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Ask every host how it is
+- name: Gather health facts
   quorum.kubernetes.check_info:
   register: __check_info
 """
 
 RETURN = r"""
 host:
-  description: The facts, for M(quorum.kubernetes.check_report). They can change with each release.
-  returned: when the host answers
+  description: The facts, for M(quorum.kubernetes.check_report). Their structure can change in any release.
+  returned: when the host responded
   type: dict
 silent:
-  description: Why the host did not answer.
-  returned: when it did not
+  description: Why the host returned no facts.
+  returned: when the host did not respond
   type: str
 late:
-  description: That the host only took too long. It may be well.
-  returned: when it did
+  description: Whether the host was reachable but too slow. It may be healthy.
+  returned: when the host timed out
   type: bool
 """
 
@@ -82,7 +78,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import health_facts
+from ..module_utils.facts import health
 
 PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
 
@@ -100,8 +96,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    asked = health_facts.Asked(**module.params)
-    finish(module, lambda: {"host": health_facts.gather(SubprocessRunner(), Disk(), asked)})
+    options = health.Options(**module.params)
+    finish(module, lambda: {"host": health.collect(SubprocessRunner(), Disk(), options).to_json()})
 
 
 if __name__ == "__main__":

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-# This is the documentation of the action plugin of the same name, which does the work on the controller.
+# Documentation only: the action plugin of the same name runs on the controller.
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: check_report
-short_description: Say what is wrong with a cluster, and what causes it
+short_description: Report the problems of a cluster and their root causes
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Takes the facts of M(quorum.kubernetes.check_info) from all hosts, registered as C(__check_info), and prints what is
-    wrong. Causes come first and name what follows from them.
+  - Evaluates the results of M(quorum.kubernetes.check_info) from all hosts, registered as C(__check_info), and prints
+    each root cause with its effects.
   - Fails if there is an error. Connects to no host and changes nothing.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
@@ -23,7 +23,7 @@ options:
     elements: str
     default: []
   strict:
-    description: Whether to fail also when there are only warnings.
+    description: Whether to fail on warnings too.
     type: bool
     default: false
   json:
@@ -37,11 +37,11 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Ask every host how it is
+- name: Gather health facts
   quorum.kubernetes.check_info:
   register: __check_info
 
-- name: Say what is wrong
+- name: Report problems
   quorum.kubernetes.check_report:
     accept: [SwapIsOff]
   run_once: true
@@ -49,11 +49,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 older:
-  description: Whether a node has an older version than the one that M(quorum.kubernetes.check_info) was given.
+  description: Whether a node is older than the version that was passed to M(quorum.kubernetes.check_info).
   returned: always
   type: bool
 report:
-  description: What was printed, for programs.
+  description: The report in machine-readable form.
   returned: always
   type: dict
   contains:
@@ -64,12 +64,12 @@ report:
       description: The worst state, V(ok), V(warning) or V(error).
       type: str
     conditions:
-      description: The state of each condition. Those of O(accept) are V(accepted).
+      description: The state of each condition. Conditions in O(accept) are V(accepted).
       type: dict
     troubles:
       description: >-
-        What is wrong, the worst first, each with C(condition), C(state), C(hosts), C(seen), C(why), C(fix) and
-        C(effects), which are what follows from it.
+        The root causes, the worst first. Each has C(condition), C(state), C(hosts), C(seen) (the message), C(detail),
+        C(why), C(fix) and C(effects) (the faults that it causes).
       type: list
       elements: dict
 """

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The result of a check as one page that needs nothing else. Whatever hosts said is text in it, never markup."""
+"""Render the result of a check as a self-contained HTML page. All text from hosts is escaped."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterator, Sequence
 from html import escape
 
 from ..module_utils.conditions import diagnosis, report
-from ..module_utils.conditions.control_plane import lives, members
-from ..module_utils.conditions.diagnosis import Trouble
+from ..module_utils.conditions.control_plane import responds, voting_members
+from ..module_utils.conditions.diagnosis import Problem
 from ..module_utils.conditions.machines import CERTIFICATE_DAYS, DAY
 from ..module_utils.conditions.model import ERROR, WARNING, Cluster, Condition
 from ..module_utils.etcd.quorum import majority
@@ -48,15 +48,15 @@ summary { cursor: pointer }
 .bar i { display: block; height: 100%; background: currentColor; border-radius: 3px }
 @media (max-width: 34rem) { .time { grid-template-columns: 1fr auto } .bar { display: none } }
 """
-# The browser loads nothing and runs nothing, even if a text got in as markup.
+# The browser loads and runs nothing, even if some text was not escaped.
 POLICY = "default-src 'none'; style-src 'unsafe-inline'"
 
 
-def render(cluster: Cluster, troubles: Sequence[Trouble], accepted: Collection[str], name: str) -> str:
-    """The whole page. `name` is that of the cluster."""
-    state = report.state(troubles)
-    heading = "all well" if not troubles else f"{len(troubles)} to mend"
-    broken = {one.condition.name: one for found in troubles for one in (*found.effects, found)}
+def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[str], name: str) -> str:
+    """The whole page. `name` is the cluster name."""
+    state = report.state(problems)
+    heading = report.tally(problems) or "healthy"
+    broken = {one.condition.name: one for found in problems for one in (*found.effects, found)}
     at = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(cluster.now))
     parts = [
         '<!doctype html>\n<html lang="en">\n<meta charset="utf-8">',
@@ -64,11 +64,11 @@ def render(cluster: Cluster, troubles: Sequence[Trouble], accepted: Collection[s
         '<meta name="viewport" content="width=device-width">',
         f"<title>{escape(name)}: {heading}</title>\n<style>{STYLE}</style>",
         f'<h1>{escape(name)}: <span class="{state}">{heading}</span></h1>',
-        f'<p class="soft">Checked on {at}. {reserve(cluster)}</p>',
-        *map(_trouble, troubles),
-        "<h2>The way of a request</h2>",
-        *_picture(cluster, troubles),
-        "<h2>When certificates expire</h2>",
+        f'<p class="soft">Checked on {at}. {fault_tolerance(cluster)}</p>',
+        *map(_problem, problems),
+        "<h2>Cluster topology</h2>",
+        *_topology(cluster, problems),
+        "<h2>Certificate expiry</h2>",
         *_certificates(cluster),
         "<h2>All conditions</h2>",
         *(_condition(one, broken.get(one.name), accepted) for one in diagnosis.CONDITIONS),
@@ -77,48 +77,49 @@ def render(cluster: Cluster, troubles: Sequence[Trouble], accepted: Collection[s
     return "\n".join(parts) + "\n"
 
 
-def reserve(cluster: Cluster) -> str:
-    """How many members of etcd may still fail."""
-    voters = members(cluster)
-    alive = sum(map(lives, voters))
+def fault_tolerance(cluster: Cluster) -> str:
+    """How many more etcd members can fail without a loss of quorum."""
+    voters = voting_members(cluster)
+    alive = sum(map(responds, voters))
     if not voters:
-        return "No member of etcd answers."
+        return "No etcd member responds."
     spare = alive - majority(len(voters))
-    rest = "which are too few" if spare < 0 else f"and {spare or 'none'} of them may fail"
-    return f"{alive} of {len(voters)} members of etcd answer, {rest}."
+    rest = "so quorum is lost" if spare < 0 else f"and {spare or 'none'} can fail without losing quorum"
+    return f"{alive} of {len(voters)} etcd members respond, {rest}."
 
 
-def _trouble(one: Trouble) -> str:
+def _problem(one: Problem) -> str:
     effects = "".join(f"<li>{escape(report.clause(effect))}</li>" for effect in one.effects)
-    follows = f"<p>What follows from it:</p><ul>{effects}</ul>" if effects else ""
-    said = f"<p>{escape(one.fault.detail)}</p>" if one.fault.detail else ""
-    advice = _advice(one.condition.why, one.fault.fix or one.condition.fix)
-    return _details(one.condition.name, one.fault.state, report.clause(one), said + advice + follows, " open")
+    impact = f"<p>Impact:</p><ul>{effects}</ul>" if effects else ""
+    detail = f"<p>{escape(one.fault.detail)}</p>" if one.fault.detail else ""
+    advice = _advice(one.condition.why, one.fix)
+    return _details(one.condition.name, one.fault.state, report.clause(one), detail + advice + impact, " open")
 
 
-def _details(name: str, state: str, said: str, more: str, opened: str = "") -> str:
-    return f'<details class="{state}"{opened}><summary><b>{name}</b> {escape(said)}</summary>{more}</details>'
+def _details(name: str, state: str, summary: str, body: str, opened: str = "") -> str:
+    return f'<details class="{state}"{opened}><summary><b>{name}</b> {escape(summary)}</summary>{body}</details>'
 
 
 def _advice(why: str, fix: str) -> str:
     return f"<p>{escape(why)}</p><p><b>Fix:</b> {escape(fix)}.</p>"
 
 
-def _picture(cluster: Cluster, troubles: Sequence[Trouble]) -> Iterator[str]:
-    """The hosts in the order in which a request passes them, with who leads etcd and who has the address."""
+def _topology(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[str]:
+    """The hosts by tier along the path of a request, with the etcd leader and the holder of the virtual IP."""
     workers = tuple(host for host in cluster.nodes if host not in cluster.control_planes)
     tiers = {"load balancer": cluster.load_balancers, "control plane": cluster.control_planes}
     tiers |= {"etcd": cluster.etcd_hosts, "worker": workers}
-    leader = next((cluster.named(one["name"]) for one in members(cluster) if one["is_leader"]), ())
-    suffer = {host: (WARNING, "suffers") for one in troubles for effect in one.effects for host in effect.fault.hosts}
-    states = suffer | {host: (one.fault.state,) * 2 for one in reversed(troubles) for host in one.fault.hosts}
+    leader = next((cluster.host_of(one["name"]) for one in voting_members(cluster) if one["is_leader"]), ())
+    affected = {host for one in problems for effect in one.effects for host in effect.fault.hosts}
+    states = {host: one.fault.state for one in reversed(problems) for host in one.fault.hosts}
+    vip_holders = {host for host, facts in cluster.facts.items() if cluster.vip in (facts.addresses or ())}
     drawn = []
     for role, hosts in tiers.items():
         cards = []
         for host in hosts:
-            state, word = states.get(host, ("ok", "ok"))
-            holds = cluster.vip and cluster.vip in cluster.facts.get(host, {}).get("addresses", ())
-            marks = [cluster.vip] * bool(holds) + ["leads etcd"] * (host in leader)
+            state = states.get(host, WARNING if host in affected else "ok")
+            word = states.get(host, "affected" if host in affected else "ok")
+            marks = [cluster.vip] * (host in vip_holders) + ["etcd leader"] * (host in leader)
             more = "".join(f"<span>{escape(mark)}</span>" for mark in marks)
             cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{more}<i>{word}</i></li>')
         if cards:
@@ -127,15 +128,15 @@ def _picture(cluster: Cluster, troubles: Sequence[Trouble]) -> Iterator[str]:
 
 
 def _certificates(cluster: Cluster) -> Iterator[str]:
-    """A bar for each certificate, the first one to expire on top. On a logarithmic line days and years both fit."""
-    ends: dict[tuple[int, str], list[str]] = {}
+    """A bar for each certificate, sorted by expiry. The scale is logarithmic to fit both days and years."""
+    expiry: dict[tuple[int, str], list[str]] = {}
     for host, facts in cluster.facts.items():
-        for one in facts.get("certificates") or ():
+        for one in facts.certificates or ():
             if not one.get("wrong"):
-                ends.setdefault((int((one["not_after"] - facts["epoch"]) // DAY), one["name"]), []).append(host)
-    longest = math.log1p(max([1, *(days for days, _name in ends)]))
+                expiry.setdefault((int((one["not_after"] - facts.epoch) // DAY), one["name"]), []).append(host)
+    longest = math.log1p(max([1, *(days for days, _name in expiry)]))
     yield '<div class="time">'
-    for (days, name), hosts in sorted(ends.items()):
+    for (days, name), hosts in sorted(expiry.items()):
         state = ERROR if days < 0 else WARNING if days < CERTIFICATE_DAYS else "ok"
         width = 100 * math.log1p(max(days, 0)) / longest
         left = "expired" if days < 0 else f"{days} days"
@@ -144,7 +145,7 @@ def _certificates(cluster: Cluster) -> Iterator[str]:
     yield "</div>"
 
 
-def _condition(one: Condition, trouble: Trouble | None, accepted: Collection[str]) -> str:
-    state = trouble.fault.state if trouble else "ok"
-    said = report.clause(trouble) if trouble else "is accepted" if one.name in accepted else "holds"
-    return _details(one.name, state, said, _advice(one.why, one.fix))
+def _condition(one: Condition, problem: Problem | None, accepted: Collection[str]) -> str:
+    state = problem.fault.state if problem else "ok"
+    summary = report.clause(problem) if problem else "accepted" if one.name in accepted else "ok"
+    return _details(one.name, state, summary, _advice(one.why, one.fix))

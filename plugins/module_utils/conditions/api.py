@@ -1,83 +1,80 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of what the API servers rely on: webhooks, the servers of other APIs, and the controllers."""
+"""Conditions of what the API servers depend on: admission webhooks, aggregated APIs, kubelets and controllers."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from .machines import BROKEN_MACHINE, duration
-from .model import ERROR, WARNING, Cluster, Condition, Fault
-from .nodes import api_view
+from .model import WARNING, Cluster, Condition, Fault
 
-#: What the API server says if the network has no part in it.
-_ABSENT = ("not found", "not present", "no endpoints")
-
-
-def may_break(cluster: Cluster, said: str) -> tuple[str, ...]:
-    """The hosts whose faults may keep the API server from what it asks, none if that is not there at all."""
-    return () if any(words in said for words in _ABSENT) else cluster.nodes
+#: Errors which show that the backend does not exist, so that no node or network fault is the cause.
+_BACKEND_MISSING = ("not found", "not present", "no endpoints")
 
 
-def silent_webhooks(cluster: Cluster) -> Iterator[Fault]:
-    """A webhook that must be asked before anything is created, and does not answer."""
-    views = (found.get("refused") for _host, found in cluster.asked(cluster.control_planes, "cluster"))
-    found = next(filter(None, views), None)
-    if found:
-        seen = f"the API refuses pods, because the webhook {found['name']} does not answer"
-        yield Fault(seen, detail=found["said"], suspects=may_break(cluster, found["said"]), everywhere=True)
-    for one in api_view(cluster).get("webhooks", ()):
-        if one["name"] != (found or {}).get("name"):
-            seen = f"the API refuses what the webhook {one['name']} has to judge, because it does not answer"
-            yield Fault(seen, detail=one["said"], suspects=may_break(cluster, one["said"]))
+def _suspects(cluster: Cluster, error: str) -> tuple[str, ...]:
+    return () if any(words in error for words in _BACKEND_MISSING) else cluster.nodes
 
 
-def unserved_apis(cluster: Cluster) -> Iterator[Fault]:
-    """APIs of add-ons whose servers do not answer."""
-    for one in api_view(cluster).get("unserved", ()):
-        suspects = may_break(cluster, one["said"])
-        yield Fault(f"the API {one['name']} is not available", (), ERROR, one["said"], suspects, everywhere=True)
+def unreachable_webhooks(cluster: Cluster) -> Iterator[Fault]:
+    """Fail-closed admission webhooks that do not respond."""
+    blocking = next((view.blocking_webhook for view in cluster.views.values() if view.blocking_webhook), None)
+    if blocking:
+        message = f"the API server rejects pods, because webhook {blocking.name} is unreachable"
+        yield Fault(message, detail=blocking.message, suspects=_suspects(cluster, blocking.message), cluster_wide=True)
+    for one in cluster.objects.unreachable_webhooks:
+        if not blocking or one.name != blocking.name:
+            message = f"webhook {one.name} is unreachable, so the API server rejects the requests that it matches"
+            yield Fault(message, detail=one.message, suspects=_suspects(cluster, one.message))
 
 
-def unheard_kubelets(cluster: Cluster) -> Iterator[Fault]:
-    """Kubelets that say they are well, and that API servers do not reach."""
-    for host, found in cluster.asked(cluster.control_planes, "cluster"):
-        names = (found["objects"] or {}).get("unheard", ())
-        if names:
-            others = tuple(other for name in names for other in cluster.named(name))
-            yield Fault(f"the API server does not reach the kubelet of {', '.join(names)}", (host,), suspects=others)
+def unavailable_apis(cluster: Cluster) -> Iterator[Fault]:
+    """Aggregated APIs whose servers do not respond."""
+    for one in cluster.objects.unavailable_apis:
+        suspects = _suspects(cluster, one.message)
+        yield Fault(f"APIService {one.name} is not available", detail=one.message, suspects=suspects, cluster_wide=True)
 
 
-def endless_namespaces(cluster: Cluster) -> Iterator[Fault]:
-    """Deleted namespaces that stay."""
-    for one in api_view(cluster).get("ending", ()):
-        yield Fault(f"the namespace {one['name']} is deleted and does not end", state=WARNING, detail=one["said"])
+def unreachable_kubelets(cluster: Cluster) -> Iterator[Fault]:
+    """Kubelets of Ready nodes that an API server cannot reach."""
+    for host, view in cluster.views.items():
+        if view.objects and (names := view.objects.unreachable_kubelets):
+            nodes = tuple(node for name in names for node in cluster.host_of(name))
+            yield Fault(f"the API server cannot reach the kubelet on {', '.join(names)}", (host,), suspects=nodes)
 
 
-def idle_controllers(cluster: Cluster) -> Iterator[Fault]:
-    """Controllers of which none works, although their containers may run."""
-    for one in api_view(cluster).get("idle", ()):
-        seen = f"no {one['name']} works: none has renewed its lease for {duration(one['seconds'])}"
-        yield Fault(seen, suspects=cluster.control_planes, everywhere=True)
+def stuck_namespaces(cluster: Cluster) -> Iterator[Fault]:
+    """Namespaces whose deletion does not finish."""
+    for one in cluster.objects.stuck_namespaces:
+        yield Fault(f"namespace {one.name} is stuck in Terminating", state=WARNING, detail=one.message)
 
 
-_AWAY = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards", "PodRoutesExist", "PodNetworkConnects")
+def leaderless_controllers(cluster: Cluster) -> Iterator[Fault]:
+    """Control plane components without an active leader, even if their containers are running."""
+    for one in cluster.objects.stale_leases:
+        message = f"{one.name} has no active leader: its lease was last renewed {duration(one.seconds)} ago"
+        yield Fault(message, suspects=cluster.control_planes, cluster_wide=True)
+
+
+#: Causes that make a backend pod unreachable.
+_NO_ROUTE = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards", "PodRoutesExist", "PodNetworkConnects")
 
 CONDITIONS = (
     Condition(
         "WebhooksAnswer",
-        "What it has to judge, such as pods or Ingresses, is not created or changed until it answers.",
-        "start the pods behind it, or delete its configuration"
+        "Objects that the webhook matches, such as pods or Ingresses, cannot be created or updated.",
+        "start the webhook's pods, or delete its configuration"
         " (kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations)",
-        silent_webhooks,
-        _AWAY,
+        unreachable_webhooks,
+        _NO_ROUTE,
     ),
     Condition(
         "ControllersWork",
-        "New pods are not placed on nodes, and nothing that failed is replaced.",
-        "look at their containers on the control planes (crictl ps -a, crictl logs)",
-        idle_controllers,
+        "New pods are not scheduled, and failed pods are not replaced.",
+        "check their containers on the control planes (crictl ps -a, crictl logs)",
+        leaderless_controllers,
         (
             *BROKEN_MACHINE,
             "ContainerdRuns",
@@ -90,18 +87,18 @@ CONDITIONS = (
     ),
     Condition(
         "KubeletsAnswer",
-        "kubectl logs, exec and top fail for pods of these nodes.",
-        "look what drops TCP port 10250 from the control planes to these nodes (nft list ruleset, iptables -S INPUT)",
-        unheard_kubelets,
+        "kubectl logs, exec and top fail for pods on these nodes.",
+        "check what blocks TCP port 10250 from the control planes (nft list ruleset, iptables -S INPUT)",
+        unreachable_kubelets,
         (*BROKEN_MACHINE, "KubeletRuns", "NodesAreReady", "EtcdMembersConnect"),
     ),
     Condition(
         "ApisAreServed",
-        "What needs this API fails, such as kubectl top or autoscaling, and namespaces cannot be deleted.",
-        "start the pods behind it, or delete it if nobody needs it any more (kubectl delete apiservice)",
-        unserved_apis,
+        "Clients of this API fail, such as kubectl top or autoscaling, and namespaces cannot be deleted.",
+        "start the pods that serve it, or delete it if it is no longer needed (kubectl delete apiservice)",
+        unavailable_apis,
         (
-            *_AWAY,
+            *_NO_ROUTE,
             "CertificatesAreValid",
             "SystemPodsRun",
             "PodsStart",
@@ -112,9 +109,10 @@ CONDITIONS = (
     ),
     Condition(
         "NamespacesEnd",
-        "Nothing can be made in a namespace of this name before it has ended.",
-        "start what removes these finalizers, or mend the API that does not answer; only then remove them by hand",
-        endless_namespaces,
+        "The namespace cannot be used or recreated until its deletion finishes.",
+        "start the controller that owns the finalizers, or fix the unavailable API;"
+        " remove finalizers only as a last resort",
+        stuck_namespaces,
         ("ApisAreServed", "WebhooksAnswer", "ControllersWork"),
     ),
 )

@@ -15,15 +15,18 @@ _UPGRADE = "or install containerd 2.3.8, 2.4.3 or later and reboot the node"
 
 def denied_signals(cluster: Cluster) -> Iterator[Fault]:
     """Nodes whose containerd has the old profile: an error if processes have stacked labels, else a warning."""
-    for host, found in cluster.asked(cluster.nodes, "apparmor"):
+    for host, facts in cluster.facts_of(cluster.nodes):
+        found = facts.apparmor or {}
         if found.get("stacked"):
-            seen = f"the AppArmor profile of containerd {found['containerd']} denies signals inside containers"
-            detail = f"{found['stacked']} processes have a label that is stacked with unconfined"
+            message = f"the AppArmor profile of containerd {found['containerd']} denies signals inside containers"
+            detail = f"{found['stacked']} processes have an AppArmor label stacked with unconfined"
             first = f"{_DISABLE}, then " if found["restricted"] else ""
-            yield Fault(seen, (host,), detail=detail, fix=f"{first}restart the node's pods; {_UPGRADE}")
+            yield Fault(message, (host,), detail=detail, fix=f"{first}restart the node's pods; {_UPGRADE}")
         elif found.get("restricted"):
-            seen = f"{RESTRICTION} is 1, and the AppArmor profile of containerd {found['containerd']} is too old for it"
-            yield Fault(seen, (host,), WARNING, harmless=True)
+            message = (
+                f"{RESTRICTION} is 1, and the AppArmor profile of containerd {found['containerd']} is too old for it"
+            )
+            yield Fault(message, (host,), WARNING, harmless=True)
 
 
 CONDITIONS = (

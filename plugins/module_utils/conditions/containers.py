@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of containers: that they do not end with an error. The hosts tell this also when the API is away."""
+"""Conditions of containers. The facts come from the container runtime, so they are available while the API is down."""
 
 from __future__ import annotations
 
@@ -9,123 +9,111 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import chain
 
-from ..core.module import Json
 from ..core.paths import COMPONENTS
-from .machines import BROKEN_NODE, stopped
+from ..kubeadm.crashes import Crash
+from .machines import BROKEN_NODE, stopped_service
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-SYSTEM = ("kube-system", "kube-flannel", "calico-system")
-ETCD, COMPONENT, SYSTEM_POD, APPLICATION, LOOP = "etcd", "component", "system pod", "application", "loop"
-#: What CoreDNS' plugin loop says before it ends.
-LOOP_SIGN = "plugin/loop"
+SYSTEM_NAMESPACES = ("kube-system", "kube-flannel", "calico-system")
+ETCD, COMPONENT, SYSTEM_POD, APPLICATION, DNS_LOOP = "etcd", "component", "system pod", "application", "DNS loop"
 
 
-def kind(container: Json) -> str:
-    """What a container belongs to."""
-    if LOOP_SIGN in container["said"]:
-        return LOOP
-    if container["namespace"] not in SYSTEM:
+def _category(crash: Crash) -> str:
+    if "plugin/loop" in crash["said"]:  # logged by CoreDNS before it exits
+        return DNS_LOOP
+    if crash["namespace"] not in SYSTEM_NAMESPACES:
         return APPLICATION
-    return ETCD if container["name"] == ETCD else COMPONENT if container["name"] in COMPONENTS else SYSTEM_POD
+    return ETCD if crash["name"] == ETCD else COMPONENT if crash["name"] in COMPONENTS else SYSTEM_POD
 
 
-def ended(wanted: str, cluster: Cluster) -> Iterator[Fault]:
-    """Containers of one kind that ended with an error.
-
-    An application's own failure is no fault of the cluster, so it is a warning, and a job that failed once is none.
-    """
-    for host, found in cluster.asked(cluster.nodes, "containers"):
-        for one in found["ended"]:
-            if kind(one) != wanted or (wanted == APPLICATION and not one["restarts"]):
-                continue
-            often = f", started {one['restarts']} times again" if one["restarts"] > 1 else ""
-            said = f": {one['said']}" if one["said"] else ""
-            detail = f"pod {one['pod']}, status {one['exit_code']}{often}{said}"
-            place = f" in {one['namespace']}" if wanted == APPLICATION else ""
-            state = WARNING if wanted == APPLICATION else ERROR
-            how = "ended with an error" if one["exit_code"] else "ends again and again, without an error"
-            yield Fault(f"{one['name']}{place} {how}", (host,), state, detail)
+def _crashes(cluster: Cluster, category: str) -> Iterator[tuple[str, Crash]]:
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if facts.containers:
+            yield from ((host, crash) for crash in facts.containers["ended"] if _category(crash) == category)
 
 
-def stopped_etcd(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts on which etcd does not run, as a service or as a static pod."""
-    return chain(stopped("etcd", cluster), ended(ETCD, cluster), missing((ETCD,), cluster))
+def crashed(category: str, cluster: Cluster) -> Iterator[Fault]:
+    """Crashed containers of one category. An application is only a warning, and is ignored if it failed just once."""
+    for host, crash in _crashes(cluster, category):
+        if category == APPLICATION and not crash["restarts"]:
+            continue
+        restarts = f", restarted {crash['restarts']} times" if crash["restarts"] > 1 else ""
+        log = f": {crash['said']}" if crash["said"] else ""
+        detail = f"pod {crash['pod']}, exit code {crash['exit_code']}{restarts}{log}"
+        where, state = (f" in namespace {crash['namespace']}", WARNING) if category == APPLICATION else ("", ERROR)
+        problem = "crashed" if crash["exit_code"] else "keeps exiting without an error (CrashLoopBackOff)"
+        yield Fault(f"container {crash['name']}{where} {problem}", (host,), state, detail)
 
 
-def stopped_components(cluster: Cluster) -> Iterator[Fault]:
-    """Components of a control plane that do not run: they ended, or the kubelet cannot start them."""
-    return chain(ended(COMPONENT, cluster), missing(COMPONENTS, cluster))
+def not_started(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:
+    """The static pods in `names` that have a manifest but no container."""
+    for host, facts in cluster.facts_of(cluster.control_planes):
+        if not facts.kubeadm or not facts.containers or facts.containers.get("wrong"):
+            continue
+        expected = {name.rpartition(".")[0] for name in facts.kubeadm.manifests}.intersection(names)
+        present = {*facts.containers["running"], *(crash["name"] for crash in facts.containers["ended"])}
+        pods = (facts.cluster and facts.cluster.static_pods) or {}
+        for name in sorted(expected - present):
+            detail = (name in pods and pods[name].error) or "the kubelet has not started a container for its manifest"
+            yield Fault(f"{name} is not running", (host,), detail=detail)
 
 
-def missing(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:
-    """Those of these static pods that have a manifest and no container."""
-    for host, found in cluster.asked(cluster.control_planes, "containers"):
-        wanted = {name.rpartition(".")[0] for name in cluster.facts[host]["kubeadm"]["manifests"]}.intersection(names)
-        there = {*found["running"], *(one["name"] for one in found["ended"])}
-        said = (cluster.facts[host].get("cluster") or {}).get("static") or {}
-        for name in sorted(wanted - there) if not found.get("wrong") else ():
-            detail = (said.get(name) or {}).get("said") or "the kubelet starts no container of its manifest"
-            yield Fault(f"{name} does not run", (host,), detail=detail)
+def invalid_manifests(cluster: Cluster) -> Iterator[Fault]:
+    """Static pod manifests that the kubelet rejects."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        for error in facts.manifest_errors or ():
+            yield Fault("the kubelet cannot parse a static pod manifest", (host,), detail=error)
 
 
-def unread_manifests(cluster: Cluster) -> Iterator[Fault]:
-    """Manifests of static pods that the kubelet refuses, so that it stops what they ran."""
-    for host, refused in cluster.asked(cluster.nodes, "manifests"):
-        for said in refused:
-            yield Fault("the kubelet cannot read a manifest", (host,), detail=said)
+def dns_loops(cluster: Cluster) -> Iterator[Fault]:
+    """CoreDNS exits because its queries are forwarded back to it."""
+    for host, crash in _crashes(cluster, DNS_LOOP):
+        yield Fault("CoreDNS detected a forwarding loop and exited", (host,), detail=crash["said"], cluster_wide=True)
 
 
-def loops(cluster: Cluster) -> Iterator[Fault]:
-    """CoreDNS ends because its own questions come back to it."""
-    for host, found in cluster.asked(cluster.nodes, "containers"):
-        said = next((one["said"] for one in found["ended"] if kind(one) == LOOP), "")
-        if said:
-            yield Fault("CoreDNS asks itself in a loop and ends", (host,), detail=said, everywhere=True)
-
-
-_BELOW = ("ContainerdRuns", "KubeletRuns", "ManifestsAreRead", "HostsAreNodes")
-_LOGS = "crictl ps -a and crictl logs on the host show all of its last words"
+_NODE_SETUP = ("ContainerdRuns", "KubeletRuns", "ManifestsAreRead", "HostsAreNodes")
+_LOGS = "read its log on the host: crictl ps -a, then crictl logs ID"
 
 CONDITIONS = (
     Condition(
         "ManifestsAreRead",
-        "The kubelet stops what the manifest ran, and does not start it again.",
+        "The kubelet stops the static pod and does not restart it.",
         "correct the file in /etc/kubernetes/manifests, or run cluster.yml",
-        unread_manifests,
+        invalid_manifests,
         ("DisksHaveRoom",),
     ),
     Condition(
         "EtcdRuns",
-        "A member of etcd is missing, and fewer may still fail.",
-        f"{_LOGS}; for etcd on its own host journalctl -u etcd",
-        stopped_etcd,
+        "An etcd member is down, so fault tolerance is reduced.",
+        f"{_LOGS}; for external etcd, journalctl -u etcd",
+        lambda cluster: chain(stopped_service("etcd", cluster), crashed(ETCD, cluster), not_started((ETCD,), cluster)),
         (*BROKEN_NODE, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes"),
     ),
     Condition(
         "ComponentsRun",
-        "The other control planes have to do the work of this one, and fewer may still fail.",
+        "The other control planes carry its load, and fault tolerance is reduced.",
         _LOGS,
-        stopped_components,
-        (*BROKEN_NODE, *_BELOW, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
+        lambda cluster: chain(crashed(COMPONENT, cluster), not_started(COMPONENTS, cluster)),
+        (*BROKEN_NODE, *_NODE_SETUP, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
     ),
     Condition(
         "DnsHasNoLoop",
-        "No pod finds a service or another host by its name.",
-        "name the real name servers in resolvConf of kube_kubelet_config, or in forward of the ConfigMap coredns",
-        loops,
+        "Pods cannot resolve Service names or external names.",
+        "point resolvConf in kube_kubelet_config, or forward in the ConfigMap coredns, at the upstream name servers",
+        dns_loops,
     ),
     Condition(
         "SystemPodsRun",
-        "Pods of the system give all others network, names and addresses.",
+        "System pods provide networking, DNS and IP addresses to all other pods.",
         _LOGS,
-        partial(ended, SYSTEM_POD),
+        partial(crashed, SYSTEM_POD),
         (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "EndpointAnswers"),
     ),
     Condition(
         "ApplicationsRun",
-        "What ends again and again does no work in between, and is started later each time.",
-        "kubectl logs --previous shows all of its last words",
-        partial(ended, APPLICATION),
+        "A container in CrashLoopBackOff is unavailable, and its restart delay keeps growing.",
+        "read its log with kubectl logs --previous",
+        partial(crashed, APPLICATION),
         (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "DnsHasNoLoop", "DnsAnswers", "SystemPodsRun"),
     ),
 )

@@ -1,219 +1,214 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of what the cluster stands on: etcd, the API servers, and the address at which clients reach them."""
+"""Conditions of the control plane: etcd, the API servers, and the API endpoint."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from ..core.module import Json
 from ..etcd import upkeep
+from ..etcd.members import MemberStatus
 from ..etcd.quorum import majority
+from ..facts.records import Unknown
 from .machines import DAY, duration
-from .model import WARNING, Cluster, Condition, Fault, common_ends
-from .nodes import api_view
+from .model import WARNING, Cluster, Condition, Fault, common_hosts
 
-#: Part of all writes. A few are slow on every disk.
-SLOW_WRITES = 0.01
-#: Percent of etcd's quota. At 100 it raises the alarm NOSPACE and takes no more writes.
-NEARLY_FULL = 85
-#: Percent of etcd's file that defragmenting would free.
-MUCH_UNUSED = 30
-_DEFRAGMENT = "free the {:.0f} % of it that are not in use: etcdctl defrag, one member after the other"
+#: A few writes are slow on every disk.
+MAX_SLOW_WRITES = 0.01
+#: At 100 percent of its quota, etcd raises the NOSPACE alarm and rejects writes.
+MAX_QUOTA_PERCENT = 85
+#: Defragmentation is recommended if it frees more than this percentage of the database.
+DEFRAGMENT_PERCENT = 30
 BACKUP_DAYS = 7
-_SAVE = "run backup.yml, and see kube_etcd_snapshot_schedule, which saves etcd at set times"
-ROOM_IN_ETCD = (
-    "see what fills it (kubectl get --raw /metrics | grep apiserver_storage_objects), delete that,"
-    " then etcdctl compact, defrag and alarm disarm; or raise quota-backend-bytes"
+_FREE_SPACE = (
+    "find the objects that fill it (kubectl get --raw /metrics | grep apiserver_storage_objects), delete them,"
+    " then run etcdctl compact, defrag and alarm disarm; or raise quota-backend-bytes"
 )
 
 
-def members(cluster: Cluster) -> list[Json]:
-    """The voting members of etcd as the control plane sees them that reaches most of them."""
-    return [one for one in listed(cluster) if not one["is_learner"]]
+def all_members(cluster: Cluster) -> Sequence[MemberStatus]:
+    """The etcd members, including learners, as reported by the control plane that reaches most of them."""
+    lists = [view.etcd["members"] for view in cluster.views.values() if view.etcd]
+    return max(lists, key=lambda members: (sum(map(is_healthy, members)), sum(map(responds, members))), default=())
 
 
-def listed(cluster: Cluster) -> list[Json]:
-    """All members of etcd, also those that are to join."""
-    views = (found["etcd"] or {} for _host, found in cluster.asked(cluster.control_planes, "cluster"))
-    seen = [view.get("members") or [] for view in views]
-    best: list[Json] = max(seen, key=lambda listed: (sum(map(serves, listed)), sum(map(lives, listed))), default=[])
-    return best
+def voting_members(cluster: Cluster) -> list[MemberStatus]:
+    """The etcd members without learners."""
+    return [one for one in all_members(cluster) if not one["is_learner"]]
 
 
-def serves(member: Json) -> bool:
-    """Whether a member reads and writes, which needs a majority."""
+def is_healthy(member: MemberStatus) -> bool:
+    """Whether a member serves reads and writes, which requires quorum."""
     return not member["error"]
 
 
-def lives(member: Json) -> bool:
-    """Whether a member answers at all. Without a majority it still tells its version."""
+def responds(member: MemberStatus) -> bool:
+    """Whether a member responds at all. It reports its version even without quorum."""
     return bool(member["version"])
 
 
-def leaderless(voters: Sequence[Json]) -> bool:
-    """Whether no member serves, and those that live know no leader. A busy one is slow, and knows it."""
-    return not any(serves(one) or one.get("leader") for one in voters)
+def is_leaderless(voters: Sequence[MemberStatus]) -> bool:
+    """Whether no member is healthy or knows a leader. An overloaded member times out, but still knows its leader."""
+    return not any(is_healthy(one) or one["leader"] for one in voters)
 
 
 def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
-    """Most members of etcd do not serve, and somebody has seen that: silence alone is no proof.
-
-    If no member tells who the others are, the hosts of the inventory count that are down.
-    """
-    voters, hosts = members(cluster), cluster.etcd_hosts or cluster.control_planes
+    """Loss of quorum. Unreachable hosts alone are no proof: an etcd member or the API servers must confirm it."""
+    voters, hosts = voting_members(cluster), cluster.etcd_hosts or cluster.control_planes
     if voters:
-        dead = [host for one in voters if not lives(one) for host in cluster.named(one["name"])]
-        total, alive, lost = len(voters), sum(map(lives, voters)), leaderless(voters)
-    else:
-        dead = list(filter(cluster.down, hosts))
-        total, alive = len(hosts), len(hosts) - len(dead)
-        asked = not cluster.facts.keys().isdisjoint(cluster.control_planes)
-        lost = alive < majority(total) and asked and away(cluster)
-    if lost:
-        seen = f"etcd has no quorum: {alive} of {total} members answer, {majority(total)} are needed"
-        if alive >= majority(total):
-            seen = f"etcd has no leader, although {alive} of {total} members answer"
-        yield Fault(seen, suspects=tuple(dead or hosts), everywhere=True)
+        down = [host for one in voters if not responds(one) for host in cluster.host_of(one["name"])]
+        total, up, is_lost = len(voters), sum(map(responds, voters)), is_leaderless(voters)
+    else:  # no member returned the member list, so count the inventory's hosts
+        down = list(filter(cluster.is_down, hosts))
+        total, up = len(hosts), len(hosts) - len(down)
+        is_lost = up < majority(total) and any(cluster.facts_of(cluster.control_planes)) and is_api_down(cluster)
+    if is_lost:
+        message = f"etcd has no quorum: {up} of {total} members respond, {majority(total)} are needed"
+        if up >= majority(total):
+            message = f"etcd has no leader, although {up} of {total} members respond"
+        yield Fault(message, suspects=tuple(down or hosts), cluster_wide=True)
 
 
-def broken_members(cluster: Cluster) -> Iterator[Fault]:
-    """Members of etcd that do not answer, have an alarm, or are nearly full."""
-    voters = members(cluster)
-    for one in listed(cluster):
+def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
+    """etcd members that never started, do not respond, have an alarm, or are close to their quota."""
+    voters = voting_members(cluster)
+    for one in all_members(cluster):
         if one["is_learner"] and not one["name"]:
-            seen = f"the member of etcd with the address {', '.join(one['peer_urls'])} has never started"
-            yield Fault(seen, state=WARNING, fix="run cluster.yml, which removes it: until then no other can join")
+            fix = "run cluster.yml, which removes it; no other member can join until then"
+            yield Fault(f"etcd learner {', '.join(one['peer_urls'])} has never started", state=WARNING, fix=fix)
     for one in voters:
-        hosts = cluster.named(one["name"])
-        who = "the member of etcd" if hosts else f"the member {one['name'] or ', '.join(one['peer_urls'])} of etcd"
-        used = 100 * one["db_size"] / one["db_size_quota"] if one["db_size_quota"] else 0
+        hosts = cluster.host_of(one["name"])
+        subject = "the etcd member" if hosts else f"etcd member {one['name'] or ', '.join(one['peer_urls'])}"
+        size, quota = one["db_size"] or 0, one["db_size_quota"]
         if one["alarms"]:
-            seen = f"{who} has the alarm {', '.join(one['alarms'])}"
-            full = "NOSPACE" in one["alarms"]
-            detail = "etcd takes no more writes, because its data has reached the quota" if full else ""
-            yield Fault(seen, hosts, detail=detail, everywhere=full, fix=ROOM_IN_ETCD if full else "")
-        elif not lives(one) or not (serves(one) or leaderless(voters)):
-            yield Fault(f"{who} does not answer", hosts, detail=one["error"])
-        elif used > NEARLY_FULL:
-            unused = 100 * (1 - one["db_size_in_use"] / one["db_size"])
-            fix = _DEFRAGMENT.format(unused) if unused > MUCH_UNUSED else ROOM_IN_ETCD
-            yield Fault(f"the data of {who} takes {used:.0f} % of its quota", hosts, WARNING, fix=fix, harmless=True)
+            is_full = "NOSPACE" in one["alarms"]
+            detail, fix = (
+                ("the database has reached its quota and rejects writes", _FREE_SPACE) if is_full else ("", "")
+            )
+            message = f"{subject} has the alarm {', '.join(one['alarms'])}"
+            yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=fix)
+        elif not responds(one) or not (is_healthy(one) or is_leaderless(voters)):
+            yield Fault(f"{subject} does not respond", hosts, detail=one["error"])
+        elif quota and (used := 100 * size / quota) > MAX_QUOTA_PERCENT:
+            unused = 100 * (1 - (one["db_size_in_use"] or 0) / size)
+            defragment = f"run etcdctl defrag on one member at a time, which frees {unused:.0f} % of the database"
+            fix = defragment if unused > DEFRAGMENT_PERCENT else _FREE_SPACE
+            yield Fault(f"{subject} uses {used:.0f} % of its storage quota", hosts, WARNING, fix=fix, harmless=True)
 
 
-def parted_members(cluster: Cluster) -> Iterator[Fault]:
-    """Members of etcd that some control planes reach and others do not. One lost answer is no proof."""
-    views: dict[str, dict[str, bool]] = {}
-    for host, found in cluster.asked(cluster.control_planes, "cluster"):
-        listed = (found["etcd"] or {}).get("members") or []
-        views[host] = {name: lives(one) for one in listed for name in cluster.named(one["name"])}
-    alive = {name for view in views.values() for name, answers in view.items() if answers}
-    broken = [{host, name} for host, view in views.items() for name in alive if not view.get(name, True)]
+def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
+    """etcd members that only some control planes reach. A single failed request is no proof."""
+    reaches = {
+        host: {peer: responds(one) for one in view.etcd["members"] for peer in cluster.host_of(one["name"])}
+        for host, view in cluster.views.items()
+        if view.etcd
+    }
+    running = {peer for peers in reaches.values() for peer, is_reached in peers.items() if is_reached}
+    broken = [{host, peer} for host, peers in reaches.items() for peer in running if not peers.get(peer, True)]
     if len(broken) > 1:
-        yield Fault("etcd runs there, and other control planes do not reach it", common_ends(cluster, broken))
+        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, broken))
 
 
-def unsaved_members(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts that should save etcd at set times, and do not."""
-    for host, found in cluster.asked(cluster.hosts, "saved"):
-        if found.get("wrong"):
-            age = cluster.facts[host]["epoch"] - found["last"]
-            last = f"the last snapshot is {duration(age)} old" if found["last"] else "there is no snapshot"
-            yield Fault(f"etcd is not saved, and {last}", (host,), WARNING, found["wrong"])
+def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts whose scheduled etcd snapshots fail."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if (status := facts.snapshots) and status["wrong"]:
+            age = duration(facts.epoch - status["last"])
+            last = f"the last one is {age} old" if status["last"] else "none exists"
+            yield Fault(f"scheduled etcd snapshots are failing, and {last}", (host,), WARNING, status["wrong"])
 
 
-def old_backups(cluster: Cluster) -> Iterator[Fault]:
-    """Backups that lost a part, and clusters that nobody has saved for long, neither by hand nor by a timer."""
-    found = [(host, one) for host, one in cluster.asked(cluster.control_planes, "backup") if one]
-    for host, one in found:
+def stale_backups(cluster: Cluster) -> Iterator[Fault]:
+    """Corrupt backups, and clusters without a recent backup or snapshot."""
+    backups = {host: facts.backup for host, facts in cluster.facts_of(cluster.control_planes) if facts.backup}
+    for host, one in backups.items():
         if one["wrong"]:
-            yield Fault(f"the backup {one['path']} is damaged", (host,), WARNING, one["wrong"], fix="run backup.yml")
-    every = (one for _host, one in (*found, *cluster.asked(cluster.hosts, "saved")) if one and not one["wrong"])
-    saved = [one["last"] for one in every if one["last"]]  # a new timer has saved nothing yet
-    begun = api_view(cluster).get("begun", cluster.now)
-    age = cluster.now - max(saved or [begun])
+            yield Fault(f"the backup {one['path']} is corrupt", (host,), WARNING, one["wrong"], fix="run backup.yml")
+    snapshots = [facts.snapshots for facts in cluster.facts.values() if facts.snapshots]
+    # `last` is 0 until a new timer has taken its first snapshot.
+    times = [one["last"] for one in (*backups.values(), *snapshots) if one["last"] and not one["wrong"]]
+    created = cluster.objects.created or cluster.now
+    age = cluster.now - max(times or [created])
     if age > BACKUP_DAYS * DAY:
-        seen = "the newest backup is" if saved else "there is no backup, and the cluster is"
-        yield Fault(f"{seen} {duration(age)} old", state=WARNING, fix=_SAVE)
-    elif not found and cluster.now - begun > BACKUP_DAYS * DAY:
-        seen = "there are snapshots of etcd, and no backup, which alone has the PKI"
-        yield Fault(seen, state=WARNING, fix="run backup.yml once, and again when the PKI has changed")
-
-
-def unsaved(cluster: Cluster) -> Iterator[Fault]:
-    """What is wrong with timers and with backups."""
-    return chain(unsaved_members(cluster), old_backups(cluster))
+        subject = "the newest backup is" if times else "there is no backup, and the cluster is"
+        fix = "run backup.yml, and schedule etcd snapshots with kube_etcd_snapshot_schedule"
+        yield Fault(f"{subject} {duration(age)} old", state=WARNING, fix=fix)
+    elif not backups and cluster.now - created > BACKUP_DAYS * DAY:
+        message = "there are etcd snapshots but no backup, and only a backup contains the PKI"
+        yield Fault(message, state=WARNING, fix="run backup.yml once, and again whenever the PKI changes")
 
 
 def slow_disks(cluster: Cluster) -> Iterator[Fault]:
-    """Disks on which etcd's writes take so long that the others choose another leader."""
-    for host, part in cluster.asked(cluster.hosts, "slow_writes"):
-        if part > SLOW_WRITES:
-            seen = f"etcd's disk is too slow: {100 * part:.0f} % of its writes took more than a second"
-            yield Fault(seen, (host,), WARNING)
+    """Disks on which etcd writes are slow enough to cause leader elections."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if facts.slow_writes and facts.slow_writes > MAX_SLOW_WRITES:
+            message = f"etcd's disk is too slow: {100 * facts.slow_writes:.0f} % of its writes took more than a second"
+            yield Fault(message, (host,), WARNING)
 
 
-def away(cluster: Cluster) -> bool:
-    """Whether hosts have asked API servers, and none was ready. One that serves needs an etcd that works."""
-    own = [found["api"] for _host, found in cluster.asked(cluster.control_planes, "cluster")]
-    reasons = [*own, *(reason for _host, reason in cluster.asked(cluster.nodes, "endpoint"))]
-    return bool(reasons) and all(reasons)
+def _endpoint_errors(cluster: Cluster) -> list[str]:
+    errors = (facts.endpoint_error for _host, facts in cluster.facts_of(cluster.nodes))
+    return [error for error in errors if not isinstance(error, Unknown)]
 
 
-def no_api(cluster: Cluster) -> Iterator[Fault]:
+def is_api_down(cluster: Cluster) -> bool:
+    """Whether API servers were probed and none was ready. A ready API server implies that etcd has quorum."""
+    errors = [*(view.api_error for view in cluster.views.values()), *_endpoint_errors(cluster)]
+    return bool(errors) and all(errors)
+
+
+def api_down(cluster: Cluster) -> Iterator[Fault]:
     """No API server is ready."""
-    if away(cluster) and cluster.heard(cluster.control_planes):
-        seen = "the API does not answer: no API server is ready"
-        yield Fault(seen, suspects=cluster.control_planes, everywhere=True)
+    if is_api_down(cluster) and cluster.knows_state_of(cluster.control_planes):
+        yield Fault("the API is down: no API server is ready", suspects=cluster.control_planes, cluster_wide=True)
 
 
-def dead_api_servers(cluster: Cluster) -> Iterator[Fault]:
-    """Single API servers that are not ready."""
-    for host, found in cluster.asked(cluster.control_planes, "cluster"):
-        if found["api"]:
-            yield Fault("the API server is not ready", (host,), detail=found["api"])
+def unready_api_servers(cluster: Cluster) -> Iterator[Fault]:
+    """Individual API servers that are not ready."""
+    for host, view in cluster.views.items():
+        if view.api_error:
+            yield Fault("the API server is not ready", (host,), detail=view.api_error)
 
 
-def unreached(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes whose kubelet does not reach the API at the address that it uses."""
-    # Load balancers send some clients to an API server that has just died, or whose certificate these refuse.
-    behind = (*cluster.load_balancers, *cluster.control_planes)
-    for host, reason in cluster.asked(cluster.nodes, "endpoint"):
-        if reason:
-            address = cluster.facts[host]["kubeadm"]["server"]
-            yield Fault(f"the API does not answer at {address}", (host,), detail=reason, suspects=behind)
+def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes that cannot reach the API endpoint in their kubelet.conf."""
+    # Load balancers send some clients to an API server that has just failed, or whose certificate is invalid.
+    suspects = (*cluster.load_balancers, *cluster.control_planes)
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if facts.endpoint_error and facts.kubeadm:
+            message = f"the API is unreachable at {facts.kubeadm.server}"
+            yield Fault(message, (host,), detail=facts.endpoint_error, suspects=suspects)
 
 
-def held_addresses(cluster: Cluster) -> Iterator[Fault]:
-    """The virtual address is on no load balancer, or on several."""
+def misplaced_vip(cluster: Cluster) -> Iterator[Fault]:
+    """The virtual IP is on no load balancer, on several, or on another host."""
     if not cluster.vip:
         return
-    holders = [host for host, found in cluster.asked(cluster.hosts, "addresses") if cluster.vip in found]
-    reasons = [reason for _host, reason in cluster.asked(cluster.nodes, "endpoint")]
-    # One that gives Ansible no answer may well have it, unless nobody gets an answer there.
-    known = cluster.silent.keys().isdisjoint(cluster.load_balancers) or (reasons and all(reasons))
-    strangers = tuple(host for host in holders if host not in cluster.load_balancers)
-    if strangers:
-        fix = "remove it there (ip address del), and look what has set it"
-        yield Fault(f"the address {cluster.vip} of the load balancers is also there", strangers, fix=fix)
-    elif not holders and known and cluster.heard(cluster.load_balancers):
-        seen = f"no load balancer has the address {cluster.vip}"
-        yield Fault(seen, suspects=cluster.load_balancers, everywhere=True)
+    holders = tuple(host for host, facts in cluster.facts_of(cluster.hosts) if cluster.vip in (facts.addresses or ()))
+    errors = _endpoint_errors(cluster)
+    # A load balancer that Ansible cannot reach may still hold the VIP, unless no node reaches the API either.
+    is_certain = cluster.errors.keys().isdisjoint(cluster.load_balancers) or (errors and all(errors))
+    if others := tuple(host for host in holders if host not in cluster.load_balancers):
+        fix = "remove it from this host (ip address del), and find out what added it"
+        yield Fault(f"the virtual IP {cluster.vip} is on a host that is not a load balancer", others, fix=fix)
+    elif not holders and is_certain and cluster.knows_state_of(cluster.load_balancers):
+        message = f"no load balancer holds the virtual IP {cluster.vip}"
+        yield Fault(message, suspects=cluster.load_balancers, cluster_wide=True)
     elif len(holders) > 1:
-        yield Fault(f"several load balancers have the address {cluster.vip}", tuple(holders))
+        yield Fault(f"several load balancers hold the virtual IP {cluster.vip}", holders)
 
 
-def unbalanced(cluster: Cluster) -> Iterator[Fault]:
-    """API servers that are ready and get no connections from a load balancer."""
-    ready = {host for host, found in cluster.asked(cluster.control_planes, "cluster") if found["api"] == ""}
-    for host, servers in cluster.asked(cluster.hosts, "balancer"):
-        given = {home for name, serves in servers.items() if serves for home in cluster.named(name)}
-        away = sorted(ready - given) if servers else []
-        if away:
-            seen = f"haproxy gives no connections to {', '.join(away)}, whose API server is ready"
-            yield Fault(seen, (host,), WARNING)
+def unused_api_servers(cluster: Cluster) -> Iterator[Fault]:
+    """Ready API servers that receive no connections from a load balancer."""
+    ready = {host for host, view in cluster.views.items() if view.api_error == ""}
+    for host, facts in cluster.facts_of(cluster.hosts):
+        servers = facts.haproxy_servers or {}
+        used = {backend for name, is_up in servers.items() if is_up for backend in cluster.host_of(name)}
+        if servers and (unused := sorted(ready - used)):
+            message = f"HAProxy sends no connections to {', '.join(unused)}, whose API server is ready"
+            yield Fault(message, (host,), WARNING)
 
 
 _MACHINE = (
@@ -231,30 +226,30 @@ _MACHINE = (
 CONDITIONS = (
     Condition(
         "EtcdHasQuorum",
-        "Without a majority etcd takes no change. Pods go on running, but nothing is started, moved or repaired.",
-        "start the members that do not work; if their data is lost, restore.yml brings back a backup",
+        "Without quorum etcd rejects all writes. Pods keep running, but none are created, moved or replaced.",
+        "start the failed members; if their data is lost, restore a backup with restore.yml",
         lost_quorum,
         (*_MACHINE, "EtcdMembersWork", "EtcdMembersConnect", "EtcdRuns"),
     ),
     Condition(
         "ApiAnswers",
-        "Nobody can change or see anything in the cluster, and controllers stand still. Pods go on running.",
-        "look at the API servers (crictl ps -a, crictl logs) on the control planes",
-        no_api,
+        "kubectl and all controllers stop working. Existing pods keep running.",
+        "check the kube-apiserver containers on the control planes (crictl ps -a, crictl logs)",
+        api_down,
         (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "ComponentsRun", "ApiServersAreReady"),
     ),
     Condition(
         "AddressIsHeld",
-        "Nodes and administrators reach the API at this address.",
-        "look at keepalived on the load balancers (journalctl -u keepalived), and whether they reach each other",
-        held_addresses,
+        "Nodes and administrators reach the API at this virtual IP.",
+        "check keepalived on the load balancers (journalctl -u keepalived), and the network between them",
+        misplaced_vip,
         ("HostsAnswer", "KeepalivedRuns", "HaproxyRuns", "ApiAnswers"),
     ),
     Condition(
         "EndpointAnswers",
-        "The kubelet reports to this address. After a minute without it the pods of the node are started elsewhere.",
-        "look whether the address is right, who has it, and what a firewall between them drops",
-        unreached,
+        "The kubelet reports to this endpoint. Without it the node becomes NotReady, and its pods are evicted later.",
+        "check that the address is correct, which host holds it, and whether a firewall blocks it",
+        unreachable_endpoint,
         (
             "HostsAnswer",
             "ApiAnswers",
@@ -267,44 +262,44 @@ CONDITIONS = (
     ),
     Condition(
         "EtcdMembersConnect",
-        "A member that does not reach the others does not know what they write, and cannot take their place.",
-        "look what drops TCP ports 2379 and 2380 between the control planes",
-        parted_members,
+        "A partitioned member receives no updates and does not count toward quorum.",
+        "check what blocks TCP ports 2379 and 2380 between the control planes",
+        partitioned_members,
         _MACHINE,
     ),
     Condition(
         "EtcdMembersWork",
-        "Each member that is missing brings etcd nearer to the loss of its quorum.",
-        "look at the container etcd there (crictl ps -a, crictl logs)",
-        broken_members,
+        "Each failed member brings etcd closer to losing quorum.",
+        "check the etcd container on that host (crictl ps -a, crictl logs)",
+        unhealthy_members,
         (*_MACHINE, "EtcdRuns", "EtcdMembersConnect"),
     ),
     Condition(
         "EtcdIsSaved",
-        "If all members are lost, only what was saved comes back.",
-        f"look at journalctl -u {upkeep.UNIT}, or run backup.yml",
-        unsaved,
+        "If all etcd members are lost, the cluster can only be restored from a backup.",
+        f"check journalctl -u {upkeep.UNIT}, or run backup.yml",
+        lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster)),
         (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "EtcdRuns"),
     ),
     Condition(
         "EtcdWritesFast",
-        "While etcd has no leader nothing can be changed, and API servers and controllers may end.",
-        "give etcd a disk of its own, if possible an SSD, and see what else writes there (iostat -x 1)",
+        "Slow writes cause leader elections, during which writes fail and control plane components may restart.",
+        "give etcd a dedicated disk, preferably an SSD, and check for other I/O load (iostat -x 1)",
         slow_disks,
         _MACHINE,
     ),
     Condition(
         "ApiServersAreReady",
-        "The others have to serve its clients, and fewer may still fail.",
-        "look at the container kube-apiserver there (crictl ps -a, crictl logs)",
-        dead_api_servers,
+        "The other API servers carry its load, and fault tolerance is reduced.",
+        "check the kube-apiserver container on that host (crictl ps -a, crictl logs)",
+        unready_api_servers,
         (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "EtcdMembersConnect", "ComponentsRun"),
     ),
     Condition(
         "BalancersServeAll",
-        "The other API servers have to serve more, and fewer may still fail.",
-        "run cluster.yml, which puts servers back that were taken out, and look at journalctl -u haproxy",
-        unbalanced,
+        "The other API servers carry more load, and fault tolerance is reduced.",
+        "run cluster.yml, which re-enables drained backend servers, and check journalctl -u haproxy",
+        unused_api_servers,
         ("HaproxyRuns",),
     ),
 )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Finds which conditions are broken, and what breaks them: causes come first, and name what follows from them."""
+"""Evaluate all conditions, and group their faults by root cause."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 _SUBJECTS = (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings, unknown)
 _ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
-#: From the worst for the cluster to what can wait.
+#: In order of decreasing severity.
 ORDER = (
     "ServiceAnswers",
     "EtcdHasQuorum",
@@ -73,67 +73,72 @@ CONDITIONS = tuple(sorted(_ALL, key=lambda condition: ORDER.index(condition.name
 
 
 @dataclass(frozen=True)
-class Trouble:
-    """A fault that no other fault explains, and what follows from it, the worst first."""
+class Problem:
+    """A fault of a condition. If it is a root cause, `effects` are the faults that it explains, the worst first."""
 
     condition: Condition
     fault: Fault
-    effects: tuple[Trouble, ...] = ()
+    effects: tuple[Problem, ...] = ()
 
     @property
-    def weight(self) -> tuple[bool, int]:
-        """For sorting: errors first, then by what is the worst for the cluster, be it the effect."""
+    def fix(self) -> str:
+        """The most specific fix."""
+        return self.fault.fix or self.condition.fix
+
+    @property
+    def sort_key(self) -> tuple[bool, int]:
+        """Errors first, then by the most severe condition among the fault and its effects."""
         found = (self, *self.effects)
         return self.fault.state != ERROR, min(ORDER.index(one.condition.name) for one in found)
 
 
-def look(cluster: Cluster, accepted: Collection[str] = ()) -> list[Trouble]:
-    """What is wrong with the cluster, the worst first. Conditions that are accepted by name explain nothing."""
-    asked = [condition for condition in CONDITIONS if condition.name not in accepted]
-    found = [Trouble(condition, fault) for condition in asked for fault in _faults(condition, cluster)]
-    causes = {one: [other for other in found if _breaks(other, one)] for one in found}
+def look(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
+    """The root causes in the cluster, the worst first. The `accepted` conditions are not evaluated."""
+    enabled = [condition for condition in CONDITIONS if condition.name not in accepted]
+    found = [Problem(condition, fault) for condition in enabled for fault in _faults(condition, cluster)]
+    causes = {one: [other for other in found if _explains(other, one)] for one in found}
     roots = [replace(one, effects=_effects(one, causes)) for one in found if not causes[one]]
-    return sorted(_together(roots), key=lambda one: one.weight)
+    return sorted(_merge_hosts(roots), key=lambda one: one.sort_key)
 
 
 def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:
-    """The faults of a condition. Facts that nobody foresaw must not hide what the other conditions find."""
+    """The faults of a condition. An exception must not hide the results of the other conditions."""
     try:
         for one in condition.faults(cluster):
-            yield replace(one, seen=last_words.visible(one.seen), detail=last_words.visible(one.detail))
+            yield replace(one, message=last_words.visible(one.message), detail=last_words.visible(one.detail))
     except Exception as error:
-        wrong = last_words.plain(f"{type(error).__name__}: {error}")
-        yield Fault(f"could not be judged: {wrong}", state=WARNING, fix="report this defect of the collection")
+        reason = last_words.plain(f"{type(error).__name__}: {error}")
+        yield Fault(f"could not be evaluated: {reason}", state=WARNING, fix="report this as a bug in the collection")
 
 
-def _breaks(cause: Trouble, effect: Trouble) -> bool:
-    """Whether one fault explains the other. A warning explains no error."""
+def _explains(cause: Problem, effect: Problem) -> bool:
+    """Whether one fault explains the other. A warning never explains an error."""
     if cause.fault.harmless or cause.condition.name not in effect.condition.causes:
         return False
     if (cause.fault.state, effect.fault.state) == (WARNING, ERROR):
         return False
     suspects = (*effect.fault.hosts, *effect.fault.suspects)
-    return cause.fault.everywhere or not set(suspects).isdisjoint(cause.fault.hosts)
+    return cause.fault.cluster_wide or not set(suspects).isdisjoint(cause.fault.hosts)
 
 
-def _effects(root: Trouble, causes: dict[Trouble, list[Trouble]]) -> tuple[Trouble, ...]:
-    """Everything that follows from a fault, also at second hand."""
+def _effects(root: Problem, causes: dict[Problem, list[Problem]]) -> tuple[Problem, ...]:
+    """All direct and indirect effects of a fault."""
     reached = [root]
     for one in reached:
         reached += [effect for effect, breaking in causes.items() if one in breaking and effect not in reached]
-    return tuple(sorted(_together(reached[1:]), key=lambda one: one.weight))
+    return tuple(sorted(_merge_hosts(reached[1:]), key=lambda one: one.sort_key))
 
 
-def _together(troubles: Sequence[Trouble]) -> list[Trouble]:
-    """The same fault on several hosts as one."""
-    merged: dict[tuple[str, str, str], Trouble] = {}
-    for one in troubles:
-        key = (one.condition.name, one.fault.state, one.fault.seen)
+def _merge_hosts(problems: Sequence[Problem]) -> list[Problem]:
+    """Merge identical faults on several hosts into one."""
+    merged: dict[tuple[str, str, str], Problem] = {}
+    for one in problems:
+        key = (one.condition.name, one.fault.state, one.fault.message)
         first = merged.get(key)
         if first is None:
             merged[key] = one
             continue
         fault = replace(first.fault, hosts=tuple(dict.fromkeys((*first.fault.hosts, *one.fault.hosts))))
-        effects = _together([*first.effects, *(effect for effect in one.effects if effect not in first.effects)])
-        merged[key] = replace(first, fault=fault, effects=tuple(sorted(effects, key=lambda one: one.weight)))
+        effects = _merge_hosts([*first.effects, *(effect for effect in one.effects if effect not in first.effects)])
+        merged[key] = replace(first, fault=fault, effects=tuple(sorted(effects, key=lambda one: one.sort_key)))
     return list(merged.values())

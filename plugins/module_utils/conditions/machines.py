@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of single machines: that they answer, and their disks, clocks, swap, memory, certificates and services."""
+"""Conditions of individual hosts: reachability, disks, clocks, swap, memory, certificates and services."""
 
 from __future__ import annotations
 
@@ -9,300 +9,277 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import chain
 
-from ..core.module import Json
+from ..facts import predicates
+from ..facts.records import Unknown
 from ..kubeadm import disk_limits
 from .model import WARNING, Cluster, Condition, Fault
 
 DAY = 86400.0
-_NOBODY = "see whether this machine reaches their network, and whether user and key are right"
-_BY_HAND = "replace it as kubernetes.io describes under 'Manual Rotation of CA Certificates'; no playbook does"
-_RENEWALS = {  # by the beginning of their names
-    "ca": _BY_HAND,
-    "etcd-ca": _BY_HAND,
-    "front-proxy-ca": _BY_HAND,
-    "etcd's ca": _BY_HAND,
+CERTIFICATE_DAYS = 30
+#: Applies to file systems for which the kubelet has no eviction threshold.
+MIN_DISK_PERCENT = 3
+MIN_INODES_PERCENT = 5
+MIN_MEMORY_PERCENT = 5
+MAX_CONNTRACK_USAGE = 0.95
+
+_CHECK_SSH = "check that the controller can reach their network, and that the SSH user and key are correct"
+_CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
+_ROTATE_CA = "follow 'Manual Rotation of CA Certificates' on kubernetes.io; no playbook rotates a CA"
+#: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
+_RENEWALS = {
+    **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
     "etcd's ": "run cluster.yml, which renews it",
-    "kubelet-server": "approve what this kubelet asks for (kubectl get csr, kubectl certificate approve)",
-    "kubelet-client": "see why the kubelet has not renewed it (journalctl -u kubelet); if it has expired, run"
+    "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
+    "kubelet-client": "find out why the kubelet has not rotated it (journalctl -u kubelet); if it has expired, run"
     " remove_node.yml and then cluster.yml",
 }
-_BUSY = "see what keeps it busy (uptime, dmesg, iostat -x 1), and run this check again"
-CLOCK_SECONDS = 2.0
-CERTIFICATE_DAYS = 30
-#: Percent that must be available where the kubelet has no limit of its own.
-ROOM = 3
-INODES = 5
-LITTLE_MEMORY = 5
-#: Part of the kernel's table of connections.
-MANY_CONNECTIONS = 0.95
 
 
-def silent(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts that Ansible does not reach, or that cannot be examined, or that are too busy to tell everything."""
-    for host, reason in cluster.silent.items():
-        if cluster.down(host):
-            yield Fault("no answer", (host,), detail=reason, fix="" if cluster.facts else _NOBODY)
+def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts that are unreachable, cannot run the module, or are too slow to return all facts."""
+    for host, error in cluster.errors.items():
+        if cluster.is_down(host):
+            yield Fault("unreachable", (host,), detail=error, fix="" if cluster.facts else _CHECK_SSH)
         else:
-            yield Fault("no answer in time, so nobody knows how it is", (host,), detail=reason, fix=_BUSY)
-    for host, names in cluster.asked(cluster.hosts, "late"):
-        if names:
-            seen = "the host was too busy to say everything"
-            yield Fault(seen, (host,), WARNING, f"these facts are missing: {', '.join(names)}", fix=_BUSY)
+            yield Fault("timed out, so its state is unknown", (host,), detail=error, fix=_CHECK_LOAD)
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if facts.timed_out:
+            yield Fault("some probes timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=_CHECK_LOAD)
 
 
 def full_disks(cluster: Cluster) -> Iterator[Fault]:
-    """File systems that take no data or no files. Directories on the same file system are named together."""
-    for host, disk in cluster.asked(cluster.hosts, "disk"):
-        fixed = [path for path, space in disk.items() if space.get("read_only")]
-        if fixed:
-            fix = "see why in dmesg: after an error of the disk the kernel takes no more writes"
-            yield Fault(f"the disk of {', '.join(fixed)} is read-only", (host,), fix=fix)
+    """File systems that are read-only, or short of space or inodes. Paths on one file system are reported together."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        disks = facts.disk or {}
+        if read_only := [path for path, disk in disks.items() if disk["read_only"]]:
+            fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
+            yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
         full: dict[tuple[int, int], list[str]] = {}
-        limits = cluster.facts[host].get("disk_limits", {})
-        for path, space in disk.items():
-            few_inodes = _percent(space, "free_inodes", "inodes") < INODES
-            least = disk_limits.least_mib(limits, path, space["total_mib"]) or space["total_mib"] * ROOM / 100
-            if few_inodes or space["available_mib"] < least:
-                full.setdefault((space["total_mib"], space["inodes"]), []).append(path)
+        for path, disk in disks.items():
+            total = disk["total_mib"]
+            threshold = disk_limits.least_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
+            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
+                full.setdefault((total, disk["inodes"]), []).append(path)
         for paths in full.values():
-            space = disk[paths[0]]
-            left = f"{space['available_mib']} of {space['total_mib']} MiB"
-            if _percent(space, "free_inodes", "inodes") < INODES:
-                left = f"{space['free_inodes']} of {space['inodes']} inodes"
-            yield Fault(f"the disk of {', '.join(paths)} is full: {left} are left", (host,))
+            disk = disks[paths[0]]
+            free = f"{disk['available_mib']} of {disk['total_mib']} MiB"
+            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]):
+                free = f"{disk['free_inodes']} of {disk['inodes']} inodes"
+            yield Fault(f"the file system of {', '.join(paths)} is full: {free} are left", (host,))
 
 
-def _percent(space: Json, free: str, total: str) -> float:
-    return 100.0 * space[free] / space[total] if space.get(total) else 100.0
+def _is_below(percent: int, free: int, total: int) -> bool:
+    return 100 * free < percent * total
 
 
 def unmounted(cluster: Cluster) -> Iterator[Fault]:
-    """File systems that are in /etc/fstab or in a mount unit, and not there."""
-    for host, paths in cluster.asked(cluster.hosts, "unmounted"):
-        if paths:
-            yield Fault(f"nothing is mounted at {', '.join(paths)}", (host,))
+    """File systems in /etc/fstab or in a mount unit that are not mounted."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if facts.unmounted:
+            yield Fault(f"nothing is mounted at {', '.join(facts.unmounted)}", (host,))
 
 
-def wrong_clocks(cluster: Cluster) -> Iterator[Fault]:
-    """Clocks that differ from most others, of which the controller's is one.
-
-    A host's clock is read when the module starts and when it ends. Both moments lie between the question and the
-    answer, which gives the least and the most that this clock can be ahead of the controller's.
-    """
-    bounds = {
-        host: (facts["epoch"] - facts["answered"], facts["started"] - facts["asked"])
+def clock_skew(cluster: Cluster) -> Iterator[Fault]:
+    """Clocks that differ from the majority."""
+    offsets = {
+        host: predicates.clock_offset(facts.sent, facts.started, facts.epoch, facts.received)
         for host, facts in cluster.facts.items()
-        if facts.get("asked") and facts.get("started")
+        if facts.sent and facts.received and facts.started
     }
-    low, high = sorted([*bounds.values(), (0.0, 0.0)], key=sum)[(len(bounds) + 1) // 2]
-    for host, (least, most) in bounds.items():
-        wrong = least - high if least > high else most - low if most < low else 0.0
-        if abs(wrong) > CLOCK_SECONDS:
-            side = "ahead" if wrong > 0 else "behind"
-            yield Fault(f"the clock is {duration(abs(wrong))} {side} of the others", (host,))
+    for host, skew in predicates.skewed_clocks(offsets).items():
+        yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} the others", (host,))
 
 
 def swap(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes with swap whose kubelet does not accept it."""
-    for host, machine in cluster.asked(cluster.nodes, "machine"):
-        if machine["swap"] and not cluster.facts[host].get("swap_allowed"):
-            yield Fault(f"swap is on ({', '.join(machine['swap'])}), and the kubelet does not start with it", (host,))
+    """Nodes with swap enabled whose kubelet does not allow it."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if facts.machine and predicates.swap_blocks_kubelet(devices := facts.machine["swap"], facts.swap_allowed):
+            yield Fault(f"swap is on ({', '.join(devices)}), and the kubelet does not start with swap", (host,))
 
 
 def forwarding(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes whose kernel keeps packets from pods."""
-    for host, settings in cluster.asked(cluster.nodes, "forwarding"):
-        off = [f"net.{name.replace('/', '.')}" for name, value in settings.items() if value == "0"]
-        if off:
-            yield Fault(f"the kernel does not forward packets of pods, {' and '.join(off)} is 0", (host,))
+    """Nodes whose kernel does not forward pod traffic."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        disabled = [f"net.{name.replace('/', '.')}" for name, value in (facts.forwarding or {}).items() if value == "0"]
+        if disabled:
+            yield Fault(f"the kernel does not forward pod traffic: {' and '.join(disabled)} is 0", (host,))
 
 
-def memory(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts that have nearly no memory left."""
-    for host, found in cluster.asked(cluster.hosts, "memory"):
-        if _percent(found, "available_mib", "total_mib") < LITTLE_MEMORY:
-            yield Fault(f"{found['available_mib']} of {found['total_mib']} MiB of memory are left", (host,))
+def low_memory(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts that are almost out of memory."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if (memory := facts.memory) and _is_below(MIN_MEMORY_PERCENT, memory.available_mib, memory.total_mib):
+            yield Fault(f"only {memory.available_mib} of {memory.total_mib} MiB of memory are available", (host,))
 
 
-def connections(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes whose kernel can track no more connections, and drops new ones."""
-    for host, found in cluster.asked(cluster.nodes, "connections"):
-        if found["max"] and found["count"] > found["max"] * MANY_CONNECTIONS:
-            seen = f"the kernel tracks {found['count']} connections of at most {found['max']}, and drops new ones"
-            yield Fault(seen, (host,))
+def full_conntrack(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes that drop new connections because the conntrack table is full."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if (table := facts.conntrack) and table.max and table.count > table.max * MAX_CONNTRACK_USAGE:
+            yield Fault(f"the conntrack table is full ({table.count} of {table.max} entries)", (host,))
 
 
-def certificates(cluster: Cluster) -> Iterator[Fault]:
-    """Certificates that have expired by the host's own clock, or will soon."""
-    for host, found in cluster.asked(cluster.hosts, "certificates"):
-        now = cluster.facts[host]["epoch"]
-        yield from (
-            Fault("a certificate cannot be read", (host,), detail=one["wrong"]) for one in found if one.get("wrong")
-        )
+def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
+    """Certificates that are unreadable, have expired or will expire soon, by the host's own clock."""
+    for host, facts in cluster.facts_of(cluster.hosts):
         by_fix: dict[str, dict[str, float]] = {}
-        for one in found:
-            if not one.get("wrong"):
-                by_fix.setdefault(_renewal(one["name"]), {})[one["name"]] = one["not_after"] - now
-        for fix, left in by_fix.items():
-            ended = [name for name, seconds in left.items() if seconds <= 0]
-            soon = {name: seconds for name, seconds in left.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
-            if ended:
-                since = duration(-min(left.values()))
-                yield Fault(f"{_certificates(ended)} expired {since} ago", (host,), fix=fix)
+        for one in facts.certificates or ():
+            if one.get("wrong"):
+                yield Fault("a certificate cannot be read", (host,), detail=one["wrong"])
+            else:
+                fix = next((fix for prefix, fix in _RENEWALS.items() if one["name"].startswith(prefix)), "")
+                by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
+        for fix, remaining in by_fix.items():
+            expired = [name for name, seconds in remaining.items() if seconds <= 0]
+            soon = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
+            if expired:
+                age = duration(-min(remaining.values()))
+                yield Fault(f"{_certificates(expired)} expired {age} ago", (host,), fix=fix)
             if soon:
-                seen = f"{_certificates(list(soon))} will expire in {duration(min(soon.values()))}"
-                yield Fault(seen, (host,), WARNING, fix=fix, harmless=True)
-
-
-def strange_signers(cluster: Cluster) -> Iterator[Fault]:
-    """Control planes with another key for service accounts than most. They refuse the tokens that the others give."""
-    told = dict(cluster.asked(cluster.control_planes, "signer"))
-    usual = max(told.values(), key=list(told.values()).count, default="")
-    strange = tuple(host for host, signer in told.items() if signer != usual)
-    if strange:
-        fix = "copy sa.key and sa.pub of the others there, and restart kube-apiserver and kube-controller-manager"
-        yield Fault("the key of service accounts is another one than on the other control planes", strange, fix=fix)
-
-
-def _renewal(name: str) -> str:
-    """What renews a certificate if renew_certs.yml does not, otherwise ""."""
-    return next((fix for begin, fix in _RENEWALS.items() if name.startswith(begin)), "")
+                message = f"{_certificates(list(soon))} will expire in {duration(min(soon.values()))}"
+                yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
 def _certificates(names: list[str]) -> str:
     return f"the certificate{'s' if len(names) > 1 else ''} {', '.join(names)}"
 
 
-def stopped(unit: str, cluster: Cluster) -> Iterator[Fault]:
-    """Hosts on which a service does not run although it belongs there."""
-    needed = {
+def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
+    """Control planes whose service account key differs from the majority. They reject the tokens of the others."""
+    keys = {host: facts.signer for host, facts in cluster.facts_of(cluster.control_planes) if facts.signer}
+    most_common = max(keys.values(), key=list(keys.values()).count, default="")
+    if hosts := tuple(host for host, key in keys.items() if key != most_common):
+        fix = (
+            "copy sa.key and sa.pub from another control plane, and restart kube-apiserver and kube-controller-manager"
+        )
+        yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
+
+
+def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
+    """Hosts on which a required or enabled systemd service is missing, stopped or unhealthy."""
+    required_on = {
         "containerd": cluster.nodes,
         "kubelet": cluster.nodes,
         "haproxy": cluster.load_balancers,
         "keepalived": cluster.load_balancers if cluster.vip else (),
         "etcd": cluster.etcd_hosts,
-    }
-    for host, services in cluster.asked(cluster.hosts, "services"):
-        found, facts = services.get(unit), cluster.facts[host]
-        told = {"kubelet": facts.get("kubelet"), "containerd": (facts.get("containers") or {}).get("wrong")}
-        if found is None:
-            if host in needed[unit]:
-                yield Fault(f"{unit} is not installed", (host,))
-        elif not found["ready"] and (host in needed[unit] or found["enabled"]):
-            ago = f"{duration(facts['epoch'] - found['since'])} ago" if found["since"] else "never started"
-            detail = f"ended {ago}: {found['said']}" if found["said"] else f"stopped {ago}"
-            yield Fault(f"{unit} does not run", (host,), detail=detail)
-        elif told.get(unit):
-            yield Fault(f"{unit} runs and is not healthy", (host,), detail=str(told[unit]))
-        elif host in needed[unit] and not found["enabled"]:
-            fix = f"systemctl enable {unit}"
-            yield Fault(f"{unit} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
+    }[name]
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if isinstance(facts.services, Unknown):
+            continue
+        unit = facts.services.get(name)
+        error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("wrong")}.get(name)
+        if unit is None:
+            if host in required_on:
+                yield Fault(f"{name} is not installed", (host,))
+        elif not unit.ready and (host in required_on or unit.enabled):
+            when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
+            detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
+            yield Fault(f"{name} is not running", (host,), detail=detail)
+        elif error:
+            yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error))
+        elif host in required_on and not unit.enabled:
+            fix = f"systemctl enable {name}"
+            yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
 
 
 def duration(seconds: float) -> str:
-    """A time as people say it."""
+    """A duration in the largest unit that fits at least twice."""
     for unit, size in (("days", DAY), ("hours", 3600.0), ("minutes", 60.0)):
         if seconds >= 2 * size:
             return f"{seconds / size:.0f} {unit}"
     return f"{seconds:.0f} s"
 
 
-#: What breaks nearly everything that runs on a host.
-BROKEN_MACHINE = (
-    "HostsAnswer",
-    "DisksHaveRoom",
-    "DisksMounted",
-    "MemoryIsLeft",
-    "ConnectionsHaveRoom",
-    "ClocksAgree",
-)
-#: What breaks nearly everything that Kubernetes does there.
+#: Causes that break almost everything on a host.
+BROKEN_MACHINE = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
+#: Causes that break almost every Kubernetes component on a host.
 BROKEN_NODE = (*BROKEN_MACHINE, "CertificatesAreValid")
-#: What starts pods and keeps them running on a node.
+#: The services that start pods and keep them running.
 NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
 
 CONDITIONS = (
     Condition(
         "HostsAnswer",
-        "Nothing is known about a host that does not answer, and what runs on it may be gone.",
-        "start the machine, or look at its network and at sshd; if it is lost, remove_node.yml takes it out",
-        silent,
+        "The state of an unreachable host is unknown, and its workloads may be down.",
+        "start the machine, or check its network and sshd; if it is lost, remove it with remove_node.yml",
+        unreachable_hosts,
     ),
     Condition(
         "DisksHaveRoom",
         "etcd stops when it cannot write, the kubelet evicts pods, and containers do not start.",
-        "remove what is not needed there (du -xh), or make the disk larger",
+        "free up space (du -xh), or enlarge the disk",
         full_disks,
     ),
     Condition(
         "DisksMounted",
-        "What should be on that disk is written to another one, and data that is on it seems to be lost.",
-        "mount it (mount -a), and look why it was not there at boot",
+        "Data is written to the wrong disk, and the existing data appears to be lost.",
+        "mount it (mount -a), and find out why it was not mounted at boot",
         unmounted,
     ),
     Condition(
         "ClocksAgree",
-        "Certificates and tokens are refused when they seem to be too old or too new, and leases end too early.",
-        "let an NTP client set the clock (systemd-timesyncd or chrony)",
-        wrong_clocks,
+        "Certificates and tokens are rejected as expired or not yet valid, and leases expire early.",
+        "synchronize the clock with NTP (systemd-timesyncd or chrony)",
+        clock_skew,
     ),
     Condition(
         "MemoryIsLeft",
-        "The kernel ends programs when there is no memory, and everything becomes slow before.",
-        "see what takes it (ps aux --sort=-rss), give pods limits, or give the host more memory",
-        memory,
+        "The host slows down, and then processes are OOM-killed.",
+        "find what uses the memory (ps aux --sort=-rss), set memory limits on pods, or add memory",
+        low_memory,
     ),
     Condition(
         "ConnectionsHaveRoom",
-        "Services, names and the API fail now and then, for some clients and not for others.",
-        "find who opens so many (conntrack -L), or raise the limit with conntrack in kube_proxy_config",
-        connections,
+        "New connections are dropped, so Services, DNS and the API fail intermittently for some clients.",
+        "find the source of the connections (conntrack -L), or raise the conntrack limit in kube_proxy_config",
+        full_conntrack,
     ),
     Condition(
         "SwapIsOff",
-        "A kubelet that starts with swap ends at once, at the latest after the next reboot.",
-        "run cluster.yml with kube_swap_off: true, or swapoff -a and remove swap from /etc/fstab",
+        "With swap on, the kubelet exits at its next start, at the latest after a reboot.",
+        "run cluster.yml with kube_swap_off: true, or run swapoff -a and remove swap from /etc/fstab",
         swap,
     ),
     Condition(
         "KernelForwards",
-        "Pods on this node reach no other pods and no services.",
-        "run cluster.yml, which sets it, and look what else sets it at boot (sysctl --system)",
+        "Pods on this node cannot reach other pods or Services.",
+        "run cluster.yml, which sets it, and check what overrides it at boot (sysctl --system)",
         forwarding,
     ),
     Condition(
         "CertificatesAreValid",
-        "Components refuse each other's connections when a certificate has expired or a key is not the right one.",
-        "run renew_certs.yml, which works without an API server too",
-        lambda cluster: chain(certificates(cluster), strange_signers(cluster)),
+        "Components reject each other's connections when a certificate has expired or a key does not match.",
+        "run renew_certs.yml, which also works while the API is down",
+        lambda cluster: chain(expiring_certificates(cluster), mismatched_signing_keys(cluster)),
         ("ClocksAgree",),
     ),
     Condition(
         "ContainerdRuns",
-        "Without it no container starts or is restarted on this host.",
-        "start it (systemctl start containerd) and look at journalctl -u containerd",
-        partial(stopped, "containerd"),
+        "No container starts or restarts on this host.",
+        "start it (systemctl start containerd) and check journalctl -u containerd",
+        partial(stopped_service, "containerd"),
         BROKEN_MACHINE,
     ),
     Condition(
         "KubeletRuns",
-        "Without it the host takes no pods and restarts none, and after a minute its pods are started elsewhere.",
-        "start it (systemctl start kubelet) and look at journalctl -u kubelet",
-        partial(stopped, "kubelet"),
+        "No pod starts or restarts on this node. It becomes NotReady within a minute, and its pods are evicted later.",
+        "start it (systemctl start kubelet) and check journalctl -u kubelet",
+        partial(stopped_service, "kubelet"),
         (*BROKEN_MACHINE, "SwapIsOff", "CertificatesAreValid", "HostsAreNodes", "ContainerdRuns"),
     ),
     Condition(
         "HaproxyRuns",
-        "Clients reach no API server through this host. Without a second one the API is away.",
-        "start it (systemctl start haproxy) and look at journalctl -u haproxy",
-        partial(stopped, "haproxy"),
+        "Clients cannot reach the API through this host. Without a second load balancer, the API is down.",
+        "start it (systemctl start haproxy) and check journalctl -u haproxy",
+        partial(stopped_service, "haproxy"),
         BROKEN_MACHINE,
     ),
     Condition(
         "KeepalivedRuns",
-        "This host cannot take over the address of the API when the other one fails.",
-        "start it (systemctl start keepalived) and look at journalctl -u keepalived",
-        partial(stopped, "keepalived"),
+        "This host cannot take over the virtual IP when another load balancer fails.",
+        "start it (systemctl start keepalived) and check journalctl -u keepalived",
+        partial(stopped_service, "keepalived"),
         BROKEN_MACHINE,
     ),
 )

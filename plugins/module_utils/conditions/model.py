@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A condition is data: what it reads, why it matters, what breaks it. A fault is one place where it does not hold."""
+"""The types of a health check: the observed cluster, a condition, and a fault, which violates a condition."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Callable
+from functools import cached_property
+from typing import TypedDict
 
-from ..core.module import Json
+from ..facts.health_model import ApiObjects, ClusterHealth, HealthFacts
 from ..inventory.model import Inventory
 from ..kubeadm.drift import Configuration
 from ..plan import repair
@@ -18,79 +19,83 @@ ERROR = "error"
 WARNING = "warning"
 
 
+class CheckInfo(TypedDict, total=False):
+    """The result of the module check_info."""
+
+    host: Mapping[str, object]
+    silent: str
+    late: bool
+
+
 @dataclass(frozen=True)
 class Cluster:
-    """The hosts of the inventory and what they said.
+    """The inventory's hosts and their health facts."""
 
-    `facts` are those of the module check_info. `silent` says why a host gave none. Those that only took too long are
-    `late` too: they may be well. `names` are the names of nodes.
-    `vip` is the virtual address of the API, if there is one. `now` is the controller's clock in epoch seconds.
-    `kept` is the configuration that the cluster has stored, and `wanted` that of the inventory.
-    `disabled` and `unmanaged_network` say which of kubeadm's add-ons may be absent (see `cluster_objects.to_restore`).
-    """
-
-    facts: Mapping[str, Json]
-    silent: Mapping[str, str] = field(default_factory=dict)
-    late: frozenset[str] = frozenset()
+    facts: Mapping[str, HealthFacts]
+    errors: Mapping[str, str] = field(default_factory=dict)  # why a host returned no facts
+    timed_out: frozenset[str] = frozenset()  # the hosts in `errors` that were only too slow, and may be healthy
     control_planes: tuple[str, ...] = ()
     nodes: tuple[str, ...] = ()
     load_balancers: tuple[str, ...] = ()
     etcd_hosts: tuple[str, ...] = ()
-    names: Mapping[str, str] = field(default_factory=dict)
+    node_names: Mapping[str, str] = field(default_factory=dict)
     vip: str = ""
-    now: float = 0.0
-    kept: Configuration = field(default_factory=Configuration)
-    wanted: Configuration = field(default_factory=Configuration)
+    now: float = 0.0  # the controller's clock
+    stored_config: Configuration = field(default_factory=Configuration)
+    desired_config: Configuration = field(default_factory=Configuration)
     inventory: Inventory | None = None
-    disabled: tuple[str, ...] = ()
+    disabled_addons: tuple[str, ...] = ()  # this and the next are arguments of cluster_objects.to_restore
     unmanaged_network: bool = False
 
-    @property
+    @cached_property
     def hosts(self) -> tuple[str, ...]:
-        """All hosts, also those that do not answer."""
+        """All hosts, including unreachable ones."""
         return tuple(dict.fromkeys((*self.control_planes, *self.nodes, *self.load_balancers, *self.etcd_hosts)))
 
-    def heard(self, hosts: Iterable[str]) -> bool:
-        """Whether it is known of all these hosts how they are. With --limit some are not asked, and others are late."""
-        return all(host in self.facts or self.down(host) for host in hosts)
+    @cached_property
+    def views(self) -> dict[str, ClusterHealth]:
+        """The cluster as each responding control plane reports it."""
+        return {host: facts.cluster for host, facts in self.facts_of(self.control_planes) if facts.cluster}
 
-    def down(self, host: str) -> bool:
-        """Whether a host does not answer at all."""
-        return host in self.silent and host not in self.late
+    @cached_property
+    def objects(self) -> ApiObjects:
+        """The objects from the first API server that returned them; empty if none did."""
+        return next((view.objects for view in self.views.values() if view.objects), ApiObjects())
 
-    def asked(self, hosts: Iterable[str], name: str) -> Iterator[tuple[str, Any]]:
-        """This fact of the hosts that told it."""
-        told = ((host, self.facts[host].get(name)) for host in hosts if host in self.facts)
-        return ((host, fact) for host, fact in told if fact is not None)
+    def facts_of(self, hosts: Iterable[str]) -> Iterator[tuple[str, HealthFacts]]:
+        """The hosts that returned facts, with their facts."""
+        return ((host, self.facts[host]) for host in hosts if host in self.facts)
 
-    def named(self, name: str) -> tuple[str, ...]:
-        """The host of a node or of a member of etcd, as a tuple; empty if the inventory does not have it."""
-        return tuple(host for host in self.hosts if name in (host, self.names.get(host)))[:1]
+    def is_down(self, host: str) -> bool:
+        """Whether a host is unreachable, as opposed to slow."""
+        return host in self.errors and host not in self.timed_out
+
+    def knows_state_of(self, hosts: Iterable[str]) -> bool:
+        """Whether all these hosts returned facts or are down. Hosts outside --limit and slow hosts are unknown."""
+        return all(host in self.facts or self.is_down(host) for host in hosts)
+
+    def host_of(self, name: str) -> tuple[str, ...]:
+        """The host of a node or etcd member as a tuple, which is empty if the host is not in the inventory."""
+        return tuple(host for host in self.hosts if name in (host, self.node_names.get(host)))[:1]
 
 
 @dataclass(frozen=True)
 class Fault:
-    """What was seen where. The sentence `seen` has no end mark.
+    """One violation of a condition. Faults with the same message are reported together, with the first detail."""
 
-    `detail` is what a program said about it. Hosts with the same fault are reported together, with the first detail.
-    `suspects` are further hosts whose faults may be the cause. A fault that is felt `everywhere` may be the cause of
-    faults on all hosts. `fix` is said instead of the condition's, if it knows more. A `harmless` fault has broken
-    nothing yet, so it explains no other.
-    """
-
-    seen: str
+    message: str  # without a final period
     hosts: tuple[str, ...] = ()
     state: str = ERROR
-    detail: str = ""
-    suspects: tuple[str, ...] = ()
-    everywhere: bool = False
-    fix: str = ""
-    harmless: bool = False
+    detail: str = ""  # the error or log line of the component
+    suspects: tuple[str, ...] = ()  # other hosts whose faults may cause this one
+    cluster_wide: bool = False  # it may cause faults on any host
+    fix: str = ""  # replaces the condition's fix
+    harmless: bool = False  # it has broken nothing yet, so it explains no other fault
 
 
 @dataclass(frozen=True)
 class Condition:
-    """What must hold. `causes` are the names of conditions that break this one when they are broken themselves."""
+    """A property of a healthy cluster. `causes` names the conditions whose faults can break this one."""
 
     name: str
     why: str
@@ -99,26 +104,26 @@ class Condition:
     causes: tuple[str, ...] = ()
 
 
-def common_ends(cluster: Cluster, ways: Sequence[set[str]]) -> tuple[str, ...]:
-    """The host that all broken ways between two hosts have in common, otherwise all of their hosts."""
-    ends = set.intersection(*ways) or set.union(*ways)
-    return tuple(host for host in cluster.hosts if host in ends)
+def common_hosts(cluster: Cluster, broken_links: Sequence[set[str]]) -> tuple[str, ...]:
+    """The hosts that all broken links have in common, or else all hosts of these links."""
+    hosts = set.intersection(*broken_links) or set.union(*broken_links)
+    return tuple(host for host in cluster.hosts if host in hosts)
 
 
-def cluster_of(inventory: Inventory, told: Mapping[str, Json], now: float) -> Cluster:
-    """The cluster of this inventory. `told` are the results of check_info; a host without one was not asked."""
+def cluster_of(inventory: Inventory, results: Mapping[str, CheckInfo], now: float) -> Cluster:
+    """Combine the inventory with the results of check_info. A host without a result was not checked."""
     return Cluster(
-        facts={host: dict(result["host"]) for host, result in told.items() if result.get("host")},
-        silent={host: str(result["silent"]) for host, result in told.items() if result.get("silent")},
-        late=frozenset(host for host, result in told.items() if result.get("late")),
+        facts={host: HealthFacts.from_json(result["host"]) for host, result in results.items() if result.get("host")},
+        errors={host: str(result["silent"]) for host, result in results.items() if result.get("silent")},
+        timed_out=frozenset(host for host, result in results.items() if result.get("late")),
         control_planes=inventory.control_planes,
         nodes=inventory.nodes,
         load_balancers=inventory.load_balancers,
         etcd_hosts=inventory.etcd_hosts,
-        names={host: inventory.node_name(host) for host in inventory.nodes},
+        node_names={host: inventory.node_name(host) for host in inventory.nodes},
         vip=inventory.text("kube_api_vip") if inventory.load_balancers else "",
         now=now,
         inventory=inventory,
-        disabled=tuple(repair.disabled(inventory)),
+        disabled_addons=tuple(repair.disabled(inventory)),
         unmanaged_network=repair.has_unmanaged_network(inventory),
     )

@@ -1,109 +1,124 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The result of a check for people, as lines, and for programs, as a document."""
+"""Format the result of a check as terminal lines and as a JSON report."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Collection, Sequence
+from typing import TypedDict
 
-from ..core.module import Json
-from .control_plane import members
-from .diagnosis import CONDITIONS, Trouble
+from .control_plane import voting_members
+from .diagnosis import CONDITIONS, Problem
 from .machines import DAY
 from .model import Cluster
-from .network import missed
+from .network import service_diagnosis
 
-_EFFECTS_NAMED = 4
-_HOSTS_NAMED = 5
-
-
-def state(troubles: Sequence[Trouble]) -> str:
-    """The worst state, ok without troubles."""
-    return min((one.fault.state for one in troubles), default="ok")
+_MAX_EFFECTS_SHOWN = 4
+_MAX_HOSTS_SHOWN = 5
+_INDENT = " " * 9
 
 
-def lines(cluster: Cluster, troubles: Sequence[Trouble]) -> list[tuple[str, str]]:
-    """Lines with the state that gives them their colour. When all is well there is one."""
-    way = missed(cluster).get("way")
-    asked = [("ok", f"{missed(cluster)['name']} answers: {way}.")] if way else []
-    if not troubles:
-        return [*asked, ("ok", all_well(cluster))]
-    names = max(len(one.condition.name) for one in troubles)
-    found = asked
-    for one in troubles:
-        begin, indent = f"{one.fault.state:<7}  {one.condition.name:<{names}}  ", " " * 9
-        found.append((one.fault.state, begin + sentence(one)))
-        rest = one.effects[1:]
-        if rest:
-            more = f"; and {len(rest) - _EFFECTS_NAMED} more" if len(rest) > _EFFECTS_NAMED else ""
-            found.append(("", f"{indent}Also: {'; '.join(clause(effect) for effect in rest[:_EFFECTS_NAMED])}{more}."))
-        found.append(("", f"{indent}Why it matters: {one.condition.why}"))
-        found.append(("", f"{indent}Fix: {one.fault.fix or one.condition.fix}."))
-    return found
+class _Effect(TypedDict):
+    condition: str
+    state: str
+    hosts: list[str]
+    seen: str
+    detail: str
 
 
-def sentence(trouble: Trouble) -> str:
-    """The cause with its detail, and the worst of what follows from it."""
-    detail = f": {trouble.fault.detail.rstrip('.')}" if trouble.fault.detail else ""
-    effect = f" So {clause(trouble.effects[0], trouble)}." if trouble.effects else ""
-    return f"{clause(trouble)}{detail}.{effect}"
+class _RootCause(_Effect):
+    why: str
+    fix: str
+    effects: list[_Effect]
 
 
-def clause(trouble: Trouble, cause: Trouble | None = None) -> str:
-    """What was seen, after the names of the hosts if they are not those of the cause."""
-    hosts, seen = trouble.fault.hosts, trouble.fault.seen
+class Report(TypedDict):
+    """The JSON report, as the RETURN section of check_report describes it."""
+
+    checked: str
+    state: str
+    conditions: dict[str, str]
+    troubles: list[_RootCause]
+
+
+def state(problems: Sequence[Problem]) -> str:
+    """The worst state of the problems, or "ok"."""
+    return min((one.fault.state for one in problems), default="ok")
+
+
+def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]]:
+    """The terminal report as pairs of state, which selects the color, and text."""
+    service = service_diagnosis(cluster)
+    output = [("ok", f"{service['name']} is reachable: {service['way']}.")] if service.get("way") else []
+    if not problems:
+        return [*output, ("ok", healthy_summary(cluster))]
+    width = max(len(one.condition.name) for one in problems)
+    for one in problems:
+        output.append((one.fault.state, f"{one.fault.state:<7}  {one.condition.name:<{width}}  {sentence(one)}"))
+        if rest := one.effects[1:]:
+            more = f"; and {len(rest) - _MAX_EFFECTS_SHOWN} more" if len(rest) > _MAX_EFFECTS_SHOWN else ""
+            output.append(("", f"{_INDENT}Also: {'; '.join(map(clause, rest[:_MAX_EFFECTS_SHOWN]))}{more}."))
+        output.append(("", f"{_INDENT}Why it matters: {one.condition.why}"))
+        output.append(("", f"{_INDENT}Fix: {one.fix}."))
+    return output
+
+
+def sentence(problem: Problem) -> str:
+    """The root cause with its detail and its worst effect."""
+    detail = f": {problem.fault.detail.rstrip('.')}" if problem.fault.detail else ""
+    effect = f" Impact: {clause(problem.effects[0], problem)}." if problem.effects else ""
+    return f"{clause(problem)}{detail}.{effect}"
+
+
+def clause(problem: Problem, cause: Problem | None = None) -> str:
+    """The fault's message, prefixed with its hosts unless they are the same as those of `cause`."""
+    hosts, message = problem.fault.hosts, problem.fault.message
     if not hosts or (cause and hosts == cause.fault.hosts):
-        return seen
-    more = f" and {len(hosts) - _HOSTS_NAMED} more" if len(hosts) > _HOSTS_NAMED else ""
-    return f"{', '.join(hosts[:_HOSTS_NAMED])}{more}: {seen}"
+        return message
+    more = f" and {len(hosts) - _MAX_HOSTS_SHOWN} more" if len(hosts) > _MAX_HOSTS_SHOWN else ""
+    return f"{', '.join(hosts[:_MAX_HOSTS_SHOWN])}{more}: {message}"
 
 
-def all_well(cluster: Cluster) -> str:
-    """One line that says what was looked at."""
-    voters = members(cluster)
-    leader = next((f", {one['name']} leads" for one in voters if one["is_leader"]), "")
-    certificates = [
-        one["not_after"] - facts["epoch"] for facts in cluster.facts.values() for one in facts.get("certificates") or ()
-    ]
-    first = f", the first certificate expires in {min(certificates) / DAY:.0f} days" if certificates else ""
-    parts = f"{_count(cluster.hosts, 'host')}, {_count(cluster.nodes, 'node')}, {_count(voters, 'member')} of etcd"
-    return f"All well: {parts}{leader}{first}."
+def healthy_summary(cluster: Cluster) -> str:
+    """The single line for a healthy cluster."""
+    voters = voting_members(cluster)
+    leader = next((f" (leader {one['name']})" for one in voters if one["is_leader"]), "")
+    remaining = [one["not_after"] - facts.epoch for facts in cluster.facts.values() for one in facts.certificates or ()]
+    expiry = f", the first certificate expires in {min(remaining) / DAY:.0f} days" if remaining else ""
+    counts = f"{count(cluster.hosts, 'host')}, {count(cluster.nodes, 'node')}, {count(voters, 'etcd member')}"
+    return f"Healthy: {counts}{leader}{expiry}."
 
 
-def _count(things: Collection[object], name: str) -> str:
-    return f"{len(things)} {name}{'' if len(things) == 1 else 's'}"
+def tally(problems: Sequence[Problem]) -> str:
+    """The number of errors and warnings, such as "1 error, 2 warnings"."""
+    states = sorted({one.fault.state for one in problems})
+    return ", ".join(count([one for one in problems if one.fault.state == name], name) for name in states)
 
 
-def document(cluster: Cluster, troubles: Sequence[Trouble], accepted: Collection[str]) -> Json:
-    """Everything for other programs: the state of each condition, and the troubles in their order."""
+def count(items: Collection[object], noun: str) -> str:
+    """The number of items with the noun in singular or plural."""
+    return f"{len(items)} {noun}{'' if len(items) == 1 else 's'}"
+
+
+def document(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[str]) -> Report:
+    """The JSON report: the state of each condition, and the problems in order of severity."""
     states = {one.name: "accepted" if one.name in accepted else "ok" for one in CONDITIONS}
     broken: dict[str, str] = {}
-    for one in (found for trouble in troubles for found in (trouble, *trouble.effects)):
+    for one in (found for problem in problems for found in (problem, *problem.effects)):
         broken[one.condition.name] = min(one.fault.state, broken.get(one.condition.name, one.fault.state))
     return {
         "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(cluster.now)),
-        "state": state(troubles),
+        "state": state(problems),
         "conditions": {**states, **broken},
         "troubles": [
-            {
-                **_plain(one),
-                "why": one.condition.why,
-                "fix": one.fault.fix or one.condition.fix,
-                "effects": [_plain(effect) for effect in one.effects],
-            }
-            for one in troubles
+            {**_entry(one), "why": one.condition.why, "fix": one.fix, "effects": list(map(_entry, one.effects))}
+            for one in problems
         ],
     }
 
 
-def _plain(trouble: Trouble) -> Json:
-    fault = trouble.fault
-    return {
-        "condition": trouble.condition.name,
-        "state": fault.state,
-        "hosts": list(fault.hosts),
-        "seen": fault.seen,
-        "detail": fault.detail,
-    }
+def _entry(problem: Problem) -> _Effect:
+    name, fault = problem.condition.name, problem.fault
+    return _Effect(condition=name, state=fault.state, hosts=list(fault.hosts), seen=fault.message, detail=fault.detail)

@@ -1,106 +1,109 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The condition that inventory and cluster agree: nodes, version, and the settings that cluster.yml would change."""
+"""The condition that the cluster matches the inventory: nodes, version, and the settings that cluster.yml manages."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
 from ..core import last_words, versions
+from ..facts import predicates
 from ..host import containerd_edits
 from ..inventory.model import Inventory
 from ..kubeadm import drift, kubeconfigs, manual_changes
 from ..kubeadm.drift import Configuration, Running
-from ..plan import changes as plan_changes
 from ..plan import documents
 from .model import WARNING, Cluster, Condition, Fault
-from .nodes import api_view
 
-NAMED = 3
-LONGEST = 1000
+MAX_CHANGES_SHOWN = 3
+MAX_MESSAGE_LENGTH = 1000
+_KEEP_MANUAL_CHANGES = "run cluster.yml --check, which prints how to keep them"
 
 
-def wanted(inventory: Inventory, kept: Configuration) -> Configuration:
-    """What the inventory asks for. The endpoint and the names in certificates are those that the cluster has."""
+def wanted(inventory: Inventory, stored: Configuration) -> Configuration:
+    """The configuration that the inventory specifies, with the cluster's current endpoint and certificate SANs."""
     if inventory.invalid & {f"kube_{name}" for name in documents.SETTINGS}:
-        return kept  # the inventory check has printed the error, and cluster.yml would apply nothing
-    external = (kept.cluster.get("etcd") or {}).get("external") or {}
-    endpoint, names = str(kept.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(kept.cluster)
-    shared = documents.settings(inventory, endpoint, names, external.get("endpoints") or ())
+        return stored  # the inventory check has printed the error, and cluster.yml would apply nothing
+    external = (stored.cluster.get("etcd") or {}).get("external") or {}
+    endpoint, sans = str(stored.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(stored.cluster)
+    shared = documents.settings(inventory, endpoint, sans, external.get("endpoints") or ())
     return drift.of_documents(documents.of_living_cluster(shared))
 
 
 def differences(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes, versions and settings in which inventory and cluster differ."""
-    nodes = api_view(cluster).get("nodes", ())
-    for node in nodes:
-        if not cluster.named(node["name"]):
-            yield Fault(f"the inventory does not have the node {node['name']}", state=WARNING, fix=_UNKNOWN)
-    asked = versions.parse(str(cluster.wanted.cluster.get("kubernetesVersion", "")).lstrip("v"))
-    found = [version for node in nodes if (version := versions.parse(node["version"]))]
-    if asked and found and min(found) > asked:
-        fix = f"write kube_version: {min(found)}, because no version goes back"
-        yield Fault(f"the inventory wants Kubernetes {asked}, and {min(found)} runs", state=WARNING, fix=fix)
+    """All differences between the inventory and the cluster."""
+    yield from _nodes(cluster)
     yield from _containerd(cluster)
-    if not (cluster.kept.cluster and cluster.kept.kubelet):
-        return
-    running = {host: plan_changes.running_of(found) for host, found in cluster.asked(cluster.nodes, "configuration")}
-    for host, own_settings in running.items():
-        yield from _manifests(cluster, host, own_settings)
-    changes = drift.kept_changes(cluster.kept, cluster.wanted)
-    if changes:
-        yield Fault("the inventory has settings that the cluster does not have", (), WARNING, _some(changes))
-        return  # its hosts differ in the same
-    names = drift.certificate_names(cluster.kept.cluster)
-    for host, found in cluster.asked(cluster.control_planes, "cluster"):
-        components = {name: one["settings"] for name, one in (found.get("static") or {}).items()}
-        applied = running.get(host, Running()).applied
-        own = drift.host_changes(Running(components, names, applied=applied), cluster.kept, cluster.wanted)
-        if own:
-            yield Fault(
-                f"{', '.join(own)} does not run with the settings of the inventory", (host,), WARNING, _some(own)
-            )
+    if cluster.stored_config.cluster and cluster.stored_config.kubelet:
+        for host, facts in cluster.facts_of(cluster.nodes):
+            yield from _manifests(cluster, host, facts.configuration) if facts.configuration else ()
+        yield from _settings(cluster)
+
+
+def _nodes(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes that are not in the inventory, and a kube_version that is older than all nodes."""
+    nodes, known = cluster.objects.nodes, {*cluster.hosts, *cluster.node_names.values()}
+    for name in predicates.unknown_nodes((node["name"] for node in nodes), known):
+        fix = "add it to the inventory, or remove it from the cluster (kubectl drain, then kubectl delete node)"
+        yield Fault(f"node {name} is not in the inventory", state=WARNING, fix=fix)
+    desired = versions.parse(str(cluster.desired_config.cluster.get("kubernetesVersion", "")).lstrip("v"))
+    oldest = min((version for node in nodes if (version := versions.parse(node["version"]))), default=None)
+    if desired and oldest and oldest > desired:
+        fix = f"set kube_version: {oldest}, because downgrades are not supported"
+        yield Fault(f"the inventory specifies Kubernetes {desired}, but {oldest} is running", state=WARNING, fix=fix)
+
+
+def _settings(cluster: Cluster) -> Iterator[Fault]:
+    """Settings that differ in the stored configuration, or else in the static pods of a control plane."""
+    stored, desired = cluster.stored_config, cluster.desired_config
+    if changes := drift.kept_changes(stored, desired):
+        yield Fault("the cluster's configuration differs from the inventory", (), WARNING, _summary(changes))
+        return  # every host would show the same differences
+    sans = drift.certificate_names(stored.cluster)
+    for host, view in cluster.views.items():
+        components = {name: pod.settings for name, pod in (view.static_pods or {}).items()}
+        applied = (cluster.facts[host].configuration or Running()).applied
+        if changes := drift.host_changes(Running(components, sans, applied=applied), stored, desired):
+            message = f"the settings of {', '.join(changes)} differ from the inventory"
+            yield Fault(message, (host,), WARNING, _summary(changes))
 
 
 def _containerd(cluster: Cluster) -> Iterator[Fault]:
-    """Runtimes and imports that somebody added to containerd's configuration, and that the inventory lacks."""
-    for host, edits in cluster.asked(cluster.nodes, "containerd_edits"):
+    """Runtimes and imports that were added to containerd's configuration manually and are not in the inventory."""
+    for host, facts in cluster.facts_of(cluster.nodes):
         config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
-        names = containerd_edits.names(containerd_edits.dropped(edits, config))
-        if names:
-            seen = f"containerd's configuration has manual changes: {last_words.plain(', '.join(names))}"
-            yield Fault(seen, (host,), WARNING, fix=_MANUAL, harmless=True)
+        if names := containerd_edits.names(containerd_edits.dropped(facts.containerd_edits or {}, config)):
+            message = f"containerd's configuration has manual changes: {last_words.plain(', '.join(names))}"
+            yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
 
 
 def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]:
-    """Interrupted and manual changes of a control plane."""
+    """Interrupted and manual changes on a control plane."""
     if running.unverified:
-        seen = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
-        yield Fault(seen, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
-    moved = manual_changes.moved_data(running, cluster.kept)
-    if moved:
-        seen = f"etcd's manifest was edited to use {moved.actual}, and kubeadm's configuration says {moved.generated}"
-        yield Fault(last_words.plain(seen), (host,), WARNING, fix=_MANUAL, harmless=True)
-    for name, settings in manual_changes.find(running, cluster.kept, cluster.wanted).items():
-        seen = f"the manifest of {name} has manual changes: {last_words.plain(', '.join(settings), LONGEST)}"
-        yield Fault(seen, (host,), WARNING, fix=_MANUAL, harmless=True)
+        message = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
+        yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
+    if moved := manual_changes.moved_data(running, cluster.stored_config):
+        message = (
+            f"the etcd manifest was edited to use {moved.actual}, but kubeadm's configuration has {moved.generated}"
+        )
+        yield Fault(last_words.plain(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
+    for name, settings in manual_changes.find(running, cluster.stored_config, cluster.desired_config).items():
+        message = f"the {name} manifest has manual changes: {last_words.plain(', '.join(settings), MAX_MESSAGE_LENGTH)}"
+        yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
 
 
-def _some(changes: Mapping[str, Sequence[str]]) -> str:
-    """The first of these settings. Their values are foreign text."""
+def _summary(changes: Mapping[str, Sequence[str]]) -> str:
+    """The first few changes, sanitized because their values come from the cluster."""
     lines = [line for found in changes.values() for line in found]
-    more = f" and {len(lines) - NAMED} more" if len(lines) > NAMED else ""
-    return last_words.plain(", ".join(lines[:NAMED])) + more
+    more = f" and {len(lines) - MAX_CHANGES_SHOWN} more" if len(lines) > MAX_CHANGES_SHOWN else ""
+    return last_words.plain(", ".join(lines[:MAX_CHANGES_SHOWN])) + more
 
-
-_MANUAL = "run cluster.yml --check, which prints how to keep them"
-_UNKNOWN = "add it to the inventory, or take it out of the cluster (kubectl drain, then kubectl delete node)"
 
 CONDITIONS = (
     Condition(
         "InventoryAgrees",
-        "What the inventory does not say is lost when a host is built again, and the next run changes what differs.",
+        "Settings that are not in the inventory are lost when a host is rebuilt, and the next run reverts differences.",
         "run cluster.yml, first with --check --diff, or correct the inventory",
         differences,
         ("HostsAnswer", "HostsAreNodes", "ManifestsAreRead", "VersionsAgree"),

@@ -1,58 +1,63 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of the check itself and of what kubeadm installed: every probe returned a result, no object is missing."""
+"""Conditions that every probe returned a result, and that the objects which kubeadm installed still exist."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
+from ..facts.health_model import ClusterHealth
+from ..facts.records import Unknown
 from ..kubeadm import cluster_objects
 from .machines import BROKEN_NODE
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-#: What control planes ask their API server, by the name of the fact.
-QUERIES = {
-    "objects": "nodes and system workloads",
-    "missing": "kubeadm's objects",
-    "waiting": "pods and events",
-    "refused": "pod admission",
-    "unenforced": "NetworkPolicies",
-    "service": "the Service",
+#: The API queries of a control plane by probe name, each with its subject and its result.
+QUERIES: dict[str, tuple[str, Callable[[ClusterHealth], object]]] = {
+    "objects": ("nodes and system workloads", lambda view: view.objects),
+    "missing": ("kubeadm's objects", lambda view: view.missing),
+    "waiting": ("pods and events", lambda view: view.pod_problems),
+    "refused": ("pod admission", lambda view: view.blocking_webhook),
+    "unenforced": ("NetworkPolicies", lambda view: view.unenforced_policy),
+    "service": ("the Service", lambda view: view.service),
 }
 _FORBIDDEN = f"run cluster.yml, which restores the {cluster_objects.ADMIN_BINDING} if it was deleted"
 
 
 def failed_probes(cluster: Cluster) -> Iterator[Fault]:
-    """Probes and API queries without a result. It is an error if a part of the cluster's state is unknown to all."""
-    views = dict(cluster.asked(cluster.control_planes, "cluster"))
-    for host, failed in cluster.asked(cluster.hosts, "failed"):
+    """Probes and API queries without a result. A query that no control plane could run is an error."""
+    views = cluster.views
+    unknown = {
+        name for name, (_, get) in QUERIES.items() if all(isinstance(get(one), Unknown) for one in views.values())
+    }
+    for host, facts in cluster.facts_of(cluster.hosts):
         # ApiServersAreReady reports an API server that is not ready, and HostsAnswer the probes that timed out.
-        queries = [name for name in QUERIES if name in failed and not views.get(host, {}).get("api")]
+        queries = [name for name in QUERIES if name in facts.failed and not (facts.cluster and facts.cluster.api_error)]
         if queries:
-            unknown = any(all(view.get(name) is None for view in views.values()) for name in queries)
-            seen = f"API queries failed, so these are unknown: {', '.join(QUERIES[name] for name in queries)}"
-            fix = _FORBIDDEN if cluster_objects.is_forbidden(failed[name] for name in queries) else ""
-            yield Fault(seen, (host,), ERROR if unknown else WARNING, failed[queries[0]], fix=fix)
-        for name, reason in failed.items():
-            if name not in QUERIES and name not in cluster.facts[host].get("late", ()):
+            message = f"API queries failed, so these are unknown: {', '.join(QUERIES[name][0] for name in queries)}"
+            fix = _FORBIDDEN if cluster_objects.is_forbidden(facts.failed[name] for name in queries) else ""
+            state = WARNING if unknown.isdisjoint(queries) else ERROR
+            yield Fault(message, (host,), state, facts.failed[queries[0]], fix=fix)
+        for name, reason in facts.failed.items():
+            if name not in QUERIES and name not in facts.timed_out:
                 yield Fault(f"the probe '{name}' failed", (host,), WARNING, reason)
     for host, view in views.items():
-        etcd = view.get("etcd") or {}
-        if view.get("api") == "" and etcd.get("members") == []:
-            yield Fault("the etcd members could not be listed", (host,), WARNING, "; ".join(etcd.get("reasons") or ()))
+        etcd = view.etcd
+        if view.api_error == "" and (etcd is None or (etcd and not etcd["members"])):
+            reasons = etcd["reasons"] if etcd else ()
+            yield Fault("the etcd members could not be listed", (host,), WARNING, "; ".join(reasons))
 
 
 def deleted_objects(cluster: Cluster) -> Iterator[Fault]:
-    """kubeadm's objects that do not exist. Without some, DNS or Services fail; without the others, joins do."""
-    views = (found.get("missing") for _host, found in cluster.asked(cluster.control_planes, "cluster"))
-    absent = next((names for names in views if names is not None), ())
-    found = cluster_objects.to_restore(absent, cluster.disabled, cluster.unmanaged_network)
-    # The Role of kube-proxy only lets joining nodes read its ConfigMap.
+    """kubeadm's objects that do not exist. DNS and Services depend on some of them, and joins on the rest."""
+    absent = next((view.missing for view in cluster.views.values() if not isinstance(view.missing, Unknown)), ())
+    found = cluster_objects.to_restore(absent, cluster.disabled_addons, cluster.unmanaged_network)
+    # The kube-proxy Role only lets joining nodes read its ConfigMap.
     urgent = [one for one in found if one.phase in cluster_objects.ADDONS and not one.kind.startswith("Role")]
     others = [one for one in found if one not in urgent and not one.optional]
     if urgent:
-        yield Fault(f"missing: {', '.join(map(str, urgent))}", everywhere=True)
+        yield Fault(f"missing: {', '.join(map(str, urgent))}", cluster_wide=True)
     if others:
         yield Fault(f"missing: {', '.join(map(str, others))}", state=WARNING, harmless=True)
 
@@ -60,8 +65,8 @@ def deleted_objects(cluster: Cluster) -> Iterator[Fault]:
 CONDITIONS = (
     Condition(
         "ProbesSucceed",
-        "What could not be inspected may be broken, and no other condition reports it.",
-        "correct the cause, and run this check again",
+        "A component that could not be inspected may be broken without any other condition reporting it.",
+        "fix the cause, and run this check again",
         failed_probes,
         (
             *BROKEN_NODE,

@@ -1,103 +1,134 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Containers of this host that ended with an error, and their last words. This needs no API server."""
+"""Find crashed containers and their last log lines through the CRI, which works without an API server."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from typing import TypedDict
 
 from ..core import last_words
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..core.module import Json
 from ..core.runner import RC_TIMEOUT, Runner, run_checked
 from . import static_pods
+from .static_pods import CriContainer
 
-# A container that ended this often and runs for so short a time will end again. In a new cluster some end once or twice
-# until the API server answers.
-OFTEN = 4
-SHORT_SECONDS = 60.0
-# The kubelet waits at most five minutes before it starts one again. After that a job has done its work.
-AGAIN_SECONDS = 360.0
-# The first ones show the cause.
-INSPECTED = 12
+# A container that has restarted this often and has just started again is in a crash loop. In a new cluster, some
+# containers exit once or twice until the API server is up.
+CRASH_LOOP_RESTARTS = 4
+JUST_STARTED_SECONDS = 60.0
+# The kubelet's restart back-off is at most five minutes. A container that stays down for longer is a completed job.
+MAX_BACKOFF_SECONDS = 360.0
+MAX_INSPECTED = 12
 SYSTEM = "kube-system"
 
 
-def read(runner: Runner, disk: Disk, now: float) -> Json:
-    """The containers that ended with an error or again and again, and the names of system containers that run.
+class Exited(TypedDict):
+    """A container instance that has exited. `again` is true in a crash loop."""
 
-    Raises QuorumError if the container runtime does not answer.
-    """
+    id: str
+    name: str
+    pod: str
+    namespace: str
+    restarts: int
+    again: bool
+
+
+class Crash(Exited):
+    """A container that failed or is in a crash loop. `said` is the relevant end of its log."""
+
+    exit_code: int
+    said: str
+
+
+class Containers(TypedDict, total=False):
+    """Names of `running` system containers, and crashes (`ended`). `wrong` is the runtime's error, if it failed."""
+
+    running: list[str]
+    ended: list[Crash]
+    wrong: str
+
+
+class _Status(TypedDict, total=False):
+    id: str
+    exitCode: int
+    reason: str
+    logPath: str
+
+
+def read(runner: Runner, disk: Disk, now: float) -> Containers:
+    """Inspect the containers of this host. Raises QuorumError if the container runtime does not respond."""
     argv = [*static_pods.CRICTL, "ps", "--all", "--output", "json"]
     listed = static_pods.parse(run_checked(runner, argv, "E2541", static_pods.FIX, timeout=10).stdout)
-    running = [one for one in listed if one.get("state") == "CONTAINER_RUNNING" and _namespace(one) == SYSTEM]
-    ended = list(ended_lately(listed, now))[:INSPECTED]
-    found = {status["id"]: status for status in _statuses(runner, [one["id"] for one in ended])}
-    known = [(one, found[one["id"]]) for one in ended if one["id"] in found]
+    running = [one for one in listed if one.get("state") == "CONTAINER_RUNNING" and _pod(one, "namespace") == SYSTEM]
+    exited = list(last_exits(listed, now))[:MAX_INSPECTED]
+    statuses = {status["id"]: status for status in _inspect(runner, [one["id"] for one in exited])}
     return {
-        "running": sorted({str((one.get("metadata") or {}).get("name")) for one in running}),
+        "running": sorted(set(map(_name, running))),
         "ended": [
-            {**one, "exit_code": status.get("exitCode", 0), "said": _said(disk, status)}
-            for one, status in known
-            if status.get("exitCode") or one["again"]
+            {**one, "exit_code": status.get("exitCode", 0), "said": _last_log(disk, status)}
+            for one in exited
+            if (status := statuses.get(one["id"])) and (status.get("exitCode") or one["again"])
         ],
     }
 
 
-def ended_lately(listed: Sequence[Json], now: float) -> Iterator[Json]:
-    """Of each container of a pod the last one, if it has ended or has just been started again; system pods first."""
-    lives: dict[tuple[str, str], list[Json]] = {}
+def last_exits(listed: Sequence[CriContainer], now: float) -> Iterator[Exited]:
+    """The last exited instance of each container that is down or in a crash loop, system pods first."""
+    instances: dict[tuple[str, str], list[CriContainer]] = {}
     for one in sorted(listed, key=lambda one: int(one.get("createdAt") or 0), reverse=True):
-        labels = one.get("labels") or {}
-        name = str((one.get("metadata") or {}).get("name", ""))
-        lives.setdefault((str(labels.get("io.kubernetes.pod.uid")), name), []).append(one)
-    for (_uid, name), (last, *before) in sorted(lives.items(), key=lambda life: _namespace(life[1][0]) != SYSTEM):
-        attempt = int((last.get("metadata") or {}).get("attempt") or 0)
-        age = now - int(last.get("createdAt") or 0) / static_pods.NANOSECONDS
-        if last.get("state") == "CONTAINER_RUNNING":
-            if not (before and age < SHORT_SECONDS and attempt >= OFTEN):
-                continue
-            last = before[0]
-        elif last.get("state") != "CONTAINER_EXITED":
+        instances.setdefault((_pod(one, "uid"), _name(one)), []).append(one)
+    for newest, *older in sorted(instances.values(), key=lambda group: _pod(group[0], "namespace") != SYSTEM):
+        attempt = (newest.get("metadata") or {}).get("attempt") or 0
+        age = now - int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS
+        is_looping = attempt >= CRASH_LOOP_RESTARTS and age < MAX_BACKOFF_SECONDS
+        if newest.get("state") == "CONTAINER_EXITED":
+            exited = newest
+        elif newest.get("state") == "CONTAINER_RUNNING" and older and is_looping and age < JUST_STARTED_SECONDS:
+            exited = older[0]
+        else:
             continue
-        labels = last.get("labels") or {}
-        yield {
-            "id": str(last.get("id")),
-            "name": name,
-            "pod": str(labels.get("io.kubernetes.pod.name", "")),
-            "namespace": _namespace(last),
-            "restarts": attempt,
-            "again": attempt >= OFTEN and age < AGAIN_SECONDS,
-        }
+        yield Exited(
+            id=str(exited.get("id")),
+            name=_name(exited),
+            pod=_pod(exited, "name"),
+            namespace=_pod(exited, "namespace"),
+            restarts=attempt,
+            again=is_looping,
+        )
 
 
-def _namespace(one: Json) -> str:
-    return str((one.get("labels") or {}).get("io.kubernetes.pod.namespace", ""))
+def _name(container: CriContainer) -> str:
+    return (container.get("metadata") or {}).get("name", "")
 
 
-def _statuses(runner: Runner, ids: Sequence[str]) -> list[Json]:
-    """How containers ended, in one call. If one is gone meanwhile, crictl says nothing of the others either."""
+def _pod(container: CriContainer, label: str) -> str:
+    return (container.get("labels") or {}).get(f"io.kubernetes.pod.{label}", "")
+
+
+def _inspect(runner: Runner, ids: Sequence[str]) -> list[_Status]:
+    """Inspect containers in one call. If one was removed meanwhile, crictl prints nothing, so retry one by one."""
     if not ids:
         return []
-    answer = runner.run([*static_pods.CRICTL, "inspect", "--output", "json", *ids], timeout=10)
-    if answer.rc == RC_TIMEOUT:
-        raise QuorumError("E2541", f"crictl inspect failed: {answer.reason()}", static_pods.FIX)
-    if not answer.ok:
-        return [status for one in ids for status in _statuses(runner, [one])] if len(ids) > 1 else []
-    found = json.loads(answer.stdout)
-    return [one["status"] for one in (found if isinstance(found, list) else [found])]
+    result = runner.run([*static_pods.CRICTL, "inspect", "--output", "json", *ids], timeout=10)
+    if result.rc == RC_TIMEOUT:
+        raise QuorumError("E2541", f"crictl inspect failed: {result.reason()}", static_pods.FIX)
+    if not result.ok:
+        return [status for one in ids for status in _inspect(runner, [one])] if len(ids) > 1 else []
+    parsed = json.loads(result.stdout)
+    return [one["status"] for one in (parsed if isinstance(parsed, list) else [parsed])]
 
 
-def _said(disk: Disk, status: Json) -> str:
-    """The last words of a container, after the reason that the runtime gives if it tells more."""
-    said = last_words.of(log_lines(disk.tail(str(status.get("logPath") or ""))))
-    reason = str(status.get("reason") or "")
-    return said if reason in ("", "Error", "Completed") else f"{reason} {said}".strip()
+def _last_log(disk: Disk, status: _Status) -> str:
+    """The last log lines, prefixed with the termination reason if that is specific, such as OOMKilled."""
+    log = last_words.of(log_lines(disk.tail(status.get("logPath") or "")))
+    reason = status.get("reason") or ""
+    return log if reason in ("", "Error", "Completed") else f"{reason} {log}".strip()
 
 
 def log_lines(text: str) -> list[str]:
-    """The lines of a container's log without what the runtime adds: time, stream and a mark for whole lines."""
+    """The lines of a CRI log file without their prefix of timestamp, stream and tag."""
     return [line.split(" ", 3)[3] for line in text.splitlines() if line.count(" ") >= 3]

@@ -1,31 +1,31 @@
 ---
 argument_specs:
   main:
-    short_description: Say what is wrong with a cluster, and what causes it
+    short_description: Report the problems of a cluster and their root causes
     options:
       check_version:
         type: str
-        description: Version of Kubernetes that the cluster should have.
+        description: The desired Kubernetes version.
       check_service:
         type: str
-        description: A service that does not answer, as NAMESPACE/NAME. The role says what is broken on the way to it.
+        description: A Service to diagnose, as NAMESPACE/NAME. The role reports the first broken link to its pods.
       check_backup_directory:
         type: path
-        description: Where backup.yml keeps its files on control planes.
+        description: The directory on control planes in which backup.yml stores backups.
       check_control_planes:
         type: list
         elements: str
         default: []
-        description: All control planes. The first that answers tells for the others what is the same on each.
+        description: All control planes. The first one in the play runs the cluster-wide queries.
       check_accept:
         type: raw
         description: Names of conditions that are not reported, as a list or separated by commas.
       check_strict:
         type: bool
-        description: Whether the role also fails when there are only warnings.
+        description: Whether the role fails on warnings too.
       check_json:
         type: str
         description: File on the controller to which the result is written as JSON.
       check_page:
         type: str
-        description: File on the controller to which the result is written as a page for browsers.
+        description: File on the controller to which the result is written as an HTML page.

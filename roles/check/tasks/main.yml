@@ -1,14 +1,14 @@
 ---
-- name: Ask every host how it is
+- name: Gather health facts
   quorum.kubernetes.check_info:
     version: "{{ check_version }}"
     service: "{{ check_service }}"
     probe: "{{ 'probe' not in ansible_skip_tags }}"
     backups: "{{ check_backup_directory }}"
-    speaker: "{{ __check_speaker }}"
+    speaker: "{{ __check_delegate }}"
   register: __check_info
 
-- name: Say what is wrong, and what causes it
+- name: Report problems and their root causes
   quorum.kubernetes.check_report:
     accept: "{{ check_accept }}"
     strict: "{{ check_strict }}"
@@ -17,9 +17,9 @@
   register: __check_report
   run_once: true
 
-- name: Note that the cluster has an older version than the inventory
+- name: Record that the cluster is older than kube_version
   ansible.builtin.group_by:
     key: quorum_older
-  changed_when: false  # the group is in memory, and the cluster stays as it is
+  changed_when: false  # only changes the in-memory inventory
   run_once: true
   when: __check_report.older

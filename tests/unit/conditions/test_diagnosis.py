@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.cluster_objects import COREDNS, KUBE_PROXY
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum, save
-from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.settings import WORDY, want
+from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.settings import VERBOSE, want
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.unknown import ADDONS
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
     DAY,
@@ -100,7 +100,7 @@ def test_what_has_done_no_harm_yet_explains_nothing(name: str) -> None:
     elif name == "etcd":
         world.on_control_planes("etcd", {"members": [{**member("cp2"), "db_size": 1900}]})
     else:
-        want(WORDY, WORDY)(world)
+        want(VERBOSE, VERBOSE)(world)
         world.facts["cp2"]["kubeadm"]["unknown_manifests"] = ["proxy.yaml"]
     assert {one.effects for one in world.look()} == {()}
 
@@ -120,7 +120,7 @@ def test_each_certificate_has_the_advice_that_renews_it(name: str, fix: str) -> 
     assert fix in report.lines(world.cluster, world.look())[-1][1]
 
 
-@pytest.mark.parametrize(("used", "fix"), [(190, "free the 90 %"), (1800, "see what fills it")])
+@pytest.mark.parametrize(("used", "fix"), [(190, "90 %"), (1800, "apiserver_storage_objects")])
 def test_etcd_is_defragmented_if_that_frees_much(used: int, fix: str) -> None:
     world = World()
     world.on_control_planes("etcd", {"members": [{**member("cp2"), "db_size": 1900, "db_size_in_use": used}]})
@@ -144,11 +144,11 @@ def test_a_disk_is_full_where_the_kubelet_says_so() -> None:
     assert world.look() == []
 
 
-def test_facts_that_nobody_foresaw_hide_no_other_trouble() -> None:
+def test_an_exception_in_one_condition_hides_no_other_fault() -> None:
     world = World()
-    world.facts["w1"]["disk"] = {"/": "full"}
+    world.facts["w1"]["saved"] = {"last": NOW}
     stop("w1", "kubelet")(world)
-    assert [one.condition.name for one in world.look()] == ["KubeletRuns", "DisksHaveRoom"]
+    assert [one.condition.name for one in world.look()] == ["KubeletRuns", "EtcdIsSaved"]
 
 
 def test_what_hosts_say_gives_no_orders_to_a_terminal() -> None:
@@ -178,7 +178,7 @@ def test_nobody_is_taken_for_dead_because_he_is_busy(hosts: str) -> None:
     world = World().delay(*hosts.split())
     (only,) = world.look()
     assert (only.condition.name, only.fault.hosts, only.effects) == ("HostsAnswer", tuple(hosts.split()), ())
-    assert "in time" in only.fault.seen
+    assert "timed out" in only.fault.message
 
 
 @pytest.mark.parametrize("refused", [(), ("w1", "w2")], ids=["they work", "workers see that they do not"])
@@ -244,9 +244,7 @@ def test_a_host_that_could_not_say_everything_is_named() -> None:
     world = World()
     world.facts["w1"].update(late=["containers"], containers=None)
     (only,) = world.look()
-    assert report.sentence(only).startswith(
-        "w1: the host was too busy to say everything: these facts are missing: containers"
-    )
+    assert (only.condition.name, only.fault.hosts, only.fault.detail) == ("HostsAnswer", ("w1",), "containers")
 
 
 def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond() -> None:
@@ -258,7 +256,7 @@ def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond(
 def test_addons_that_the_inventory_turns_off_are_not_missed() -> None:
     world = World().on_control_planes("missing", ADDONS)
     world.facts["cp1"]["cluster"]["objects"]["coredns"] = ["there is no Deployment coredns"]
-    assert diagnosis.look(replace(world.cluster, disabled=(COREDNS, KUBE_PROXY))) == []
+    assert diagnosis.look(replace(world.cluster, disabled_addons=(COREDNS, KUBE_PROXY))) == []
 
 
 def test_a_query_that_timed_out_on_all_control_planes_is_an_error() -> None:

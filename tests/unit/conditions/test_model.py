@@ -12,8 +12,8 @@ def test_hosts_have_their_roles_and_answers() -> None:
     told = {"a": {"host": {"epoch": 1.0}}, "b": {"silent": "timed out"}, "l": {}}
     cluster = cluster_of(Inventory(groups, values), told, 5.0)
     assert cluster.hosts == ("a", "b", "l", "e")
-    assert (list(cluster.facts), dict(cluster.silent)) == (["a"], {"b": "timed out"})
-    assert cluster.named("first") == cluster.named("a") == ("a",)
-    assert (cluster.named("b"), cluster.named("x")) == (("b",), ())
+    assert (list(cluster.facts), dict(cluster.errors)) == (["a"], {"b": "timed out"})
+    assert cluster.host_of("first") == cluster.host_of("a") == ("a",)
+    assert (cluster.host_of("b"), cluster.host_of("x")) == (("b",), ())
     assert (cluster.vip, cluster.now) == ("10.0.0.10", 5.0)
-    assert list(cluster.asked(("a", "b"), "epoch")) == [("a", 1.0)]
+    assert [(host, facts.epoch) for host, facts in cluster.facts_of(("a", "b"))] == [("a", 1.0)]

@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Wo
 
 def test_a_healthy_cluster_is_one_line() -> None:
     cluster = World().cluster
-    line = "All well: 7 hosts, 5 nodes, 3 members of etcd, cp1 leads, the first certificate expires in 300 days."
+    line = "Healthy: 7 hosts, 5 nodes, 3 etcd members (leader cp1), the first certificate expires in 300 days."
     assert report.lines(cluster, []) == [("ok", line)]
     document = report.document(cluster, [], ["SwapIsOff"])
     assert (document["checked"], document["state"], document["troubles"]) == ("2027-01-15T08:00:00Z", "ok", [])
@@ -23,11 +23,11 @@ def test_the_first_line_names_the_cause_and_the_worst_that_follows() -> None:
     troubles = world.look()
     lines = [line for _state, line in report.lines(world.cluster, troubles)]
     assert lines[0] == (
-        "error    HostsAnswer  cp2, cp3: no answer: No route to host. "
-        "So etcd has no quorum: 1 of 3 members answer, 2 are needed."
+        "error    HostsAnswer  cp2, cp3: unreachable: No route to host. "
+        "Impact: etcd has no quorum: 1 of 3 members respond, 2 are needed."
     )
-    assert lines[1].startswith("         Also: the API does not answer: no API server is ready; ")
-    assert lines[4] == "error    KubeletRuns  w1: kubelet does not run: ended 3 minutes ago: signal 15."
+    assert lines[1].startswith("         Also: the API is down: no API server is ready; ")
+    assert lines[4] == "error    KubeletRuns  w1: kubelet is not running: exited 3 minutes ago: signal 15."
 
 
 def test_programs_get_the_same() -> None:

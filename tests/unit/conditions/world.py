@@ -6,8 +6,9 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import diagnosis
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagnosis import Trouble
+from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagnosis import Problem
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import Cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import HealthFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
 
 NOW = 1_800_000_000.0
@@ -133,7 +134,7 @@ class World:
         """Let hosts be so busy that they do not answer in time."""
         self.late = self.late.union(hosts)
         for host in hosts:
-            self.silent[host] = "it took longer than 25 s"
+            self.silent[host] = "no result after 25 s"
             del self.facts[host]
         return self
 
@@ -153,10 +154,12 @@ class World:
     def cluster(self) -> Cluster:
         """The cluster as conditions see it."""
         groups = {"control_planes": CONTROL_PLANES, "nodes": NODES, "load_balancers": BALANCERS}
-        more = {"vip": VIP, "now": NOW, "kept": self.kept, "wanted": self.wanted, "inventory": self.inventory}
-        return Cluster(self.facts, self.silent, self.late, **groups, **more)  # type: ignore[arg-type]  # as named
+        more = {"vip": VIP, "now": NOW, "inventory": self.inventory}
+        more |= {"stored_config": self.kept, "desired_config": self.wanted}
+        facts = {host: HealthFacts.from_json(one) for host, one in self.facts.items()}
+        return Cluster(facts, self.silent, self.late, **groups, **more)  # type: ignore[arg-type]  # as named
 
-    def look(self, *accepted: str) -> list[Trouble]:
+    def look(self, *accepted: str) -> list[Problem]:
         """What is wrong."""
         return diagnosis.look(self.cluster, accepted)
 

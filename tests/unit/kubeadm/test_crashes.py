@@ -42,7 +42,7 @@ def life(name: str, attempt: int, age: float, running: bool = False, namespace: 
     ],
 )
 def test_the_last_life_counts_unless_it_has_just_begun_again(lives: list[dict[str, Any]], ended: list[str]) -> None:
-    assert [one["id"] for one in crashes.ended_lately(lives, NOW)] == ended
+    assert [one["id"] for one in crashes.last_exits(lives, NOW)] == ended
 
 
 def answers(attempt: int = 3, age: float = 50, **status: object) -> FakeRunner:

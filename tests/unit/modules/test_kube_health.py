@@ -244,7 +244,7 @@ def test_the_cause_is_what_a_check_would_name_first() -> None:
     assert action.cause_of(world.cluster) == ""
     stop("w1", "containerd", kubelet="status 500")(world)
     assert action.cause_of(world.cluster).startswith(
-        "Cause: w1: containerd does not run: ended 3 minutes ago: signal 15."
+        "Cause: w1: containerd is not running: exited 3 minutes ago: signal 15."
     )
 
 

@@ -42,20 +42,20 @@ def page(world: World, *accepted: str, name: str = "shop") -> Reader:
 
 def test_a_healthy_cluster_shows_who_leads_and_how_many_may_fail() -> None:
     read = page(World(), "SwapIsOff")
-    assert "shop: all well" in read.text
-    assert "3 of 3 members of etcd answer, and 1 of them may fail." in read.text
-    assert re.search(rf"lb1load balancer{VIP}ok.*cp1control planeleads etcdok.*w1workerok", read.text, re.DOTALL)
-    assert all(f"{one.name} holds" in read.text for one in diagnosis.CONDITIONS if one.name != "SwapIsOff")
-    assert "SwapIsOff is accepted" in read.text
+    assert "shop: healthy" in read.text
+    assert "3 of 3 etcd members respond, and 1 can fail" in read.text
+    assert re.search(rf"lb1load balancer{VIP}ok.*cp1control planeetcd leaderok.*w1workerok", read.text, re.DOTALL)
+    assert all(f"{one.name} ok" in read.text for one in diagnosis.CONDITIONS if one.name != "SwapIsOff")
+    assert "SwapIsOff accepted" in read.text
 
 
 def test_causes_and_effects_are_told() -> None:
     world = World()
     lose_quorum(world)
     read = page(world)
-    assert "HostsAnswer cp2, cp3: no answer" in read.text
-    assert "1 of 3 members of etcd answer, which are too few." in read.text
-    assert "w1workersuffers" in read.text
+    assert "HostsAnswer cp2, cp3: unreachable" in read.text
+    assert "1 of 3 etcd members respond, so quorum is lost." in read.text
+    assert "w1workeraffected" in read.text
 
 
 def test_certificates_are_sorted_by_their_end() -> None:
@@ -64,7 +64,7 @@ def test_certificates_are_sorted_by_their_end() -> None:
         {"name": "old", "not_after": NOW - 9 * DAY},
         {"name": "ca", "not_after": NOW + 3650 * DAY},
     ]
-    text = page(world).text.split("When certificates expire")[1]
+    text = page(world).text.split("Certificate expiry")[1]
     assert re.search(
         r"old w1\s*expired.*kubelet-client cp1, cp2, cp3, w2\s*300 days.*ca w1\s*3650 days", text, re.DOTALL
     )

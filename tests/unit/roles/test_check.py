@@ -57,10 +57,10 @@ def test_dead_hosts_are_the_answer_and_not_a_failure_of_ansible(tmp_path: Path) 
     assert done.returncode == 2, done.stdout + done.stderr
     first, _why, fix = done.stdout.splitlines()[:3]
     # Nobody has seen etcd, which may be well behind a broken network.
-    assert first == "error    HostsAnswer  cp1, cp2, cp3, w1, lb1: no answer: No route to host."
-    assert "see whether this machine reaches their network" in fix
+    assert first == "error    HostsAnswer  cp1, cp2, cp3, w1, lb1: unreachable: No route to host."
+    assert "SSH user" in fix
     assert json.loads(report.read_text())["troubles"][0]["condition"] == "HostsAnswer"
-    assert "kubernetes: 1 to mend" in page.read_text()
+    assert "kubernetes: 1 error" in page.read_text()
 
 
 @pytest.mark.parametrize(
@@ -90,4 +90,4 @@ def test_a_wrong_option_is_named(tmp_path: Path, option: str, error: str) -> Non
 def test_one_of_the_asked_control_planes_tells_for_the_others(host: str, asked: list[str], speaker: str) -> None:
     hosts = {"cp1": {"ansible_host": "203.0.113.1"}, "cp2": {}}
     given = {"check_control_planes": ["cp1", "cp2"], "hostvars": hosts, "ansible_play_hosts": asked}
-    assert render("check", "__check_speaker", inventory_hostname=host, **given) == speaker
+    assert render("check", "__check_delegate", inventory_hostname=host, **given) == speaker

@@ -55,18 +55,18 @@ def fail_metrics(world: World) -> None:
 
 
 CASES = (
-    Case("NamespacesEnd", "", "the namespace shop is deleted and does not end: a.b/c in 1", linger, WARNING),
+    Case("NamespacesEnd", "", "shop is stuck in Terminating: a.b/c in 1", linger, WARNING),
     Case(
         "PodsStart",
         "w1",
-        "kube-system/m runs and is not ready: no IP",
+        "kube-system/m is running but not ready: no IP",
         fail_metrics,
         effects="ApisAreServed NamespacesEnd",
     ),
-    Case("WebhooksAnswer", "", "refuses what the webhook validate.ingress.x has to judge", judge),
-    Case("KubeletsAnswer", "cp1 cp2 cp3", "does not reach the kubelet of w1", confine),
-    Case("WebhooksAnswer", "", "the webhook a.b.c does not answer: no endpoints", refuse, effects="NodesAreReady"),
-    Case("ControllersWork", "", "no kube-scheduler works: none has renewed", idle, effects="PodsStart"),
+    Case("WebhooksAnswer", "", "webhook validate.ingress.x", judge),
+    Case("KubeletsAnswer", "cp1 cp2 cp3", "kubelet on w1", confine),
+    Case("WebhooksAnswer", "", "a.b.c is unreachable: no endpoints", refuse, effects="NodesAreReady"),
+    Case("ControllersWork", "", "kube-scheduler has no active leader", idle, effects="PodsStart"),
     Case(
         "ApisAreServed",
         "",

@@ -57,25 +57,25 @@ def copy(world: World) -> None:
 
 
 CASES = (
-    Case("CertificatesAreValid", "cp2", "the key of service accounts is another one", resign),
-    Case("HostsAreNodes", "w1 w2", "have the same machine id", copy, WARNING),
+    Case("CertificatesAreValid", "cp2", "signing key", resign),
+    Case("HostsAreNodes", "w1 w2", "machine ID", copy, WARNING),
     Case(
         "KubeletRuns",
         "w1",
-        "does not run: ended 3 minutes ago: signal 15",
+        "exited 3 minutes ago: signal 15",
         stop("w1", "kubelet", kubelet="refused"),
     ),
     Case("KubeletRuns", "w1", "would not start after a reboot", disable, WARNING),
-    Case("KubeletRuns", "w1", "kubelet runs and is not healthy: status 500", fact("w1", "kubelet", "status 500")),
+    Case("KubeletRuns", "w1", "unhealthy: status 500", fact("w1", "kubelet", "status 500")),
     Case(
         "ContainerdRuns",
         "w2",
-        "containerd does not run",
+        "containerd is not running",
         stop("w2", "containerd", kubelet="status 500"),
         effects="KubeletRuns",
     ),
-    Case("HaproxyRuns", "lb1", "haproxy does not run", stop("lb1", "haproxy", balancer={})),
-    Case("KeepalivedRuns", "lb2", "keepalived does not run", stop("lb2", "keepalived")),
+    Case("HaproxyRuns", "lb1", "haproxy is not running", stop("lb1", "haproxy", balancer={})),
+    Case("KeepalivedRuns", "lb2", "keepalived is not running", stop("lb2", "keepalived")),
     Case("SwapIsOff", "w2", "swap is on (/dev/sda2)", fact("w2", "machine", {"swap": ["/dev/sda2"]})),
     Case("MemoryIsLeft", "w2", "100 of 8000 MiB", fact("w2", "memory", {"total_mib": 8000, "available_mib": 100})),
     Case("DisksMounted", "cp1", "nothing is mounted at /var/lib/etcd", fact("cp1", "unmounted", ["/var/lib/etcd"])),
@@ -93,7 +93,7 @@ CASES = (
         fact("w1", "disk", {"/": space(free=9, inodes=9000), "/var/log": space(free=9, inodes=9000)}),
     ),
     Case("DisksHaveRoom", "w1", "/ is read-only", fact("w1", "disk", {"/": {**space(), "read_only": True}})),
-    Case("ConnectionsHaveRoom", "w1", "9 connections of at most 9", fact("w1", "connections", {"count": 9, "max": 9})),
+    Case("ConnectionsHaveRoom", "w1", "9 of 9", fact("w1", "connections", {"count": 9, "max": 9})),
     Case("ClocksAgree", "w1", "the clock is 10 minutes ahead", late),
     Case("CertificatesAreValid", "cp2", "apiserver expired 2 days ago", expire, effects="ApiServersAreReady"),
     Case(

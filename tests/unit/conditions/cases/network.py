@@ -49,21 +49,21 @@ def policies(world: World) -> None:
 
 
 CASES = (
-    Case("PodNetworkConnects", "w1", "pods do not reach those of other nodes", cut(("w1", "cp1"), ("cp3", "w1"))),
-    Case("PodNetworkConnects", "cp2 w1", "do not reach", cut(("w1", "cp2"))),
-    Case("PodNetworkConnects", "cp1 cp2 cp3 w1", "do not reach", cut(("w1", "cp2"), ("cp1", "cp3"))),
+    Case("PodNetworkConnects", "w1", "other nodes", cut(("w1", "cp1"), ("cp3", "w1"))),
+    Case("PodNetworkConnects", "cp2 w1", "other nodes", cut(("w1", "cp2"))),
+    Case("PodNetworkConnects", "cp1 cp2 cp3 w1", "other nodes", cut(("w1", "cp2"), ("cp1", "cp3"))),
     Case("PodNetworkConnects", "w1", "large packets", cut(("w1", "cp2"), ("cp1", "w1"), fact="only_small")),
     Case(
         "PodRoutesExist",
         "w1",
-        "the interface flannel.1 of the pod network is down",
+        "flannel.1 is down",
         overlay("w1", down=["flannel.1"], routes=[]),
         effects="PodNetworkConnects",
     ),
     Case(
         "PodRoutesExist",
         "w1",
-        "the interface of the pod network is missing",
+        "interface is missing",
         lambda world: world.facts["w1"]["overlay"].update(own="", routes=[]),
     ),
     Case(
@@ -76,7 +76,7 @@ CASES = (
     Case(
         "PodsReachOthers",
         "w1",
-        "pods do not reach the cluster's DNS and other nodes, and the node does: no answer",
+        "the cluster DNS and other nodes, although the node can: no answer",
         fact("w1", "pod", {"wrong": "", "dns": "no answer", "unreached": ["pods-cp1"]}),
     ),
     Case(
@@ -85,16 +85,16 @@ CASES = (
         "a new pod gets no network: no range",
         fact("w1", "pod", {"wrong": "no range", "dns": "", "unreached": []}),
     ),
-    Case("DnsAnswers", "w1", "DNS does not answer: no answer", fact("w1", "dns", "no answer")),
+    Case("DnsAnswers", "w1", "DNS does not respond: no answer", fact("w1", "dns", "no answer")),
     Case("NameServersAnswer", "", "but no external names", fact("w1", "outside", NAMES)),
     Case(
         "NameServersAnswer",
         "w1",
-        "the host's name server 192.0.2.1 does not answer",
+        "192.0.2.1",
         fact("w1", "outside", {"pods": "", "silent": ["192.0.2.1"], "answered": 1}),
         WARNING,
     ),
     Case("PoliciesHold", "", "ignores NetworkPolicies, such as shop/deny-all", policies, WARNING),
     Case("ServiceAnswers", "", "shop/web: there is no such service", service(wrong="there is no such service")),
-    Case("KubeletRuns", "w1", "So shop/web: none of its 1 pods is ready", dead_kubelet, effects="ServiceAnswers"),
+    Case("KubeletRuns", "w1", "Impact: shop/web: none of its 1 pods is ready", dead_kubelet, effects="ServiceAnswers"),
 )

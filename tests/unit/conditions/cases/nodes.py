@@ -39,7 +39,7 @@ def homeless_dns(world: World) -> None:
 
 def scaled_away(world: World) -> None:
     """Somebody scaled CoreDNS to no pod."""
-    world.on_control_planes("objects", {"nodes": [], "nowhere": ["the Deployment coredns asks for no pod"]})
+    world.on_control_planes("objects", {"nodes": [], "nowhere": ["Deployment coredns has 0 desired pods"]})
     world.facts["w1"]["dns"] = "rejected"
 
 
@@ -55,19 +55,19 @@ def copy(world: World) -> None:
 
 
 CASES = (
-    Case("NodesAreReady", "w1", "not Ready: no network yet", known(ready=False, reason="no network yet")),
-    Case("NodesAreReady", "w1", "short of something: DiskPressure", known(pressure=["DiskPressure"])),
-    Case("NodesAreReady", "w1", "the cluster does not know this node", forget),
-    Case("VersionsAgree", "w1", "1.36.3 runs there, and 1.37.1 on other", known(version="1.36.3"), WARNING),
-    Case("VersionsAgree", "w1", "1.38.0 runs there, which is newer than 1.37.1 of", known(version="1.38.0"), WARNING),
-    Case("NodesTakePods", "w1", "takes no new pods", known(unschedulable=True), WARNING),
+    Case("NodesAreReady", "w1", "NotReady: no network yet", known(ready=False, reason="no network yet")),
+    Case("NodesAreReady", "w1", "DiskPressure", known(pressure=["DiskPressure"])),
+    Case("NodesAreReady", "w1", "no Node object", forget),
+    Case("VersionsAgree", "w1", "1.36.3 is older", known(version="1.36.3"), WARNING),
+    Case("VersionsAgree", "w1", "1.38.0 is newer", known(version="1.38.0"), WARNING),
+    Case("NodesTakePods", "w1", "cordoned", known(unschedulable=True), WARNING),
     Case("PodsStart", "w1", "shop/web does not start: ErrImagePull: not found", waiting("shop/web"), WARNING),
-    Case("PodsStart", "w1", "the pod kube-system/one does not start", waiting("kube-system/one")),
-    Case("PodsStart", "w1", "a/b runs and is not ready: 500", waiting("a/b", runs=True, said="500"), WARNING),
+    Case("PodsStart", "w1", "pod kube-system/one does not start", waiting("kube-system/one")),
+    Case("PodsStart", "w1", "a/b is running but not ready: 500", waiting("a/b", runs=True, said="500"), WARNING),
     Case("PodsStart", "", "a pod of kube-system/coredns does not start", homeless_dns, effects="DnsAnswers"),
-    Case("PodsStart", "", "the Deployment coredns asks for no pod", scaled_away, effects="DnsAnswers"),
+    Case("PodsStart", "", "Deployment coredns has 0 desired pods", scaled_away, effects="DnsAnswers"),
     Case("ApisStay", "", "clients use a/v1/b, which", known_apis, WARNING),
-    Case("HostsAreNodes", "w1", "not a whole node: no CA", state(state="partial", reasons=["no CA"])),
+    Case("HostsAreNodes", "w1", "no CA", state(state="partial", reasons=["no CA"])),
     Case("HostsAreNodes", "w1", "kubeadm has not run", state(state="none")),
     Case("HostsAreNodes", "cp2", "may run kube-scheduler.yaml.bak instead", copy, effects="ComponentsRun"),
     Case("HostsAreNodes", "w1", "the manifest old.yaml", state(unknown_manifests=["old.yaml"]), WARNING),

@@ -41,7 +41,7 @@ def runs_with(**found: Any) -> Callable[[World], object]:
     return happens
 
 
-WORDY = configuration(extraArgs=[{"name": "v", "value": "3"}])
+VERBOSE = configuration(extraArgs=[{"name": "v", "value": "3"}])
 
 CASES = (
     Case(
@@ -52,8 +52,8 @@ CASES = (
         WARNING,
     ),
     Case("InventoryAgrees", "cp2", "kube-apiserver was interrupted", runs_with(unverified=["kube-apiserver"]), WARNING),
-    Case("InventoryAgrees", "", "the cluster does not have: + maxPods: 60", want(configuration(60)), WARNING),
-    Case("InventoryAgrees", "cp2", "kube-scheduler does not run with the settings", want(WORDY, WORDY), WARNING),
+    Case("InventoryAgrees", "", "+ maxPods: 60", want(configuration(60)), WARNING),
+    Case("InventoryAgrees", "cp2", "kube-scheduler differ", want(VERBOSE, VERBOSE), WARNING),
     Case(
         "InventoryAgrees",
         "w1",
@@ -61,11 +61,11 @@ CASES = (
         lambda world: world.facts["w1"].update(containerd_edits=GPU),
         WARNING,
     ),
-    Case("InventoryAgrees", "", "does not have the node w9", join, WARNING),
+    Case("InventoryAgrees", "", "node w9", join, WARNING),
     Case(
         "InventoryAgrees",
         "",
-        "the inventory wants Kubernetes 1.36.3, and 1.37.1 runs",
+        "1.36.3, but 1.37.1",
         want(configuration(version="v1.36.3")),
         WARNING,
     ),

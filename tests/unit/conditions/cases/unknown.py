@@ -51,7 +51,7 @@ CASES = (
         lambda world: world.on_control_planes("etcd", {"members": [], "reasons": ["timed out"]}),
         WARNING,
     ),
-    Case("HaproxyRuns", "lb2", "haproxy does not run", stop_haproxy, effects="ProbesSucceed"),
+    Case("HaproxyRuns", "lb2", "haproxy is not running", stop_haproxy, effects="ProbesSucceed"),
     Case(
         "KubeadmObjectsExist",
         "",

@@ -6,11 +6,12 @@ import calendar
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import overview
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import Version
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import health_api
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import FailingObject, StaleLease
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 NOW = calendar.timegm((2026, 12, 23, 11, 0, 0))
@@ -28,13 +29,17 @@ def test_nodes_and_dns_as_the_api_server_knows_them() -> None:
         "metadata": {"name": "w1", "creationTimestamp": "2026-12-23T11:00:00Z"},
         "status": {"conditions": [{"type": "Ready", "status": "True"}, pressure]},
     }
+    runner = FakeRunner().on("kubectl get", Result(0, json.dumps({"items": [node]})))
+    found = health_api.objects(Kubectl(runner), "")
     runner = FakeRunner().on("kubectl get", Result(0, '{"items": []}'))
-    found = overview.objects(Kubectl(runner), {"Node": [node]}, "")
-    assert found["begun"] == NOW
-    assert (found["older"], found["leaving"]) == (False, [])
-    assert (found["nodes"][0]["ready"], found["nodes"][0]["pressure"]) == (True, ["DiskPressure: no room"])
-    assert (found["coredns"], overview.waiting(Kubectl(runner))) == (["there is no Deployment coredns"], [])
-    assert (found["nowhere"], found["idle"], found["unserved"]) == ([], [], [])
+    assert found.created == NOW
+    assert (found.needs_upgrade, found.removed_apis) == (False, [])
+    assert (found.nodes[0]["ready"], found.nodes[0]["pressure"]) == (True, ["DiskPressure: no room"])
+    assert (found.coredns_problems, health_api.pod_problems(Kubectl(runner))) == (
+        ["there is no Deployment coredns"],
+        [],
+    )
+    assert (found.scaled_to_zero, found.stale_leases, found.unavailable_apis) == ([], [], [])
 
 
 def test_apis_that_the_wanted_version_no_longer_serves() -> None:
@@ -43,8 +48,8 @@ def test_apis_that_the_wanted_version_no_longer_serves() -> None:
         return f"apiserver_requested_deprecated_apis{{{labels}}} {times}"
 
     metrics = [used("a", "1.37"), used("", "1.36"), used("x", "1.38"), used("y", ""), used("z", "1.37", 0)]
-    assert overview.leaving("\n".join(metrics), Version(1, 37, 1)) == ["a/v1/b", "v1/b"]
-    assert overview.leaving("\n".join(metrics), Version(1, 35, 0)) == []
+    assert health_api.removed_apis("\n".join(metrics), Version(1, 37, 1)) == ["a/v1/b", "v1/b"]
+    assert health_api.removed_apis("\n".join(metrics), Version(1, 35, 0)) == []
 
 
 def test_needed_workloads_of_which_no_pod_is_wanted() -> None:
@@ -53,11 +58,13 @@ def test_needed_workloads_of_which_no_pod_is_wanted() -> None:
         named("Deployment", "other", spec={"replicas": 0}),
         named("DaemonSet", "kube-proxy", spec={}, status={"desiredNumberScheduled": 0}),
     ]
-    asks = "asks for no pod"
-    assert overview.nowhere(workloads) == [f"the Deployment coredns {asks}", f"the DaemonSet kube-proxy {asks}"]
+    assert health_api.scaled_to_zero(workloads) == [
+        "Deployment coredns has 0 desired pods",
+        "DaemonSet kube-proxy has 0 desired pods",
+    ]
     workloads[0]["spec"] = {"replicas": 2}
     workloads[2]["status"] = {"desiredNumberScheduled": 5}
-    assert overview.nowhere(workloads) == []
+    assert health_api.scaled_to_zero(workloads) == []
 
 
 def test_a_controller_whose_lease_nobody_renews_does_not_work() -> None:
@@ -65,7 +72,7 @@ def test_a_controller_whose_lease_nobody_renews_does_not_work() -> None:
         return named("Lease", name, spec={"renewTime": f"2026-12-23T{time}.123456Z"})
 
     leases = [lease("kube-scheduler", "10:55:00"), lease("kube-controller-manager", "10:59:50"), lease("x", "09:00:00")]
-    assert overview.idle(leases, NOW) == [{"name": "kube-scheduler", "seconds": 300}]
+    assert health_api.stale_leases(leases, NOW) == [StaleLease("kube-scheduler", 300)]
 
 
 def test_a_deleted_namespace_says_what_keeps_it() -> None:
@@ -75,7 +82,7 @@ def test_a_deleted_namespace_says_what_keeps_it() -> None:
         return {"metadata": metadata, "status": {"conditions": [{"status": "False", "message": "no"}, kept]}}
 
     known = [namespace("old", "2026-12-23T10:40:00Z"), namespace("new", "2026-12-23T10:59:00Z"), namespace("good", "")]
-    assert overview.ending(known, NOW) == [{"name": "old", "said": "finalizers remaining: a.b/c"}]
+    assert health_api.stuck_namespaces(known, NOW) == [FailingObject("old", "finalizers remaining: a.b/c")]
 
 
 def test_an_api_whose_own_server_does_not_answer() -> None:
@@ -83,8 +90,8 @@ def test_an_api_whose_own_server_does_not_answer() -> None:
         said = {"type": "Available", "status": status, "message": "no endpoints"}
         return named("APIService", name, status={"conditions": [said]})
 
-    found = overview.unserved([service("v1.apps", "True"), service("v1beta1.metrics.k8s.io", "False")])
-    assert found == [{"name": "v1beta1.metrics.k8s.io", "said": "no endpoints"}]
+    found = health_api.unavailable_apis([service("v1.apps", "True"), service("v1beta1.metrics.k8s.io", "False")])
+    assert found == [FailingObject("v1beta1.metrics.k8s.io", "no endpoints")]
 
 
 def test_a_webhook_that_must_be_asked_has_a_service_that_answers(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -99,12 +106,12 @@ def test_a_webhook_that_must_be_asked_has_a_service_that_answers(monkeypatch: py
     services.append({"metadata": {"namespace": "a", "name": "headless"}, "spec": {"clusterIP": "None"}})
     runner = FakeRunner().on("kubectl get services --all-namespaces", Result(0, json.dumps({"items": services})))
     said = {("deaf", 443): "refused", ("good", 443): ""}
-    monkeypatch.setattr(overview.service_path, "unreached", lambda *place: said[place])
-    assert overview.silent_webhooks(Kubectl(runner), [{"webhooks": hooks}, {}]) == [
-        {"name": "gone", "said": "service a/gone: not found"},
-        {"name": "deaf", "said": "service a/deaf: refused"},
+    monkeypatch.setattr(health_api.tcp, "connect", lambda *place: said[place])
+    assert health_api.unreachable_webhooks(Kubectl(runner), [{"webhooks": hooks}, {}]) == [
+        FailingObject("gone", "service a/gone: not found"),
+        FailingObject("deaf", "service a/deaf: refused"),
     ]
-    assert overview.silent_webhooks(Kubectl(FakeRunner()), []) == [], "no service is asked for"
+    assert health_api.unreachable_webhooks(Kubectl(FakeRunner()), []) == [], "no service is asked for"
 
 
 def test_a_webhook_without_whose_answer_no_pod_is_taken() -> None:
@@ -113,18 +120,19 @@ def test_a_webhook_without_whose_answer_no_pod_is_taken() -> None:
         'webhook: Post "https://a.b.svc:443/?timeout=10s": service "a" not found'
     )
     runner = FakeRunner().on("kubectl create --raw", Result(1, "", said))
-    assert overview.refused(Kubectl(runner)) == {
-        "name": "a.b.c",
-        "said": 'Post "https://a.b.svc:443/?timeout=10s": service "a" not found',
-    }
+    assert health_api.blocking_webhook(Kubectl(runner)) == FailingObject(
+        "a.b.c", 'Post "https://a.b.svc:443/?timeout=10s": service "a" not found'
+    )
     assert "dryRun=All" in runner.lines()[0], "nothing is made"
     assert json.loads(runner.calls[0].stdin or "")["kind"] == "Pod"
     denied = Result(1, "", 'admission webhook "a.b.c" denied the request: no label')
-    assert overview.refused(Kubectl(FakeRunner().on("kubectl create", denied))) == {}, "it answers, and has its reason"
-    assert overview.refused(Kubectl(FakeRunner().on("kubectl create", Result(0, "{}")))) == {}
+    assert health_api.blocking_webhook(Kubectl(FakeRunner().on("kubectl create", denied))) is None, (
+        "it answers, and has its reason"
+    )
+    assert health_api.blocking_webhook(Kubectl(FakeRunner().on("kubectl create", Result(0, "{}")))) is None
 
 
 def test_a_request_that_never_reached_admission_is_not_a_working_webhook() -> None:
     runner = FakeRunner().on("create --raw", Result(1, "", "Unable to connect to the server: i/o timeout"))
     with pytest.raises(QuorumError, match="E2011"):
-        overview.refused(Kubectl(runner))
+        health_api.blocking_webhook(Kubectl(runner))

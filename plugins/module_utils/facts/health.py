@@ -1,0 +1,354 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Gather the health facts of a host and of its cluster. A component that does not respond is a fact, not an error."""
+
+from __future__ import annotations
+
+import hashlib
+import ipaddress
+import os
+import re
+import time
+from collections.abc import Callable, Mapping, Sequence
+from functools import lru_cache, partial
+from typing import NamedTuple, TypeVar
+from urllib.parse import urlsplit
+
+from ..api import pods, service_path
+from ..api.direct import DirectKubectl
+from ..core import last_words, paths
+from ..core.addresses import server_url
+from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..core.runner import Runner, run_checked
+from ..etcd import upkeep
+from ..host import (
+    apparmor,
+    containerd_edits,
+    dns,
+    haproxy,
+    network,
+    overlay,
+    pod_probe,
+    registry_mirrors,
+    services,
+    system,
+    x509,
+)
+from ..host.runtime import CONTAINERD
+from ..kubeadm import (
+    certificates,
+    cluster_facts,
+    cluster_objects,
+    crashes,
+    disk_facts,
+    disk_limits,
+    drift,
+    host_state,
+    kubelet,
+    kubelet_config,
+)
+from ..kubeadm.kubelet_config import KubeletConfig
+from . import gather, health_api, pod_network
+from .gather import Probes
+from .health_api import PROBE_FAILED, probe_peers
+from .health_model import (
+    Certificate,
+    ClusterHealth,
+    Conntrack,
+    ExternalDns,
+    HealthFacts,
+    Memory,
+    Overlay,
+    PodProbe,
+    StaticPod,
+    Unit,
+)
+from .records import NOT_REPORTED
+
+UNITS = (CONTAINERD.service, "kubelet", "haproxy", "keepalived", "etcd")
+#: The time budget of the whole module. Probes that exceed it are reported as timed out.
+BUDGET_SECONDS = 20.0
+MIN_PROBE_SECONDS = 6.0
+DELEGATE_SECONDS = 2.0
+#: The sysctls that pod traffic depends on.
+FORWARDING = ("ipv4/ip_forward", "bridge/bridge-nf-call-iptables")
+FORWARDING_IPV6 = "ipv6/conf/all/forwarding"
+EXTERNAL_NAME = "registry.k8s.io"
+#: Any of these results shows that a name server works, including NXDOMAIN.
+DNS_RESPONSES = ("", dns.REFUSALS[3], dns.NO_ADDRESS)
+
+_MANIFEST_ERROR = re.compile(r'"Could not process manifest file" err="(.*)" path=')
+_Fact = TypeVar("_Fact")
+
+
+class Options(NamedTuple):
+    """The options of the module check_info."""
+
+    paths: Sequence[str]
+    version: str = ""
+    service: str = ""
+    probe: bool = False
+    backups: str = ""
+    speaker: str = ""
+
+
+def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
+    """Run all probes that apply to this host in parallel."""
+    started, probe = time.time(), Probes()
+    on_disk = disk_facts.read(disk)
+    config_text = disk.read(paths.KUBELET_CONFIG)
+    config = kubelet_config.parse(config_text)
+    addresses = lru_cache(partial(own_addresses, runner))
+    is_node = disk.filled(paths.KUBELET_CONFIG)
+    on_node, on_control_plane = _only_if(is_node, probe), _only_if(on_disk.api, probe)
+    on_etcd = _only_if(disk.filled(f"{paths.ETCD_DATA}/member/snap/db"), probe)
+    in_pod = _only_if(is_node and options.probe and pod_probe.possible(disk), probe)
+    # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
+    via_endpoint = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
+    cluster = cluster_probes(probe, runner, disk, on_disk.api, options) if on_disk.api else None
+
+    def build() -> HealthFacts:
+        return HealthFacts(
+            started=started,
+            epoch=time.time(),
+            failed=probe.failed,
+            timed_out=sorted(name for name, reason in probe.failed.items() if reason.startswith("timed out after ")),
+            kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.seen), ""),
+            swap_allowed=not config.fail_swap_on,
+            disk_limits=disk_limits.configured(config_text),
+            machine=probe("machine", lambda: system.machine(disk)),
+            memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
+            addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
+            disk=probe("disk", lambda: system.disk_space(options.paths, disk)),
+            unmounted=probe("unmounted", lambda: system.unmounted(disk)),
+            services=probe("services", lambda: units(runner)),
+            certificates=probe("certificates", lambda: certificate_expiry(disk)),
+            snapshots=probe("saved", lambda: upkeep.saved(runner, disk)),
+            haproxy_servers=probe("balancer", lambda: haproxy_servers(disk)),
+            slow_writes=on_etcd("slow_writes", upkeep.slow_writes),
+            containers=on_node("containers", lambda: containers(runner, disk)),
+            forwarding=on_node("forwarding", lambda: forwarding(disk)),
+            apparmor=on_node("apparmor", lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))),
+            containerd_edits=on_node("containerd_edits", lambda: containerd_edits.manual(disk.read(CONTAINERD.config))),
+            kubelet_error=on_node("kubelet", lambda: kubelet.unhealthy(disk)),
+            manifest_errors=on_node(
+                "manifests", lambda: manifest_errors(runner) if disk.names(paths.MANIFESTS) else []
+            ),
+            conntrack=on_node("connections", lambda: conntrack(disk)),
+            overlay=on_node("overlay", lambda: probe_overlay(runner, overlay.state(addresses(), disk))),
+            dns_error=on_node("dns", lambda: cluster_dns_error(config)),
+            external_dns=on_node(
+                "outside", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.source(disk))
+            ),
+            pod=in_pod("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
+            endpoint_error=via_endpoint("endpoint", lambda: endpoint_error(on_disk.server, disk)),
+            cluster=cluster() if cluster else NOT_REPORTED,
+            configuration=on_control_plane("configuration", lambda: gather.configuration(runner, disk)),
+            signer=on_control_plane("signer", lambda: signing_key_digest(disk)),
+            backup=on_control_plane("backup", lambda: upkeep.newest_backup(disk, options.backups)),
+        )
+
+    return probe.run(build, seconds_left())
+
+
+def cluster_probes(
+    probe: Probes, runner: Runner, disk: Disk, api: tuple[str, str], options: Options
+) -> Callable[[], ClusterHealth]:
+    """The builder (see `Probes.run`) for the facts from this control plane's API server, etcd and kubelet."""
+    readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
+    client = partial(cluster_facts.local_kubectl, runner, api)
+    kubectl, admission = client(), client(health_api.ADMISSION_SECONDS)
+    cluster_wide = _only_if(not has_delegate(options.speaker, api, disk), probe)
+    with_flannel, on_request = _only_if(disk.exists(overlay.LEASE), cluster_wide), _only_if(options.service, probe)
+    name_server = cluster_dns(kubelet_config.read(disk))
+
+    def when_ready(query: Callable[[], _Fact]) -> Callable[[], _Fact]:
+        def run() -> _Fact:
+            if reason := readyz():  # kubectl would only wait for its timeout
+                raise QuorumError(PROBE_FAILED, f"the API server is not ready: {reason}")
+            return query()
+
+        return run
+
+    return lambda: ClusterHealth(
+        api_error=probe("api", readyz),
+        etcd=probe("etcd", lambda: cluster_facts.etcd(disk.read(paths.API_SERVER_MANIFEST))),
+        static_pods=probe("static", lambda: static_pods(disk)),
+        objects=probe("objects", when_ready(lambda: health_api.objects(kubectl, options.version))),
+        missing=probe("missing", when_ready(lambda: cluster_objects.missing(client(kind=DirectKubectl)))),
+        pod_problems=cluster_wide("waiting", when_ready(lambda: health_api.pod_problems(kubectl))),
+        blocking_webhook=cluster_wide("refused", when_ready(lambda: health_api.blocking_webhook(admission))),
+        unmanaged_cni=cluster_wide("unmanaged_cni", when_ready(lambda: pod_network.unmanaged(kubectl))),
+        unenforced_policy=with_flannel("unenforced", when_ready(lambda: pod_network.unenforced(kubectl))),
+        service=on_request("service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))),
+    )
+
+
+def _only_if(applies: object, probe: Probes) -> Probes:
+    """`probe`, or else an instance that is never run, so that its facts stay NOT_REPORTED."""
+    return probe if applies else Probes()
+
+
+def has_delegate(delegate: str, api: tuple[str, str], disk: Disk) -> bool:
+    """Whether another control plane runs the cluster-wide queries. Repeating them on each would slow down all."""
+    try:
+        is_other = str(ipaddress.ip_address(delegate)) != api[0]
+    except ValueError:  # resolving a name could take too long
+        return False
+    return is_other and not cluster_facts.readyz(delegate, api[1], disk.path(paths.CA_CERTIFICATE), DELEGATE_SECONDS)
+
+
+def seconds_left() -> float:
+    """The time left for probes. On an overloaded host, starting this process has used up part of the budget."""
+    ticks = Disk().read("/proc/self/stat").rpartition(")")[2].split()[19]  # starttime in proc(5)
+    age = time.clock_gettime(time.CLOCK_BOOTTIME) - int(ticks) / os.sysconf("SC_CLK_TCK")
+    return max(MIN_PROBE_SECONDS, BUDGET_SECONDS - age)
+
+
+def own_addresses(runner: Runner) -> list[network.Address]:
+    """The addresses of this host. It has at least one, so an empty list must not be read as "the VIP is not here"."""
+    found = network.addresses(runner)
+    if not found:
+        raise QuorumError(PROBE_FAILED, "ip address show failed, or listed no address")
+    return found
+
+
+def conntrack(disk: Disk) -> Conntrack:
+    """The usage of the conntrack table."""
+    return Conntrack(
+        *(int(disk.read(f"/proc/sys/net/netfilter/nf_conntrack_{name}") or 0) for name in ("count", "max"))
+    )
+
+
+def memory(meminfo: str) -> Memory:
+    """Parse /proc/meminfo."""
+    mib = {key: int(size) // 1024 for key, size in re.findall(r"^(\w+):\s+(\d+) kB", meminfo, re.MULTILINE)}
+    return Memory(mib.get("MemTotal", 0), mib.get("MemAvailable", 0))
+
+
+def units(runner: Runner) -> dict[str, Unit]:
+    """The state of each installed service in UNITS."""
+    argv = ["systemctl", *services.SHOW, "--property=Result", *(f"{name}.service" for name in UNITS)]
+    output = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout
+    found = {}
+    for name, text in zip(UNITS, output.split("\n\n")):
+        unit = services.parse_show(text, services.boot_time())
+        if unit.exists:
+            last_log = "" if unit.ready or "Result=success" in text else services.last_said(runner, name)
+            found[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
+    return found
+
+
+def certificate_expiry(disk: Disk) -> list[Certificate]:
+    """The certificates of this host, including those of external etcd."""
+    pki = paths.EXTERNAL_ETCD_PKI
+    try:
+        expiry = {one.name: one.not_after for one in certificates.read(disk)}
+        names = [name for name in disk.names(pki) if name.endswith(".crt")]
+        expiry |= {f"etcd's {name}": x509.not_after(disk.read(f"{pki}/{name}")) for name in names}
+    except QuorumError as error:
+        return [Certificate(name="", not_after=0.0, wrong=last_words.plain(error.seen))]
+    return [Certificate(name=name, not_after=not_after) for name, not_after in expiry.items()]
+
+
+def signing_key_digest(disk: Disk) -> str:
+    """The SHA-256 digest of the service account public key."""
+    return hashlib.sha256(disk.read(f"{paths.PKI}/sa.pub").strip().encode()).hexdigest()
+
+
+def containers(runner: Runner, disk: Disk) -> crashes.Containers:
+    """Running and crashed containers, or the error of the container runtime."""
+    try:
+        return crashes.read(runner, disk, time.time())
+    except QuorumError as error:
+        return {"wrong": last_words.plain(error.seen), "running": [], "ended": []}
+
+
+def haproxy_servers(disk: Disk) -> dict[str, bool]:
+    """Whether HAProxy sends connections to each API server. Empty on a host without HAProxy."""
+    if not disk.exists(haproxy.SOCKET):
+        return {}
+    return {one.name: one.serves for one in haproxy.parse(haproxy.ask(haproxy.SOCKET)("show servers state kube_api"))}
+
+
+def forwarding(disk: Disk) -> dict[str, str]:
+    """The forwarding sysctls. IPv6 is included only if this collection has enabled it for pods."""
+    configured = disk.read("/etc/sysctl.d/90-kubernetes.conf")
+    names = (*FORWARDING, *([FORWARDING_IPV6] if FORWARDING_IPV6.replace("/", ".") in configured else []))
+    return {name: disk.read(f"/proc/sys/net/{name}").strip() for name in names}
+
+
+def manifest_errors(runner: Runner) -> list[str]:
+    """The kubelet's errors about static pod manifests. It rereads them every 20 seconds."""
+    argv = ["journalctl", "_SYSTEMD_UNIT=kubelet.service", "--since=-25s", "--output=cat", "--quiet"]
+    lines = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout.splitlines()
+    return sorted({last_words.plain(match[1]) for match in map(_MANIFEST_ERROR.search, lines) if match})
+
+
+def cluster_dns(config: KubeletConfig) -> tuple[str, str]:
+    """The name server and domain that the kubelet gives its pods. Both are "" unless both are set."""
+    return (config.cluster_dns, config.cluster_domain) if config.cluster_dns and config.cluster_domain else ("", "")
+
+
+def cluster_dns_error(config: KubeletConfig) -> str:
+    """Why the cluster DNS does not resolve the Service `kubernetes`, "" if it does."""
+    server, domain = cluster_dns(config)
+    return dns.unanswered(server, f"kubernetes.default.svc.{domain}") if server else ""
+
+
+def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> ExternalDns:
+    """Resolve an external name. If the host needs none (`name` is ""), no name server is reported as failing."""
+    server, _domain = cluster_dns(config)
+    probes = {one: partial(dns.unanswered, one, name or EXTERNAL_NAME) for one in (server, *resolvers) if one}
+    errors = {one: result for one, result in probe_peers(probes).items() if result not in DNS_RESPONSES}
+    cluster_error = errors.pop(server, "")
+    return ExternalDns(cluster_error, sorted(errors) if name else [], len(resolvers) - len(errors))
+
+
+def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
+    """Send small and large packets through the flannel network to three other nodes."""
+
+    def delivers(peer: str) -> str:
+        if not overlay.reaches(runner, peer):
+            return "nothing"
+        return "all" if overlay.takes_large(runner, peer, state["mtu"]) else "small"
+
+    peers = overlay.chosen(state["routes"], [state["own"]])
+    results = probe_peers({peer: partial(delivers, peer) for peer in peers}, "nothing")
+    return {
+        **state,
+        "unreached": [peer for peer in peers if results[peer] == "nothing"],
+        "only_small": [peer for peer in peers if results[peer] == "small"],
+    }
+
+
+def probe_from_pod(runner: Runner, disk: Disk, config: KubeletConfig, state: overlay.State) -> PodProbe:
+    """Probe the cluster DNS and three other nodes from a temporary pod network namespace."""
+    peers = overlay.chosen(state["routes"], [state["own"]])
+
+    def probe() -> PodProbe:
+        return PodProbe("", cluster_dns_error(config), [peer for peer in peers if not overlay.reaches(runner, peer)])
+
+    try:
+        with pod_probe.network(runner, disk) as namespace:
+            return pod_probe.inside(namespace, probe) or PodProbe(dns_error="timed out")
+    except pod_probe.NoNetworkError as error:
+        return PodProbe(error=str(error))
+
+
+def endpoint_error(server: str, disk: Disk) -> str:
+    """Why the API endpoint in kubelet.conf is not ready, "" if it is."""
+    url = urlsplit(server)
+    return cluster_facts.readyz(url.hostname or "", str(url.port or 443), disk.path(paths.CA_CERTIFICATE))
+
+
+def static_pods(disk: Disk) -> Mapping[str, StaticPod]:
+    """The static pods that the kubelet has loaded, by container name."""
+    return {
+        pod["spec"]["containers"][0]["name"]: StaticPod(
+            last_words.plain(pods.reason(pod.get("status") or {})), drift.pod_settings(pod)
+        )
+        for pod in filter(kubelet.from_file, kubelet.pods(disk))
+    }

@@ -1,0 +1,214 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The facts that check_info gathers on a host, and that the conditions evaluate on the controller.
+
+A probe that does not apply to a host is NOT_REPORTED. Fields named `error` or `*_error` are "" if the probe succeeded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TypedDict
+
+from ..api.nodes import NodeSummary
+from ..api.pods import PodProblem
+from ..api.service_path import Diagnosis
+from ..etcd.members import ClusterStatus
+from ..etcd.upkeep import BackupStatus
+from ..host import overlay
+from ..host.apparmor import Exposure
+from ..host.system import DiskSpace, Machine
+from ..kubeadm.crashes import Containers
+from ..kubeadm.drift import Running
+from .model import KubeadmState, UnmanagedCni
+from .records import NOT_REPORTED, Unknown, from_json, json_format, to_json
+
+
+@dataclass(frozen=True)
+class Memory:
+    """Total memory, and memory that is available without swapping."""
+
+    total_mib: int
+    available_mib: int
+
+
+@dataclass(frozen=True)
+class Conntrack:
+    """Entries and size of the conntrack table. Both are 0 while its kernel module is not loaded."""
+
+    count: int
+    max: int
+
+
+@dataclass(frozen=True)
+class Unit:
+    """A systemd service. `since` is its last state change; `last_log` is set if it exited on its own."""
+
+    ready: bool
+    enabled: bool
+    since: float
+    last_log: str = field(metadata=json_format("said"))
+
+
+class Certificate(TypedDict, total=False):
+    """A certificate and its expiry. If the certificates could not be read, `wrong` has the error."""
+
+    name: str
+    not_after: float
+    wrong: str
+
+
+class Overlay(overlay.State):
+    """This node's part of the flannel network, and the sampled peers that receive no packets or only small ones."""
+
+    unreached: list[str]
+    only_small: list[str]
+
+
+@dataclass(frozen=True)
+class PodProbe:
+    """The result of probing from a pod network namespace. `error` is set if the CNI plugin could not create one."""
+
+    error: str = field(default="", metadata=json_format("wrong"))
+    dns_error: str = field(default="", metadata=json_format("dns"))
+    unreachable: Sequence[str] = field(default=(), metadata=json_format("unreached"))
+
+
+@dataclass(frozen=True)
+class ExternalDns:
+    """The result of resolving an external name through the cluster DNS and through the host's name servers."""
+
+    cluster_dns_error: str = field(metadata=json_format("pods"))
+    failing_servers: Sequence[str] = field(metadata=json_format("silent"))
+    working_servers: int = field(metadata=json_format("answered"))
+
+
+@dataclass(frozen=True)
+class StaticPod:
+    """The settings of a control plane component, and why the kubelet does not start it."""
+
+    error: str = field(metadata=json_format("said"))
+    settings: Sequence[str]
+
+
+@dataclass(frozen=True)
+class FailingObject:
+    """A webhook, APIService or namespace, and what the API server reports about it."""
+
+    name: str
+    message: str = field(metadata=json_format("said"))
+
+
+@dataclass(frozen=True)
+class StaleLease:
+    """A leader election lease, and the seconds since its last renewal."""
+
+    name: str
+    seconds: int
+
+
+class NodeHealth(NodeSummary):
+    """A node with its pressure conditions, such as DiskPressure."""
+
+    pressure: list[str]
+
+
+@dataclass(frozen=True)
+class ApiObjects:
+    """Nodes, system workloads and API extensions as one API server reports them."""
+
+    nodes: Sequence[NodeHealth] = ()
+    created: float | None = field(default=None, metadata=json_format("begun"))  # when the oldest node registered
+    needs_upgrade: bool = field(default=False, metadata=json_format("older"))  # a node is below the desired version
+    removed_apis: Sequence[str] = field(default=(), metadata=json_format("leaving"))
+    coredns_problems: Sequence[str] = field(default=(), metadata=json_format("coredns"))
+    scaled_to_zero: Sequence[str] = field(default=(), metadata=json_format("nowhere"))
+    stale_leases: Sequence[StaleLease] = field(default=(), metadata=json_format("idle"))
+    unreachable_webhooks: Sequence[FailingObject] = field(default=(), metadata=json_format("webhooks"))
+    stuck_namespaces: Sequence[FailingObject] = field(default=(), metadata=json_format("ending"))
+    unavailable_apis: Sequence[FailingObject] = field(default=(), metadata=json_format("unserved"))
+    unreachable_kubelets: Sequence[str] = field(default=(), metadata=json_format("unheard"))
+    stored_yaml: Mapping[str, str] = field(default_factory=dict, metadata=json_format("kept"))  # kubeadm's ConfigMaps
+
+
+@dataclass(frozen=True)
+class ClusterHealth:
+    """The cluster as one control plane's own API server, etcd and kubelet report it."""
+
+    api_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("api"))
+    etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
+    static_pods: Mapping[str, StaticPod] | Unknown = field(default=NOT_REPORTED, metadata=json_format("static"))
+    objects: ApiObjects | Unknown = NOT_REPORTED
+    missing: Sequence[str] | Unknown = NOT_REPORTED  # objects of `kubeadm init` that do not exist
+    pod_problems: Sequence[PodProblem] | Unknown = field(default=NOT_REPORTED, metadata=json_format("waiting"))
+    blocking_webhook: FailingObject | Unknown | None = field(
+        default=NOT_REPORTED, metadata=json_format("refused", empty={})
+    )
+    unenforced_policy: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("unenforced"))
+    unmanaged_cni: UnmanagedCni | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
+    service: Diagnosis | Unknown = NOT_REPORTED
+
+
+@dataclass(frozen=True)
+class HealthFacts:
+    """All health facts of one host. Times are epoch seconds."""
+
+    started: float = 0.0  # the host's clock when the module started
+    epoch: float = 0.0  # the host's clock when the module finished
+    sent: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("asked"))  # the controller's clock
+    received: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("answered"))
+    failed: Mapping[str, str] = field(default_factory=dict)  # errors by probe, including the probes of `cluster`
+    timed_out: Sequence[str] = field(default=(), metadata=json_format("late"))
+    kubeadm: KubeadmState | Unknown = NOT_REPORTED
+    swap_allowed: bool = False
+    disk_limits: Mapping[str, str] = field(default_factory=dict)  # the kubelet's hard eviction thresholds
+    machine: Machine | Unknown = NOT_REPORTED
+    memory: Memory | Unknown = NOT_REPORTED
+    addresses: Sequence[str] | Unknown = NOT_REPORTED
+    disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
+    unmounted: Sequence[str] | Unknown = NOT_REPORTED
+    services: Mapping[str, Unit] | Unknown = NOT_REPORTED
+    certificates: Sequence[Certificate] | Unknown = NOT_REPORTED
+    snapshots: BackupStatus | Unknown = field(default=NOT_REPORTED, metadata=json_format("saved"))
+    haproxy_servers: Mapping[str, bool] | Unknown = field(default=NOT_REPORTED, metadata=json_format("balancer"))
+    slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow
+    # Only on nodes:
+    containers: Containers | Unknown = NOT_REPORTED
+    forwarding: Mapping[str, str] | Unknown = NOT_REPORTED  # sysctls, by their path below /proc/sys/net
+    apparmor: Exposure | Unknown = NOT_REPORTED
+    containerd_edits: Mapping[str, object] | Unknown = NOT_REPORTED  # in the form of kube_containerd_config
+    kubelet_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("kubelet"))
+    manifest_errors: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format("manifests"))
+    conntrack: Conntrack | Unknown = field(default=NOT_REPORTED, metadata=json_format("connections"))
+    overlay: Overlay | Unknown = NOT_REPORTED
+    dns_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("dns"))
+    external_dns: ExternalDns | Unknown = field(default=NOT_REPORTED, metadata=json_format("outside"))
+    pod: PodProbe | Unknown = NOT_REPORTED
+    endpoint_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("endpoint"))
+    # Only on control planes:
+    cluster: ClusterHealth | Unknown = NOT_REPORTED
+    configuration: Running | Unknown | None = NOT_REPORTED
+    signer: str | Unknown = NOT_REPORTED  # SHA-256 of the service account public key
+    backup: BackupStatus | Unknown = NOT_REPORTED
+
+    @classmethod
+    def from_json(cls, host: Mapping[str, object]) -> HealthFacts:
+        """The facts in the return value `host` of check_info."""
+        cluster = host.get("cluster")
+        nested = {"cluster": {**cluster, "failed": host.get("failed")}} if isinstance(cluster, Mapping) else {}
+        return from_json(cls, {**host, **nested})
+
+    def to_json(self) -> dict[str, object]:
+        """The return value `host` of check_info."""
+        return _reported(self) | ({"cluster": _reported(self.cluster)} if self.cluster else {})
+
+
+def _reported(record: HealthFacts | ClusterHealth) -> dict[str, object]:
+    """The record as JSON, with null for failed probes and without the probes that do not apply."""
+    return {
+        key: None if isinstance(value, Unknown) else encoded
+        for (key, encoded), value in zip(to_json(record).items(), vars(record).values())
+        if value is not NOT_REPORTED
+    }
