@@ -91,7 +91,7 @@ def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: UnmanagedC
 
 
 def test_a_cni_that_the_collection_has_applied_follows_the_inventory() -> None:
-    assert fact("cilium", HELM_DEFAULTS, FIELD_MANAGER) == {}
+    assert fact("cilium", HELM_DEFAULTS, FIELD_MANAGER) is None
 
 
 def test_credentials_are_no_facts() -> None:
