@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 
-from ..api import node_changes
+from ..api.node_changes import LabelsAndTaints, NodeSettings, differs
 from ..api.nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, NodeSummary
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory
@@ -35,7 +35,7 @@ def remaining(
     if is_new:
         current = {node["name"]: _kubeadm_defaults(node) for node in desired}
     return {
-        "nodes": [node for node in desired if node_changes.differs(current.get(node["name"]), dict(node))],
+        "nodes": [node for node in desired if differs(current.get(node["name"]), NodeSettings(**node))],
         # When nodes join a new cluster, the last step of the join deletes all tokens.
         "tokens": may_have_tokens and not (is_new and len(desired) > 1),
         "admin": admin.cluster.admin if admin and admin.cluster and admin.state == COMPLETE else "",
@@ -43,13 +43,13 @@ def remaining(
     }
 
 
-def _kubeadm_defaults(node: Node) -> dict[str, object]:
+def _kubeadm_defaults(node: Node) -> LabelsAndTaints:
     """The labels and taints that kubeadm sets on a new node."""
     if "control_plane_taint" not in node:
         return {"labels": {}, "taints": []}
     return {"labels": CONTROL_PLANE_LABELS, "taints": [CONTROL_PLANE_TAINT] if node["control_plane_taint"] else []}
 
 
-def _labels_and_taints(node: NodeSummary) -> dict[str, object]:
+def _labels_and_taints(node: NodeSummary) -> LabelsAndTaints:
     """The labels and the well-formed taints of a node."""
     return {"labels": node["labels"], "taints": [one for one in node["taints"] if one.keys() >= {"key", "effect"}]}

@@ -71,7 +71,7 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
     assert "(value not shown) A port is not a number from 1 to 65535. Fix: correct the value." in site.output
     site.run()  # without the password
     assert {line.split()[0] for line in site.lines} == {"E0904"}
-    assert "give the password of its vault" in site.lines[0]
+    assert "--ask-vault-pass" in site.lines[0]
     assert [line for line in own.splitlines() if line[10:].isdigit() and line.strip()[:12] in site.output] == []
 
 

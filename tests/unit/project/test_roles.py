@@ -56,7 +56,7 @@ def test_a_role_reads_only_its_own_variables(role: Path) -> None:
     """Decisions about the cluster are forwarded by the defaults, groups are given as lists of hosts."""
     foreign = []
     for path in [*role.glob("tasks/*.yml"), *role.glob("templates/*"), *role.glob("vars/*.yml")]:
-        content = path.read_text(encoding="utf-8").replace("-e kube_", "")  # advice in a message is no use
+        content = re.sub(r"(-e|E\d{4}) kube_", "", path.read_text(encoding="utf-8"))  # a message may name one
         foreign += [f"{path.name}: {name}" for name in VARIABLES if re.search(rf"\b{name}\b", content)]
         foreign += [f"{path.name}: {group}" for group in re.findall(r"\bgroups(?:\[|\.).*", content)]
     assert foreign == []

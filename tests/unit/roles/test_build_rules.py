@@ -38,9 +38,9 @@ def test_every_play_has_its_place() -> None:
         "Validate the inventory",
         "Gather facts and plan",
         "Prepare the hosts",
-        "Change living control planes",
+        "Reconfigure existing control planes",
         "Store the configuration in the cluster",
-        "Change living workers",
+        "Reconfigure existing workers",
         "Initialize the first control plane",
         "Install the pod network",
         "Join the other nodes of a new cluster",
@@ -75,8 +75,8 @@ def test_workers_join_at_once() -> None:
 
 
 def test_living_control_planes_change_one_by_one_and_workers_in_batches() -> None:
-    assert PLAYS[_place("Change living control planes")]["serial"] == 1
-    assert "kube_upgrade_batch" in PLAYS[_place("Change living workers")]["serial"]
+    assert PLAYS[_place("Reconfigure existing control planes")]["serial"] == 1
+    assert "kube_upgrade_batch" in PLAYS[_place("Reconfigure existing workers")]["serial"]
 
 
 @joins

@@ -13,9 +13,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 WRONG = [
     Case("0401", value("kube_api_endpoint", "api.example.com"), "kube_api_endpoint", "must be host:port"),
-    Case("0401", value("kube_api_endpoint", "https://api.example.com:6443"), "kube_api_endpoint", "without scheme"),
-    Case("0401", value("kube_api_endpoint", "fd00::1:6443"), "kube_api_endpoint", "stand in brackets"),
-    Case("0401", value("kube_api_endpoint", "cp1:6443,cp2:6443"), "kube_api_endpoint", "that of your load balancer"),
+    Case("0401", value("kube_api_endpoint", "https://api.example.com:6443"), "kube_api_endpoint", "scheme"),
+    Case("0401", value("kube_api_endpoint", "fd00::1:6443"), "kube_api_endpoint", "[address]:port"),
+    Case("0401", value("kube_api_endpoint", "cp1:6443,cp2:6443"), "kube_api_endpoint", "single host:port"),
     Case("0401", value("kube_api_endpoint", "10.0.0.300:6443"), "kube_api_endpoint", "DNS name"),
     Case("0401", value("kube_api_endpoint", "api_1:6443"), "kube_api_endpoint", "DNS name"),
     Case(

@@ -203,7 +203,7 @@ WRONG = [
         "0913",
         value("kube_apiserver_extra_args", args("--v")),
         "kube_apiserver_extra_args",
-        "write 'v', without dashes",
+        "write 'v'",
     ),
     Case("0913", value("kube_kubelet_extra_args", args("v=4")), "kube_kubelet_extra_args", "without the value"),
     of("0815", MANAGER, "allocate-node-cidrs=false", "flannel", "allocate-node-cidrs=true"),
