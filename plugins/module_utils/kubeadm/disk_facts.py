@@ -17,8 +17,6 @@ from . import kubeconfigs, kubelet_config, pod_manifest
 from .host_state import Seen
 
 ETCD_UNITS = tuple(f"{directory}/systemd/system/etcd.service" for directory in ("/etc", "/usr/lib", "/lib"))
-DEFAULT_PORT = pod_manifest.DEFAULT_API_PORT
-api_address = pod_manifest.api_address
 
 _RUNTIME_FLAG = re.compile(r"--container-runtime-endpoint=([^\s\"']+)")
 _LOCAL_ETCD = re.compile(r"--etcd-servers=\S*https://(127\.0\.0\.1|\[::1\]):")

@@ -152,7 +152,7 @@ def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
     cluster: dict[str, Any] = {"nodes": [{"name": "cp2"}], "etcd": {"members": list(MEMBERS)}}
     assert host_state.classify(gather.with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).reasons == (
-        "the cluster has no Node object of this host",
+        "the cluster has no Node object for this host",
     )
     cluster["nodes"].append({"name": "cp1"})
     assert (
