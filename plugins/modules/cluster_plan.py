@@ -38,7 +38,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 findings:
-  description: The warnings, one line each. Any error fails the task.
+  description: The warnings, one line each. An error fails the task.
   returned: success
   type: list
   elements: str

@@ -35,7 +35,9 @@ def remaining(
     if is_new:
         current = {node["name"]: _kubeadm_defaults(node) for node in desired}
     return {
-        "nodes": [node for node in desired if differs(current.get(node["name"]), NodeSettings(**node))],
+        "nodes": [
+            node for node in desired if differs(current.get(node["name"]), NodeSettings(**node, schedulable=None))
+        ],
         # When nodes join a new cluster, the last step of the join deletes all tokens.
         "tokens": may_have_tokens and not (is_new and len(desired) > 1),
         "admin": admin.cluster.admin if admin and admin.cluster and admin.state == COMPLETE else "",
