@@ -94,6 +94,6 @@ def test_what_is_read_as_something_else_is_told_with_what_was_read(site: Site) -
         *(f"E0919 {name.split(':')[0]} (group_vars/all/cluster.yml): {answer}" for name, answer in written.items()),
         # In quotes it would still be wrong.
         "E0209 w1 kube_node_ip (inventory.ini): '10.30' is not an IP address."
-        " Fix: write the address by which other nodes reach it.",
+        " Fix: use the address at which other nodes reach it.",
         "E0919 w1 kube_node_name (inventory.ini): 1.30 is read as the number 1.3. Fix: write '1.30' in quotes.",
     ]

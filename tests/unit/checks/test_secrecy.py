@@ -11,7 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import Site
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
-HIDDEN = "(value not shown) A value that must be an IP address is not one. Fix: correct the value."
+HIDDEN = "(value not shown) Invalid IP address. Fix: correct the value."
 
 
 @pytest.mark.parametrize(
