@@ -107,7 +107,7 @@ def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
     count = len(inventory.load_balancers)
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
         wrong = "need kube_api_vip, the virtual IP that fails over between them"
-        fix = "set kube_api_vip to an unused address in their subnet"
+        fix = "set kube_api_vip to a free address in their subnet"
         yield Finding("0112", "kube_api_vip", f"{count} load balancers", wrong, fix)
 
 

@@ -17,7 +17,7 @@
   register: __check_report
   run_once: true
 
-- name: Record that the cluster is older than kube_version
+- name: Record that the cluster is older than the desired version
   ansible.builtin.group_by:
     key: quorum_older
   changed_when: false  # only changes the in-memory inventory
