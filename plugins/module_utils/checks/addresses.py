@@ -83,7 +83,7 @@ def known(context: Context) -> Iterator[Finding]:
         has = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
         problem = f"its addresses are {has}" if facts else "its facts were not gathered"
         fix = "set kube_node_ip to the address at which other nodes reach it"
-        yield Finding("0210", "node address", "", f"cannot be deternode_ipsd: {problem}", fix, host)
+        yield Finding("0210", "node address", "", f"cannot be determined: {problem}", fix, host)
 
 
 def unique(context: Context) -> Iterator[Finding]:

@@ -26,8 +26,8 @@ def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
 def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: str) -> None:
     lines = [line for line in unasked(made, host).check().lines if line.startswith("E")]
     assert lines == [
-        f"E0210 {host} node address: cannot be told: it was not asked. "
-        "Fix: set kube_node_ip to the one other nodes reach it by."
+        f"E0210 {host} node address: cannot be determined: its facts were not gathered. "
+        "Fix: set kube_node_ip to the address at which other nodes reach it."
     ]
 
 
