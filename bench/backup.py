@@ -56,7 +56,7 @@ def peaks(site: Site, playbook: str, *arguments: str) -> dict[str, float]:
 
 
 def measure(site: Site) -> tuple[dict[str, float], int]:
-    """Back the cluster up and restore it. Return what that took, and the MiB of the backup."""
+    """Back up the cluster and restore it. Return what that took, and the MiB of the backup."""
     with passphrase():
         seen = peaks(site, "backup.yml")
         backup = max((site.inventory.path.parent / "backups").iterdir())

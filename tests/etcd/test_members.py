@@ -155,7 +155,7 @@ def test_with_one_member_dead_only_the_dead_one_may_go(etcd: RealEtcd) -> None:
         etcd.kill(dead)
         for name in (leader, other):
             assert not decide(etcd.look().for_quorum(), Step("restart", name)).allowed
-            with pytest.raises(QuorumError, match=f"E2307 removing {name} would endanger etcd's quorum"):
+            with pytest.raises(QuorumError, match=f"E2307 removing {name} would risk etcd's quorum"):
                 membership(etcd).remove(name)
         assert membership(etcd).remove(dead).steps == (f"remove {dead}",)
         etcd.settle()

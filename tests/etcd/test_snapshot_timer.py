@@ -81,7 +81,7 @@ def test_a_member_without_a_majority_is_not_saved_and_what_was_saved_stays(etcd:
         etcd.kill(name)
     done = timer.fire()
     assert done.returncode == 1
-    assert done.stderr.startswith("E2340 b is not healthy, so its snapshot might be bad")
+    assert done.stderr.startswith("E2340 b is not healthy, so its snapshot could be stale or corrupt")
     assert timer.files() == before
 
 

@@ -140,7 +140,7 @@ def test_a_restored_cluster_has_what_was_saved_and_nothing_later(etcd: RealEtcd,
     old = etcd.look().as_dict()["cluster_id"]
     for name in etcd.nodes:
         etcd.kill(name)
-    with pytest.raises(QuorumError, match=r"E2349 .* holds data of a member"):
+    with pytest.raises(QuorumError, match=r"E2349 .* already contains the data of an etcd member"):
         restore(etcd, "a", path, described, replace=False)
     for name in etcd.nodes:
         assert restore(etcd, name, path, described)["kept"] != ""

@@ -100,13 +100,13 @@ def edit(name: str, change: str) -> str:
 FAULTS = {
     "a run was killed on a new host": Fault(
         "HostsAreNodes",
-        "not a whole node",
+        "only partly set up",
         "w2",
         "systemctl stop kubelet; mv /etc/kubernetes/kubelet.conf /root",
         "mv /root/kubelet.conf /etc/kubernetes; systemctl start kubelet",
     ),
-    "a control plane is down": Fault("HostsAnswer", "cp3: no answer", "cp3", "kill", "start"),
-    "a load balancer is down": Fault("HostsAnswer", "lb1: no answer", "lb1", "kill", "start", 5),
+    "a control plane is down": Fault("HostsAnswer", "cp3: unreachable", "cp3", "kill", "start"),
+    "a load balancer is down": Fault("HostsAnswer", "lb1: unreachable", "lb1", "kill", "start", 5),
     "etcd does not start": Fault(
         "EtcdRuns",
         "no-such-flag",
@@ -128,7 +128,7 @@ FAULTS = {
     ),
     "a host is too busy to answer": Fault(
         "HostsAnswer",
-        "w2: no answer in time, so nobody knows how it is",
+        "w2: timed out",
         "w2",
         "mkdir -p /opt/late; printf '#!/bin/sh\nexec sleep 40\n' >/opt/late/python; chmod +x /opt/late/python",
         "rm -r /opt/late",
@@ -147,14 +147,14 @@ FAULTS = {
     ),
     "a worker does not reach the endpoint": Fault(
         "EndpointAnswers",
-        "w1: the API does not answer at",
+        "w1: the API is unreachable at",
         "w1",
         "iptables -I OUTPUT -p tcp --dport 6443 -j DROP",
         "iptables -D OUTPUT -p tcp --dport 6443 -j DROP",
     ),
     "a control plane is cut off from the others": Fault(
         "EtcdMembersConnect",
-        "cp2: etcd runs there, and other control planes do not reach it",
+        "cp2: etcd is running but unreachable",
         "cp2",
         "iptables -I INPUT -s {cp1},{cp3} -j DROP",
         "iptables -D INPUT -s {cp1},{cp3} -j DROP",
@@ -218,7 +218,7 @@ FAULTS = {
     ),
     "the kernel tracks too many connections": Fault(
         "ConnectionsHaveRoom",
-        "w1: the kernel tracks",
+        "w1: the conntrack table is full",
         "w1",
         "echo 99999999 >/run/many; mount --bind /run/many /proc/sys/net/netfilter/nf_conntrack_count",
         "umount /proc/sys/net/netfilter/nf_conntrack_count",
@@ -249,13 +249,13 @@ FAULTS = {
     ),
     "the interface of the pod network is down": Fault(
         "PodRoutesExist",
-        "w1: the interface flannel.1",
+        "w1: the pod network interface flannel.1",
         "w1",
         "ip link set flannel.1 down",
         "ip link set flannel.1 up; crictl stop $(crictl ps -q --name kube-flannel)",
     ),
     "the bridge of pods is down": Fault(
-        "PodRoutesExist", "w1: the interface cni0", "w1", "ip link set cni0 down", "ip link set cni0 up"
+        "PodRoutesExist", "w1: the pod network interface cni0", "w1", "ip link set cni0 down", "ip link set cni0 up"
     ),
     "a route between nodes is lost": Fault(
         "PodRoutesExist",
@@ -266,7 +266,7 @@ FAULTS = {
     ),
     "a firewall drops the pod network": Fault(
         "PodNetworkConnects",
-        "w1: pods do not reach",
+        "w1: pods cannot reach",
         "w1",
         "iptables -I INPUT -p udp --dport 8472 -j DROP",
         "iptables -D INPUT -p udp --dport 8472 -j DROP",
@@ -311,7 +311,7 @@ FAULTS = {
     ),
     "CoreDNS is scaled to nothing": Fault(
         "PodsStart",
-        "the Deployment coredns asks for no pod",
+        "Deployment coredns has 0 desired pods",
         "cp1",
         KUBECTL + f"kubectl scale --replicas=0 {DNS}",
         KUBECTL + f"kubectl scale --replicas=2 {DNS}; kubectl rollout status --timeout=60s {DNS}",
@@ -340,7 +340,7 @@ FAULTS = {
         3,
     ),
     "all schedulers hang": Fault(
-        "ControllersWork", "no kube-scheduler works", "cp1 cp2 cp3", f"kill -STOP {PID}", f"kill -CONT {PID}; true", 50
+        "ControllersWork", "kube-scheduler has no active leader", "cp1 cp2 cp3", f"kill -STOP {PID}", f"kill -CONT {PID}; true", 50
     ),
     "a service selects no pod": Fault(
         "ServiceAnswers",

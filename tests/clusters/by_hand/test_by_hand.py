@@ -17,7 +17,7 @@ from tests.support.playbook import changed_tasks, parse_changes
 from tests.support.site import Site
 
 JOIN = 180.0  # seconds
-DELETE = "quorum.kubernetes.handover : Delete leftover tokens"
+DELETE = "quorum.kubernetes.handover : Delete leftover bootstrap tokens"
 WAIT = "quorum.kubernetes.handover : Wait until the cluster is healthy"
 
 

@@ -21,7 +21,7 @@ from tests.support.waiting import wait_until
 
 LONGEST = 30.0  # seconds that a check may take, also when hosts are dead
 HEALED = 300.0
-WELL = "All well"
+WELL = "Healthy:"
 TIMELINE = "quorum.kubernetes.timeline"
 
 Check = Callable[..., tuple[str, float]]

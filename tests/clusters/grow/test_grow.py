@@ -103,7 +103,7 @@ def test_both_addresses_work_while_one_follows_the_other_in_two_runs(
     with Watch(old) as watch:
         kill_before(
             "Change living workers",
-            "quorum.kubernetes.worker : Change | Change the settings of the kubelet",
+            "quorum.kubernetes.worker : Change | Apply the kubelet settings",
             site,
             "cluster.yml",
             CONFIRM + endpoint(site.inventory),

@@ -93,7 +93,7 @@ def test_nobody_notices_the_upgrade_though_its_runs_are_killed_and_a_budget_forb
         blocked, _errors = life.run("upgrade.yml", "--extra-vars=kube_drain_timeout=15", minutes=20)
         assert blocked.rc != 0
         assert "E2502" in life.last_log()
-        assert "kept by PodDisruptionBudget quorum-workload/web" in life.last_log()
+        assert "blocked by PodDisruptionBudget quorum-workload/web" in life.last_log()
         assert not life.node(first_worker)["spec"].get("unschedulable")
         assert workload.serving() == 2
         drained = kill_at(moment(first, CORDONED.format(node_name(first_worker))), life, "upgrade.yml")

@@ -70,7 +70,7 @@ def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_cle
     before = snapshot.take_of(staying)
     with life.watch() as watch:
         killed = kill_before(
-            "Remove the control planes", "Take Kubernetes off the host", life, "remove_node.yml", remove
+            "Remove the control planes", "Remove Kubernetes", life, "remove_node.yml", remove
         )
         known = {item["metadata"]["name"] for item in life.api.items("/api/v1/nodes")}
         assert known == {node_name(host) for host in (*staying, leaving[0])}
@@ -80,7 +80,7 @@ def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_cle
         assert remote.run(leaving[0], "test -e /etc/kubernetes/manifests/etcd.yaml").rc == 0
         outcome, errors = life.run("remove_node.yml", remove)
         assert errors == ""
-        assert f"wipe {dead.name} before it is switched on again" in life.last_log()
+        assert f"wipe {dead.name} before it is powered on again" in life.last_log()
         left = traces.differences(bare, traces.take(leaving))
         assert left == {}, left
         life.unchanged("remove_node.yml", remove)

@@ -175,19 +175,19 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "restore/earlier.yml: Earlier | Remove it",
     ),
     "Names of this collection's or of Kubernetes' own.": (
-        "addons/certificates.yml: Certificates | Approve what kubelets ask for, as long as an add-on checks them",
-        "container_runtime/main.yml: Configure containerd, start the kubelet at boot, and pull the images",
-        "node/main.yml: Configure the kernel for pods, and turn swap off",
+        "addons/certificates.yml: Certificates | Configure the approver of kubelet serving certificates",
+        "container_runtime/main.yml: Configure containerd, enable the kubelet and pull images",
+        "node/main.yml: Configure kernel modules, sysctls and swap",
     ),
     "Refused, or left alone, where the program serves others.": (
         "etcd/configure.yml: Configure | Write certificates, settings and the unit",
-        "load_balancer/absent.yml: Absent | Stop what no endpoint needs any more",
-        "load_balancer/main.yml: Put haproxy in front of the API servers",
+        "load_balancer/absent.yml: Absent | Stop load balancer services that are no longer needed",
+        "load_balancer/main.yml: Configure the API server load balancer",
         "reset/load_balancer.yml: Load balancer | Stop keepalived and remove its configuration",
         "reset/load_balancer.yml: Load balancer | Stop haproxy and remove its configuration",
     ),
     "The file that the user names for it.": (
-        "control_plane/join_secrets.yml: Join secrets | Write kubeadm's configuration",
+        "control_plane/join_secrets.yml: Join secrets | Write the JoinConfiguration",
     ),
     "What the four roles say whose work it does.": (
         "host/main.yml: Install packages, configure the host and pull images",
@@ -198,9 +198,9 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "etcd/install.yml: Install | Install etcd",
         "etcd/reset.yml: Reset | Remove etcd from the host",
         "kube_packages/absent.yml: Absent | Purge the packages, their leftovers and their repositories",
-        "kube_packages/removable.yml: Removable | Refuse to remove packages that others need",
-        "reset/main.yml: Remove the timer for snapshots of etcd",
-        "reset/main.yml: Take Kubernetes off the host",
+        "kube_packages/removable.yml: Removable | Check that no other package depends on those to remove",
+        "reset/main.yml: Remove the etcd snapshot timer",
+        "reset/main.yml: Remove Kubernetes",
         "restore/ca.yml: CA | Restore the CA of external etcd if no host has it",
         "restore/data.yml: Data | Restore this member from the snapshot",
         "restore/open.yml: Open | Install etcdutl, which restores the snapshot",
@@ -209,10 +209,10 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "No file, but the lock of this run, or a member or node that was asked for by name.": (
         "control_plane/join_control_plane.yml: "
-        "Join | Remove the etcd member that an interrupted join or a lost disk left",
+        "Join | Remove the stale etcd member left by an interrupted join or a lost disk",
         "preflight/unlock.yml: Release the lock",
         "remove_node/main.yml: Delete the Node object",
-        "remove_node/main.yml: Remove its etcd member",
+        "remove_node/main.yml: Remove the etcd member",
     ),
 }
 
