@@ -97,7 +97,7 @@ def test_an_alarm_of_one_member_is_seen_and_holds_the_gate(etcd: RealEtcd) -> No
     member = etcd.look().members[1]
     body = {"memberID": decimal_id(member.member_id), "alarm": "NOSPACE"}
     etcd.gateway.call(etcd.endpoints[0], ALARM, {"action": "ACTIVATE", **body})
-    assert disagreements(etcd.look()) == ["b has the alarm NOSPACE"]
+    assert disagreements(etcd.look()) == ["b has an active NOSPACE alarm"]
     assert not decide(etcd.look().for_quorum(), Step("restart", "a")).allowed
     etcd.gateway.call(etcd.endpoints[0], ALARM, {"action": "DEACTIVATE", **body})
     etcd.settle()
@@ -131,7 +131,7 @@ def test_a_learner_that_never_started_is_settled(etcd: RealEtcd) -> None:
     keys = ("d", "https://127.0.0.1:1")
     membership(etcd).add_learner(*keys)
     assert disagreements(etcd.look()) != []
-    assert membership(etcd).remove(*keys).steps == ("remove (never started, https://127.0.0.1:1)",)
+    assert membership(etcd).remove(*keys).steps == ("remove (unstarted, https://127.0.0.1:1)",)
     etcd.settle()
 
 
@@ -173,4 +173,4 @@ def test_what_the_rule_refuses_would_have_cost_quorum(etcd: RealEtcd) -> None:
     etcd.kill(other)
     assert not put(etcd, "two dead")
     reasons = disagreements(etcd.look())
-    assert any(reason.startswith(f"{leader} does not answer") for reason in reasons)
+    assert any(reason.startswith(f"{leader} is unhealthy") for reason in reasons)

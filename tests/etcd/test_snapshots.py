@@ -68,7 +68,7 @@ def test_a_snapshot_is_proved_and_described(etcd: RealEtcd, tmp_path: Path) -> N
 def test_no_snapshot_is_taken_without_a_healthy_member(etcd: RealEtcd, tmp_path: Path) -> None:
     for name in ("a", "b"):
         etcd.kill(name)
-    with pytest.raises(QuorumError, match="E2340 no member of etcd is healthy"):
+    with pytest.raises(QuorumError, match="E2340 no etcd member is healthy"):
         save(etcd, tmp_path / "snapshot.db")
     assert not (tmp_path / "snapshot.db").exists()
 
@@ -93,21 +93,21 @@ def test_bad_snapshots_are_refused(etcd: RealEtcd, tmp_path: Path) -> None:
     for name, damaged, error in (
         ("truncated", content[:-1000], "E2341 .* is truncated"),
         ("without its digest", content[:-32], "E2341 .* is truncated"),
-        ("one bit flipped", flipped, "E2342 .* is damaged"),
+        ("one bit flipped", flipped, "E2342 .* is corrupt"),
         ("empty", b"", "E2341 .* is truncated"),
-        ("something else", b"x" * (512 * 8 + 32), "E2342 .* is damaged"),
+        ("something else", b"x" * (512 * 8 + 32), "E2342 .* is corrupt"),
     ):
         bad.write_bytes(damaged)
         with pytest.raises(QuorumError, match=error):
             verify(etcd, bad)
         print(f"figure: refused: {name}")
-    with pytest.raises(QuorumError, match=r"E2348 .* another digest"):
+    with pytest.raises(QuorumError, match=r"E2348 .* the digest differs"):
         verify(etcd, good, Expected("0" * 64))
     with pytest.raises(QuorumError, match=r"E2348 .* revision 21 instead of 99"):
         verify(etcd, good, dataclasses.replace(expected_of(described), revision=99))
     with pytest.raises(QuorumError, match=r"E2343 a snapshot of etcd 3\.[67] cannot be restored by etcd 3\.5\.30"):
         verify(etcd, good, expected_of(described), "3.5.30")
-    with pytest.raises(QuorumError, match="E2347 there is no snapshot"):
+    with pytest.raises(QuorumError, match="E2347 the snapshot .* does not exist"):
         verify(etcd, tmp_path / "nothing.db")
     verify(etcd, good, expected_of(described))
 

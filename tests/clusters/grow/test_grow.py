@@ -102,7 +102,7 @@ def test_both_addresses_work_while_one_follows_the_other_in_two_runs(
     site.ask(kube_api_vip=addresses[1])
     with Watch(old) as watch:
         kill_before(
-            "Change living workers",
+            "Reconfigure existing workers",
             "quorum.kubernetes.worker : Change | Apply the kubelet settings",
             site,
             "cluster.yml",
