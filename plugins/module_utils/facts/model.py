@@ -9,7 +9,6 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from ..api.nodes import NodeSummary
 from ..core.module import Json
@@ -310,20 +309,3 @@ class HostFacts(KubeadmState):
 
 
 _NO_CLUSTER = ClusterFacts()
-
-if not TYPE_CHECKING:  # TRANSITION: the accessors of the untyped facts
-    for _kind in (ClusterFacts, ExistingSetup, Running):
-        _kind.get = lambda self, key, default=None: to_json(self).get(key, default)
-    Unknown.get = lambda self, key, default=None: default
-    Unknown.__iter__ = Unknown.items = Unknown.values = lambda self: iter(())
-    HostFacts.theirs = property(lambda self: self.existing_setup)
-    HostFacts.cluster_uid = property(lambda self: (self.cluster or _NO_CLUSTER).uid or "")
-    for _name, _key in {"id": "id", "version": "version_id", "name": "pretty", "codename": "codename"}.items():
-        setattr(HostFacts, f"os_{_name}", property(lambda self, key=_key: self.os.get(key, "")))
-    for _name, _zero in from_json(Machine, {}).items() if __import__("sys").version_info >= (3, 10) else ():
-        setattr(HostFacts, _name, property(lambda self, key=_name, zero=_zero: self.machine.get(key, zero)))
-    HostFacts.containerd_package = property(
-        lambda self: (
-            one["version"] if (one := self.package_states.get("containerd")) and one["status"][:2] == "ii" else ""
-        )
-    )

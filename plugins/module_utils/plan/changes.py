@@ -8,12 +8,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from ..core.module import Json
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 from ..kubeadm import drift, manual_changes
 from ..kubeadm.documents import ETCD_CLIENT_PKI
-from ..kubeadm.drift import Configuration, Running
+from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
-from .facts import Facts, mapping, strings, text
 
 #: In place of a part: an interrupted change has to be verified or rolled back.
 UNVERIFIED = "unverified"
@@ -24,7 +24,7 @@ def has_others_etcd(inventory: Inventory, kept: Mapping[str, object]) -> bool:
 
     `kept` is the stored ClusterConfiguration. etcd of this collection has its certificates in a place of its own.
     """
-    authority = text(mapping(mapping(kept, "etcd"), "external"), "caFile")
+    authority = str(_external_etcd(kept).get("caFile") or "")
     return not inventory.etcd_hosts and bool(authority) and not authority.startswith(ETCD_CLIENT_PKI)
 
 
@@ -36,29 +36,26 @@ def etcd_servers(inventory: Inventory, members: Sequence[Mapping[str, str]], kep
     """
     if all(member["address"] for member in members) and not has_others_etcd(inventory, kept):
         return [member["client_url"] for member in members]
-    return list(strings(mapping(mapping(kept, "etcd"), "external").get("endpoints")))
+    return list(_external_etcd(kept).get("endpoints") or ())
 
 
-def stored(first: Facts) -> Configuration:
-    """The configuration that the cluster has stored, as the first control plane found it."""
-    cluster = first.cluster or {}
-    return Configuration(
-        mapping(cluster, "cluster_configuration"),
-        mapping(cluster, "kubelet_configuration"),
-        mapping(cluster, "proxy_configuration"),
-        servers=_servers(cluster),
-    )
+def _external_etcd(configuration: Mapping[str, object]) -> Json:
+    etcd = configuration.get("etcd")
+    external = etcd.get("external") if isinstance(etcd, dict) else None
+    return external if isinstance(external, dict) else {}
 
 
 def hosts(
-    inventory: Inventory, facts: Mapping[str, Facts], first: str, documents: Sequence[Json]
+    inventory: Inventory, facts: Mapping[str, HostFacts], first: str, documents: Sequence[Json]
 ) -> dict[str, list[str]]:
     """Hosts whose settings have to change, with the parts that do.
 
     If the stored configuration is not known, only interrupted changes are.
     """
-    kept = stored(facts[first]) if first in facts else Configuration()
-    nodes = {host: running(facts[host]) for host in inventory.nodes if host in facts and facts[host].state == COMPLETE}
+    kept = facts[first].stored_config if first in facts else Configuration()
+    nodes = {
+        host: facts[host].running_config for host in inventory.nodes if host in facts and facts[host].state == COMPLETE
+    }
     changing = {host: [UNVERIFIED] for host, own in nodes.items() if own.unverified and first}
     if not (kept.cluster and kept.kubelet):
         return changing
@@ -72,24 +69,24 @@ def hosts(
     return changing
 
 
-def control_plane_order(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def control_plane_order(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """The order in which control planes are changed: interrupted changes, then API servers that are not ready."""
 
     def urgency(host: str) -> tuple[bool, bool]:
-        return not running(facts[host]).unverified, facts[host].api_ready
+        return not facts[host].running_config.unverified, facts[host].api_ready
 
     return sorted((host for host in inventory.control_planes if host in facts), key=urgency)
 
 
 def kubelet_canary(
-    inventory: Inventory, facts: Mapping[str, Facts], changing: Mapping[str, Collection[str]]
+    inventory: Inventory, facts: Mapping[str, HostFacts], changing: Mapping[str, Collection[str]]
 ) -> list[str]:
     """The worker that tries new kubelet settings before any other node, if there is one.
 
     None does while a control plane needs repair: that goes first, and the worker could not renew its Lease.
     """
     servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
-    if any(not own.api_ready or running(own).unverified for own in servers):
+    if any(not own.api_ready or own.running_config.unverified for own in servers):
         return []
     workers = [host for host in inventory.nodes if host in changing and not inventory.is_control_plane(host)]
     found = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changing[host])]
@@ -100,36 +97,8 @@ def _for_host(inventory: Inventory, host: str, asked: Configuration) -> Configur
     return replace(asked, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
 
 
-def snapshot_hosts(inventory: Inventory, facts: Mapping[str, Facts]) -> list[str]:
+def snapshot_hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Hosts of etcd that save snapshots at set times, or that still have a timer which is no longer wanted."""
     wanted_now = bool(inventory.text("kube_etcd_snapshot_schedule"))
     members = inventory.etcd_hosts or inventory.control_planes
     return [host for host in members if host in facts and (wanted_now or facts[host].snapshot_timer)]
-
-
-def running(facts: Facts) -> Running:
-    """What a host runs with."""
-    return running_of(facts.configuration)
-
-
-def running_of(found: Mapping[str, object]) -> Running:
-    """The same from the fact `configuration`."""
-
-    def by_component(key: str) -> dict[str, tuple[str, ...]]:
-        return {name: strings(settings) for name, settings in mapping(found, key).items()}
-
-    return Running(
-        by_component("components"),
-        strings(found.get("sans")),
-        mapping(found, "kubelet"),
-        strings(found.get("kubelet_flags")),
-        _servers(found),
-        by_component("applied"),
-        by_component("patched"),
-        strings(found.get("unverified")),
-        {path: int(str(limit)) for path, limit in mapping(found, "shutdown_limit").items()},
-    )
-
-
-def _servers(found: Mapping[str, object]) -> dict[str, str]:
-    return {name: str(url) for name, url in mapping(found, "servers").items()}

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..core.addresses import join_host_port
+from ..facts.model import HostFacts
 from ..inventory.model import Inventory, parse_networks
 from ..kubeadm.host_state import COMPLETE
-from .facts import Facts, strings
 
 WORKER, SERVER = "worker", "server"
 # kubeadm's offsets of the Services `kubernetes` and `kube-dns` in the service CIDR, and their ports.
@@ -23,7 +23,7 @@ class Rollout:
     """`addresses` are the node addresses. `balancers` have haproxy. `moving` also serve a former endpoint."""
 
     inventory: Inventory
-    facts: Mapping[str, Facts]
+    facts: Mapping[str, HostFacts]
     addresses: Mapping[str, str]
     balancers: Collection[str]
     moving: Collection[str] = ()
@@ -52,7 +52,8 @@ class Rollout:
     def _changes_vrrp(self, host: str) -> bool:
         if host not in self.inventory.load_balancers or not self.inventory.text("kube_api_vip"):
             return False
-        router_id = self.facts[host].load_balancer.get("router_id")
+        balancer = self.facts[host].load_balancer
+        router_id = balancer.get("router_id") if balancer else None
         return host in self.moving or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
 
     def order(self) -> list[str]:
@@ -84,7 +85,9 @@ class Rollout:
 
     def _balances(self, host: str) -> bool:
         own = self.facts[host]
-        configured = own.load_balancer.get("binds") or own.theirs.get("haproxy")
+        configured = (own.load_balancer and own.load_balancer["binds"]) or (
+            own.existing_setup and own.existing_setup.haproxy
+        )
         return host in self.inventory.load_balancers and bool(configured)
 
     def _tier(self, host: str) -> str:
@@ -119,7 +122,8 @@ class Rollout:
         found = {}
         for host in self.inventory.load_balancers:
             if self.addresses[host] and (host not in self.facts or self._balances(host)):
-                binds = strings(self.facts[host].load_balancer.get("binds")) if host in self.facts else ()
+                balancer = self.facts[host].load_balancer if host in self.facts else None
+                binds = balancer["binds"] if balancer else []
                 port = binds[0].rpartition(":")[2] if binds else self.inventory.number("kube_load_balancer_port")
                 found[host] = join_host_port(self.addresses[host], port)
         return found

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Orphan
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import changes, cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, moved_group, reset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_properties import VALUES
@@ -100,7 +100,7 @@ def can_go_on(made: World) -> None:
     if not errors(made, "backup"):
         plan(made)
     if not errors(made, "check") and "cp1" in made.facts:
-        stored = changes.stored(made.context.facts["cp1"])
+        stored = made.context.facts["cp1"].stored_config
         drift.kept_changes(stored, settings_condition.wanted(made.inventory, stored))
 
 
