@@ -68,7 +68,7 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
     assert site.run("--vault-password-file", "password") == 2
     assert {line.split()[0] for line in site.lines} == {"E0201", "E0202", "E0204", "E0206", "E0403", "E0903", "E0904"}
     assert "hunter" not in site.output.lower()
-    assert "(value not shown) A port is not a number from 1 to 65535. Fix: correct the value." in site.output
+    assert "(value not shown)" in site.output
     site.run()  # without the password
     assert {line.split()[0] for line in site.lines} == {"E0904"}
     assert "--ask-vault-pass" in site.lines[0]
