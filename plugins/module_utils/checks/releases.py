@@ -121,34 +121,26 @@ def repository(inventory: Inventory) -> Iterator[Finding]:
 
 
 def flannel(inventory: Inventory) -> Iterator[Finding]:
-    """The flannel version is valid and supports the pod CIDR."""
+    """The flannel version supports the pod CIDR."""
     name = "kube_flannel_version"
     if inventory.text("kube_network_plugin") != "flannel":
         return
     text = inventory.text(name)
     version = versions.parse(text)
-    if version is None:
-        fix = write(
-            text, lambda plain: versions.parse(plain) is not None, f"use a version such as '{default_of(name)}'"
-        )
-        yield about(inventory, "0515", name, "is not a version of the form X.Y.Z", fix)
-        return
     families = {network.version for network in inventory.pod_networks()}
-    if families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
+    if version and families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
         wrong = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
         fix = f"use a newer flannel, such as '{default_of(name)}'"
         yield about(inventory, "0806", name, wrong, fix, seen=f"flannel {show(text)}")
 
 
-def charts(inventory: Inventory) -> Iterator[Finding]:
-    """The versions of Calico, Cilium and Helm have the form X.Y.Z, if they are used."""
-    used = {"calico": ("kube_calico_version",), "cilium": ("kube_cilium_version", "kube_helm_version")}
-    for name in used.get(inventory.text("kube_network_plugin"), ()):
+def cni_versions(inventory: Inventory) -> Iterator[Finding]:
+    """The versions of the CNI plugin and of Helm have the form X.Y.Z, if they are used."""
+    used = {"flannel": ("flannel",), "calico": ("calico",), "cilium": ("cilium", "helm")}
+    for name in (f"kube_{one}_version" for one in used.get(inventory.text("kube_network_plugin"), ())):
         text = inventory.text(name)
         if versions.parse(text) is None:
-            fix = write(
-                text, lambda one: versions.parse(one) is not None, f"use a version such as '{default_of(name)}'"
-            )
+            fix = write(text, lambda one: bool(versions.parse(one)), f"use a version such as '{default_of(name)}'")
             yield about(inventory, "0515", name, "is not a version of the form X.Y.Z", fix)
 
 
@@ -157,5 +149,5 @@ RULES = (
     Rule("0512", containerd),
     Rule("0518", repository),
     Rule("0515", flannel),
-    Rule("0515", charts),
+    Rule("0515", cni_versions),
 )

@@ -10,12 +10,15 @@ from functools import partial
 from itertools import chain
 
 from ..core.paths import COMPONENTS
+from ..host.apparmor import RESTRICTION
 from ..kubeadm.crashes import Crash
 from .machines import BROKEN_NODE, stopped_service
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 SYSTEM_NAMESPACES = ("kube-system", "kube-flannel", "calico-system")
 ETCD, COMPONENT, SYSTEM_POD, APPLICATION, DNS_LOOP = "etcd", "component", "system pod", "application", "DNS loop"
+_LIFT_RESTRICTION = f"run cluster.yml, which sets {RESTRICTION} to 0"
+_UPGRADE_CONTAINERD = "or install containerd 2.3.8, 2.4.3 or later and reboot the node"
 
 
 def _category(crash: Crash) -> str:
@@ -71,6 +74,20 @@ def dns_loops(cluster: Cluster) -> Iterator[Fault]:
         yield Fault("CoreDNS detected a forwarding loop and exited", (host,), detail=crash["said"], cluster_wide=True)
 
 
+def denied_signals(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes with containerd's old AppArmor profile: an error if processes have stacked labels, else a warning."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        found = facts.apparmor or {}
+        if found.get("stacked"):
+            message = f"the AppArmor profile of containerd {found['containerd']} denies signals inside containers"
+            detail = f"{found['stacked']} processes have an AppArmor label stacked with unconfined"
+            first = f"{_LIFT_RESTRICTION}, then " if found["restricted"] else ""
+            yield Fault(message, (host,), detail=detail, fix=f"{first}restart the node's pods; {_UPGRADE_CONTAINERD}")
+        elif found.get("restricted"):
+            message = f"{RESTRICTION} is 1, but the AppArmor profile of containerd {found['containerd']} is too old"
+            yield Fault(message, (host,), WARNING, harmless=True)
+
+
 _NODE_SETUP = ("ContainerdRuns", "KubeletRuns", "ManifestsAreRead", "HostsAreNodes")
 _LOGS = "read its log on the host: crictl ps -a, then crictl logs ID"
 
@@ -115,5 +132,11 @@ CONDITIONS = (
         "read its log with kubectl logs --previous",
         partial(crashed, APPLICATION),
         (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "DnsHasNoLoop", "DnsAnswers", "SystemPodsRun"),
+    ),
+    Condition(
+        "ContainersCanSignal",
+        "PostgreSQL cannot start or checkpoint if the processes of a container cannot signal each other.",
+        f"{_LIFT_RESTRICTION}; {_UPGRADE_CONTAINERD}",
+        denied_signals,
     ),
 )

@@ -9,10 +9,10 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import last_words
-from . import api, apparmor, cni, containers, control_plane, machines, network, nodes, settings, unknown
+from . import api, containers, control_plane, machines, network, nodes, settings, unknown
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_SUBJECTS = (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings, unknown)
+_SUBJECTS = (control_plane, api, machines, containers, network, nodes, settings, unknown)
 _ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
 #: In order of decreasing severity.
 ORDER = (

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The condition that the cluster matches the inventory: nodes, version, and the settings that cluster.yml manages."""
+"""Conditions that the cluster matches the inventory: nodes, version, settings and CNI plugin."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ..host import containerd_edits
 from ..inventory.model import Inventory
 from ..kubeadm import drift, kubeconfigs, manual_changes
 from ..kubeadm.drift import Configuration, Running
-from ..plan import documents
+from ..plan import cni_takeover, documents
 from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
@@ -100,6 +100,21 @@ def _summary(changes: Mapping[str, Sequence[str]]) -> str:
     return last_words.plain(", ".join(lines[:MAX_CHANGES_SHOWN])) + more
 
 
+def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
+    """A CNI plugin that Helm manages, or that was installed manually with settings that differ from the inventory."""
+    cni = next((view.unmanaged_cni for view in cluster.views.values() if view.unmanaged_cni), None)
+    inventory = cluster.inventory
+    if not cni or inventory is None or cni.plugin != inventory.text("kube_network_plugin"):
+        return
+    changes = cni_takeover.changes(inventory, cni)
+    message = f"{cni.plugin} was installed {'with Helm' if cni.helm else 'manually'}"
+    if changes:
+        message += f", and the inventory lacks its settings {cni_takeover.described(changes)}"
+        yield Fault(message, state=WARNING, fix=cni_takeover.advice(changes), harmless=True)
+    elif cni.helm:
+        yield Fault(message, state=WARNING, harmless=True)
+
+
 CONDITIONS = (
     Condition(
         "InventoryAgrees",
@@ -107,5 +122,11 @@ CONDITIONS = (
         "run cluster.yml, first with --check --diff, or correct the inventory",
         differences,
         ("HostsAnswer", "HostsAreNodes", "ManifestsAreRead", "VersionsAgree"),
+    ),
+    Condition(
+        "CniIsManaged",
+        "cluster.yml takes over an unmanaged CNI plugin, and stops if that would change its settings.",
+        "run cluster.yml to take it over, or set kube_network_plugin: none to keep managing it yourself",
+        unmanaged_cni,
     ),
 )

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     api,
-    apparmor,
-    cni,
     containers,
     control_plane,
     machines,
@@ -17,6 +15,6 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
 
 CASES = tuple(
     case
-    for file in (control_plane, api, machines, apparmor, containers, network, cni, nodes, settings, unknown)
+    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown)
     for case in file.CASES
 )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Case, World, container, ended, fact, stop
 
@@ -27,6 +29,16 @@ def misname_image(world: World) -> None:
     world.facts["cp2"]["cluster"]["static"] = {"kube-scheduler": {"said": "ErrImagePull: not found", "settings": []}}
     pod = {"pod": "kube-system/kube-scheduler-cp2", "owned": False, "node": "cp2", "said": "ErrImagePull: not found"}
     world.facts["cp1"]["cluster"]["waiting"] = [pod]
+
+
+def exposed(restricted: bool, stacked: int) -> Callable[[World], object]:
+    """Give w1 a containerd with the old profile. w2 has one too, but is not affected."""
+
+    def happens(world: World) -> None:
+        world.facts["w1"]["apparmor"] = {"containerd": "2.3.6", "restricted": restricted, "stacked": stacked}
+        world.facts["w2"]["apparmor"] = {"containerd": "2.3.6", "restricted": False, "stacked": 0}
+
+    return happens
 
 
 CASES = (
@@ -78,4 +90,7 @@ CASES = (
         fact("w1", "containers", ended({**container(), "exit_code": 0})),
         WARNING,
     ),
+    Case("ContainersCanSignal", "w1", "containerd 2.3.6", exposed(True, 7)),
+    Case("ContainersCanSignal", "w1", "2 processes", exposed(False, 2)),
+    Case("ContainersCanSignal", "w1", "apparmor_restrict_unprivileged_unconfined is 1", exposed(True, 0), WARNING),
 )

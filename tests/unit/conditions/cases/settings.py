@@ -8,6 +8,7 @@ from typing import Any
 from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import GPU
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world as site
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NODES, Case, World, node
 
 
@@ -43,6 +44,17 @@ def runs_with(**found: Any) -> Callable[[World], object]:
 
 VERBOSE = configuration(extraArgs=[{"name": "v", "value": "3"}])
 
+
+def installed(helm: bool, **settings: str) -> Callable[[World], object]:
+    """The inventory chooses Cilium, and the cluster has one that the collection never applied."""
+
+    def happens(world: World) -> None:
+        world.inventory = site().set("kube_network_plugin", "cilium").inventory
+        world.on_control_planes("unmanaged_cni", {"plugin": "cilium", "helm": helm, "settings": settings})
+
+    return happens
+
+
 CASES = (
     Case(
         "InventoryAgrees",
@@ -69,4 +81,6 @@ CASES = (
         want(configuration(version="v1.36.3")),
         WARNING,
     ),
+    Case("CniIsManaged", "", "Helm", installed(True), WARNING),
+    Case("CniIsManaged", "", "ipam=cluster-pool", installed(False, ipam="cluster-pool"), WARNING),
 )
