@@ -22,9 +22,7 @@ def misspelt(raw: RawInventory) -> Iterator[Finding]:
     """An unknown group whose name resembles a known group."""
     for name, intended in misspelt_groups(raw.groups, own_groups(raw)).items():
         wrong = f"has hosts that are not in '{intended}'"
-        fix = (
-            f"did you mean '{intended}'? Rename it, list it under [{intended}:children], or name it in kube_own_groups"
-        )
+        fix = f"did you mean '{intended}'? Rename it, add it to [{intended}:children], or name it in kube_own_groups"
         blocks = ALWAYS
         if may_be_unrelated(name, intended):
             blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(name) else IF_CLUSTER_IS_NEW

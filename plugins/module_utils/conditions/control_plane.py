@@ -84,11 +84,9 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
         size, quota = one["db_size"] or 0, one["db_size_quota"]
         if one["alarms"]:
             is_full = "NOSPACE" in one["alarms"]
-            detail, fix = (
-                ("the database has reached its quota and rejects writes", _FREE_SPACE) if is_full else ("", "")
-            )
+            detail = "the database has reached its quota and rejects writes" if is_full else ""
             message = f"{subject} has the alarm {', '.join(one['alarms'])}"
-            yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=fix)
+            yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=_FREE_SPACE if is_full else "")
         elif not responds(one) or not (is_healthy(one) or is_leaderless(voters)):
             yield Fault(f"{subject} does not respond", hosts, detail=one["error"])
         elif quota and (used := 100 * size / quota) > MAX_QUOTA_PERCENT:

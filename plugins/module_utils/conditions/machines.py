@@ -149,9 +149,7 @@ def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
     keys = {host: facts.signer for host, facts in cluster.facts_of(cluster.control_planes) if facts.signer}
     most_common = max(keys.values(), key=list(keys.values()).count, default="")
     if hosts := tuple(host for host, key in keys.items() if key != most_common):
-        fix = (
-            "copy sa.key and sa.pub from another control plane, and restart kube-apiserver and kube-controller-manager"
-        )
+        fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
         yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
 
 

@@ -84,9 +84,7 @@ def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]
         message = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
         yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
     if moved := manual_changes.moved_data(running, cluster.stored_config):
-        message = (
-            f"the etcd manifest was edited to use {moved.actual}, but kubeadm's configuration has {moved.generated}"
-        )
+        message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm is set to {moved.generated}"
         yield Fault(last_words.plain(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
     for name, settings in manual_changes.find(running, cluster.stored_config, cluster.desired_config).items():
         message = f"the {name} manifest has manual changes: {last_words.plain(', '.join(settings), MAX_MESSAGE_LENGTH)}"

@@ -114,7 +114,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             started=started,
             epoch=time.time(),
             failed=probe.failed,
-            timed_out=sorted(name for name, reason in probe.failed.items() if reason.startswith("timed out after ")),
+            timed_out=probe.timed_out,
             kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.seen), ""),
             swap_allowed=not config.fail_swap_on,
             disk_limits=disk_limits.configured(config_text),
