@@ -16,7 +16,7 @@ from ansible.template import Templar
 from ansible.utils.vars import load_extra_vars
 
 from ..module_utils.inventory import credentials, other_tools, own_variables, reading, role_variables
-from ..module_utils.inventory.model import RawInventory
+from ..module_utils.inventory.model import Deferred, RawInventory
 from ..module_utils.inventory.values import Misread, as_numbers, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
 from . import addons, connection_variables
@@ -77,14 +77,8 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
     own_variables.leave_out(raw)
     # Play variables belong to no host. A playbook that imports one of ours may set them.
     raw.stored_confirmations[""] = _files_of(not_passed, task_vars, origins)
-    raw.deferred = next(
-        (
-            own[_VALIDATION_RESULT]["deferred"]
-            for own in by_host.values()
-            if "deferred" in own.get(_VALIDATION_RESULT, ())
-        ),
-        {},
-    )
+    results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
+    raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
     raw.missing_files = _missing_files(raw)
     raw.occupied = _occupied(raw)
     if any(values.get("kube_addons") for values in raw.values.values()):
