@@ -26,8 +26,8 @@ WRITE = [
         rf"(?<!controller )\b(?:such as|e\.g\.|like) (?!kube_\w+: ){VALUE}(?: for (?P<name>kube_\w+))?",
         # What is to be written stands in quotes, or has a digit or a sign that words do not have.
         rf"\b(?:write|set it (?:back )?to) (?=true$|false$|\S*['0-9/*{{]){VALUE}",
-        r"\b(?:set|write|or|and|such as) (?:(?P<key>\w+) in )?(?P<name>kube_\w+)(?: to|:) (?!its |an? |the |another |both )"
-        + VALUE,
+        r"\b(?:set|write|or|and|such as) (?:(?P<key>\w+) in )?(?P<name>kube_\w+)(?: to|:) "
+        rf"(?!its |an? |the |another |both ){VALUE}",
     )
 ]
 RENAME = re.compile(r"\b(?:rename it to|did you mean) (kube_\w+)")
