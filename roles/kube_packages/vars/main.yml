@@ -36,7 +36,9 @@ __kube_packages_wanted: >-
       'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_now) if kube_packages_fetch | bool else [],
       'hold': __kube_packages_held}
      if kube_packages_node | bool else {'packages': __kube_packages_distribution} }}
-__kube_packages_settings: "{{ __kube_packages_wanted | combine({'lock_timeout': kube_packages_lock_timeout}) }}"
+__kube_packages_timeouts:
+  lock_timeout: "{{ kube_packages_lock_timeout }}"
+__kube_packages_settings: "{{ __kube_packages_wanted | combine(__kube_packages_timeouts) }}"
 
 # Marker files: they show that this role installed the packages, and list the preinstalled packages, which are kept.
 __kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
