@@ -77,6 +77,7 @@ docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.errors
 	@.venv/bin/python -m tools.coming_from
 	@.venv/bin/python -m tools.conditions
+	@.venv/bin/python -m tools.plan_docs
 	@.venv/bin/python -m tools.todays_versions
 
 site: venv  ## Build the manual as a static site in build/site; a broken link fails

@@ -97,7 +97,9 @@ def _releases() -> dict[str, Release]:
     modules = [folder.name.partition("-")[2] for folder in MODULES.glob("kubernetes-*")]
     known = {versions.parse(module.partition("-")[0]): module for module in sorted(modules, reverse=True)}
     newest_first = sorted(((version, module) for version, module in known.items() if version), reverse=True)
-    return {str(version): release(module, *versions.wanted_by(version)[1:4]) for version, module in newest_first}
+    return {
+        str(version): release(module, *versions.components_or_newest(version)[1:4]) for version, module in newest_first
+    }
 
 
 RELEASES = _releases()

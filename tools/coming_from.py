@@ -82,7 +82,7 @@ def render() -> str:
 def rows(settings: dict[str, str]) -> Iterator[tuple[str, ...]]:
     """Yield the cells of each variable."""
     for ours, names in settings.items():
-        yield code(names), code(ours), "yes" if ours in other_tools.LASTING else ""
+        yield code(names), code(ours), "yes" if ours in other_tools.IMMUTABLE else ""
 
 
 def code(names: str) -> str:

@@ -96,7 +96,7 @@ def anchor(title: str) -> str:
 def examples(code: str) -> Iterator[str]:
     """Yield the messages with this code that the test cases of the checks produce."""
     for case in CASES:
-        if codes.number(case.code) == codes.number(code):
+        if case.code == code:
             made = case.right()
             case.wrong(made)
             lines = made.check().lines

@@ -130,7 +130,7 @@ def public_row(variable: variables.Variable) -> tuple[str, ...]:
 
 def links(override: str) -> str:
     """Return links to the errors that a variable allows."""
-    allowed = [f"{entry.severity}{code}" for code, entry in codes.CATALOGUE.items() if entry.override == override]
+    allowed = codes.OVERRIDABLE[override][0]
     return ", ".join(f"[{code}](errors.md#{code.lower()})" for code in allowed)
 
 

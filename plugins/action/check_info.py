@@ -15,7 +15,7 @@ from typing import NoReturn
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.core import last_words
+from ..module_utils.core import log_lines
 from ..module_utils.core.module import Result
 from ..plugin_utils.ansible_types import TaskVars
 
@@ -60,8 +60,8 @@ class ActionModule(ActionBase):
         except DeadlineError:
             return {"changed": False, "late": True, "silent": f"no result after {TIMEOUT_SECONDS} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
-            return {"changed": False, "silent": last_words.plain(_ERROR_PREFIX.sub("", str(error)))}
+            return {"changed": False, "silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}
         if "host" not in result:  # the module could not start, for example on a full disk
             output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
-            return {"changed": False, "silent": last_words.of(output.splitlines())}
+            return {"changed": False, "silent": log_lines.exit_reason(output.splitlines())}
         return {"changed": False, "host": {**result["host"], "asked": sent, "answered": time.time()}}

@@ -18,8 +18,8 @@ from ansible.utils.display import Display
 from ..module_utils.conditions import diagnosis, model, report, settings
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
-from ..module_utils.kubeadm.drift import KEPT, Configuration
-from ..plugin_utils import check_page, say
+from ..module_utils.kubeadm.drift import CONFIG_MAP_KEYS, Configuration
+from ..plugin_utils import check_page, output
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
@@ -43,20 +43,20 @@ class ActionModule(ControllerAction):
         results = {host: task_vars["hostvars"].raw_get(host).get(REGISTER) or {} for host in inventory.hosts}
         cluster = model.cluster_of(inventory, cast("dict[str, model.CheckInfo]", results), time.time())
         stored = parse_stored(cluster.objects.stored_yaml)
-        cluster = replace(cluster, stored_config=stored, desired_config=settings.wanted(inventory, stored))
+        cluster = replace(cluster, stored_config=stored, desired_config=settings.desired_config(inventory, stored))
         accepted = [name for name in self.arguments["accept"] if name]
         result: Result = {}
         try:
             validate_names(accepted)
-            problems = diagnosis.look(cluster, accepted)
+            problems = diagnosis.diagnose(cluster, accepted)
             for state, line in report.lines(cluster, problems):
                 Display().display(line, color=COLORS.get(state))
             result = {"report": report.document(cluster, problems, accepted), "older": cluster.objects.needs_upgrade}
             if self.arguments["json"]:
-                say.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
+                output.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
             if self.arguments["page"]:
                 name = inventory.text("kube_cluster_name")
-                say.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
+                output.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
         except QuorumError as error:
             return {**result, "failed": True, "msg": str(error), "code": error.code}
         fatal = [one for one in problems if one.fault.state == model.ERROR or self.arguments["strict"]]
@@ -68,7 +68,7 @@ class ActionModule(ControllerAction):
 def parse_stored(texts: Mapping[str, str]) -> Configuration:
     """Parse the YAML in kubeadm's ConfigMaps. Managed hosts have no YAML parser."""
     try:
-        cluster, kubelet, proxy = (yaml.safe_load(texts.get(name, "")) or {} for name in KEPT)
+        cluster, kubelet, proxy = (yaml.safe_load(texts.get(name, "")) or {} for name in CONFIG_MAP_KEYS)
     except yaml.YAMLError:  # broken by a manual edit
         return Configuration()
     return Configuration(cluster, kubelet, proxy)

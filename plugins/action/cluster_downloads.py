@@ -16,7 +16,7 @@ from ..module_utils.host import registry_mirrors
 from ..module_utils.host.images import Image
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import downloads, images
-from ..plugin_utils import download_lists, packages, registries, say
+from ..plugin_utils import download_lists, output, packages, registries
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
@@ -45,7 +45,7 @@ class ActionModule(ControllerAction):
                 with suppress(OSError):  # writing the first file reports the error
                     os.makedirs(directory, exist_ok=True)
             for name, text in download_lists.texts(found).items() if directory else ():
-                say.write(os.path.join(directory, name), text)
+                output.write(os.path.join(directory, name), text)
         except QuorumError as error:
             return {"failed": True, "msg": str(error)}
         return {"changed": False}

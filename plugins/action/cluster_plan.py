@@ -12,7 +12,7 @@ from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Con
 from ..module_utils.core.module import Json, Result
 from ..module_utils.facts.model import HostFacts
 from ..module_utils.plan import cluster
-from ..plugin_utils import say
+from ..plugin_utils import output
 from ..plugin_utils.ansible_types import HostVars, TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
@@ -54,7 +54,7 @@ class ActionModule(ControllerAction):
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, lost, frozenset(delegated))
         checked = report.check_hosts(context)
-        result = say.outcome(checked, "the preflight checks")
+        result = output.report_findings(checked, "the preflight checks")
         if not result["failed"]:
             plan = cluster.make(scope.plannable(context), facts, purpose == BUILD, context.delegates)
             plan["restore_only"] = checked.restore_only

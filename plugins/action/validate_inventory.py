@@ -11,7 +11,7 @@ from ..module_utils.checks import report, scope
 from ..module_utils.core.module import Result
 from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.variables import CONFIRMATIONS
-from ..plugin_utils import broken_variables, inventory_reader, inventory_sources, orphans, say
+from ..plugin_utils import broken_variables, inventory_reader, inventory_sources, orphans, output
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction
 
@@ -38,7 +38,7 @@ class ActionModule(ControllerAction):
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
         raw.unread, raw.deferred = unread, {}  # discard what an earlier playbook of this run deferred
         checked = report.check_inventory(raw, date.today(), self.arguments["operation"])
-        result = say.outcome(checked, "the inventory", warnings=self.arguments["warnings"])
+        result = output.report_findings(checked, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
             result["deferred"] = checked.deferred
         return result

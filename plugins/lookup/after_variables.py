@@ -41,7 +41,7 @@ from ansible.plugins.lookup import LookupBase
 
 from ..module_utils.checks import report
 from ..module_utils.inventory.model import RawInventory
-from ..plugin_utils import broken_variables, say, workers
+from ..plugin_utils import broken_variables, output, workers
 from ..plugin_utils.ansible_types import TaskVars
 
 
@@ -53,5 +53,5 @@ class LookupModule(LookupBase):
         workers.tune()  # here, because every playbook of this collection runs this lookup before its first task
         broken = tuple(broken_variables.find(variables or {}, self._loader))
         if broken:
-            say.outcome(report.check_inventory(RawInventory(unread=broken), date.today()), "the inventory")
+            output.report_findings(report.check_inventory(RawInventory(unread=broken), date.today()), "the inventory")
         return terms

@@ -180,9 +180,9 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.host import apt, options
+from ..module_utils.host.apt_manager import Apt
 from ..module_utils.host.apt_removal import Removal, Unwanted
 from ..module_utils.host.package_manager import install
-from ..module_utils.host.packages import Apt
 
 
 def main() -> None:

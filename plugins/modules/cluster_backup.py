@@ -113,7 +113,7 @@ def encryption_config(runner: Runner, manifest_path: str) -> str:
 
 def write(path: str, text: str) -> None:
     """Write a file that only root can read."""
-    host_files.put(host_files.WantedFile(path, text, 0o600), host_files.SeenFile(path))
+    host_files.put(host_files.DesiredFile(path, text, 0o600), host_files.CurrentFile(path))
 
 
 def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifest, parts: dict[str, str]) -> None:
@@ -134,7 +134,7 @@ def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifes
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
     params = module.params
-    sealed.refuse_weak(params["passphrase"])
+    sealed.validate_passphrase(params["passphrase"])
     keys = encryption_config(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)

@@ -139,7 +139,7 @@ def write_key(pki: Pki, name: str, owner: str) -> None:
     """Generate a private key that only its owner can read."""
     host_files.make_directory(pki.directory)
     path = pki.path(f"{name}.key")
-    host_files.put(host_files.WantedFile(path, pki.new_key(), KEY_MODE, owner), host_files.SeenFile(path))
+    host_files.put(host_files.DesiredFile(path, pki.new_key(), KEY_MODE, owner), host_files.CurrentFile(path))
 
 
 def secure_key(pki: Pki, name: str, owner: str, check_mode: bool) -> list[str]:
@@ -187,7 +187,7 @@ def create_ca(pki: Pki, common_name: str) -> None:
     if not os.path.exists(pki.path("ca.key")):
         write_key(pki, "ca", "root")
     path = pki.path("ca.crt")
-    host_files.put(host_files.WantedFile(path, pki.new_ca(common_name), 0o644), host_files.SeenFile(path))
+    host_files.put(host_files.DesiredFile(path, pki.new_ca(common_name), 0o644), host_files.CurrentFile(path))
 
 
 def sign(module: AnsibleModule, pki: Pki) -> Result:

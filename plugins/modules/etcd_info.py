@@ -182,7 +182,7 @@ def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
     """Wait for the requested conditions, and return the status of the cluster."""
     params = module.params
     view = wait_until(
-        lambda: etcd_client.look(gateway, params["endpoints"]),
+        lambda: etcd_client.query_cluster(gateway, params["endpoints"]),
         lambda current: unmet_conditions(module, current),
         params["timeout"],
         "E2305",

@@ -88,7 +88,7 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.etcd import data_directory, lost_data
+from ..module_utils.etcd import data_directory, data_guard
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import proxy
@@ -122,8 +122,8 @@ def user_id() -> int | None:
 
 def refuse_unmanaged_service(disk: Disk) -> None:
     """Raise QuorumError if the etcd role did not install the etcd service. systemd uses the first unit file found."""
-    unit = next(filter(disk.filled, disk_facts.ETCD_UNITS), "")
-    if unit and host_files.serves_others(disk.read(unit), _UNMANAGED_UNIT_LINE):
+    unit = next(filter(disk.has_content, disk_facts.ETCD_UNITS), "")
+    if unit and host_files.has_unmanaged_config(disk.read(unit), _UNMANAGED_UNIT_LINE):
         fix = "use another host, or remove that service with its package if it is not needed"
         raise QuorumError(
             "E2420", f"{unit} runs an etcd that this collection does not manage, and would be replaced", fix
@@ -140,7 +140,7 @@ def install(module: AnsibleModule) -> list[str]:
         host_files.make_directory(directory)
         with tempfile.TemporaryDirectory(dir=directory) as scratch:
             archive = os.path.join(scratch, "etcd.tar.gz")
-            download(etcd_release.address(params["url"], version, arch), digest, archive)
+            download(etcd_release.archive_url(params["url"], version, arch), digest, archive)
             etcd_release.unpack(archive, params["programs"], directory)
     return [f"install etcd {version} in {directory}"]
 
@@ -190,7 +190,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         **changed(changes),
         "changes": changes,
         "installed": installed,
-        "has_data": bool(data) and lost_data.has_wal(Disk(), os.path.join(data, lost_data.WAL)),
+        "has_data": bool(data) and data_guard.has_wal(Disk(), os.path.join(data, data_guard.WAL)),
     }
 
 

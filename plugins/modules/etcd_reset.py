@@ -89,7 +89,7 @@ def managed_paths(disk: Disk, settings: str, data: str, programs: str) -> list[s
     """The existing files of the etcd role in these three directories. A directory of "" is skipped."""
     found = [os.path.join(settings, name) for name in SETTINGS]
     found += [os.path.join(programs, name) for name in etcd_release.PROGRAMS if programs]
-    found += [os.path.join(data, name) for name in data_directory.own(disk.names(data) if data else [])]
+    found += [os.path.join(data, name) for name in data_directory.managed_entries(disk.names(data) if data else [])]
     return [path for path in found if os.path.lexists(path)]
 
 
@@ -100,13 +100,13 @@ def emptied_directories(disk: Disk, candidates: Sequence[str], paths: Sequence[s
         for directory in candidates
         if os.path.isdir(directory)
         and all(os.path.join(directory, name) in paths for name in os.listdir(directory))
-        and not disk.is_place(directory)
+        and not disk.is_mount_or_link(directory)
     ]
 
 
 def refuse_active_member(gateway: Gateway) -> None:
     """Refuse if other members may need this one for quorum. A member that does not respond is already lost to them."""
-    members = etcd_client.look(gateway, [LOCAL_ENDPOINT]).members
+    members = etcd_client.query_cluster(gateway, [LOCAL_ENDPOINT]).members
     if len(members) > 1:
         fix = "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster"
         raise QuorumError("E2337", f"etcd on this host is still one of {len(members)} members of its cluster", fix)

@@ -113,7 +113,7 @@ from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import bootstrap as etcd_bootstrap
 from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import data_directory, lost_data
+from ..module_utils.etcd import data_directory, data_guard
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.etcd.members import ClusterView, disagreements
@@ -121,7 +121,7 @@ from ..module_utils.etcd.membership import Membership
 from ..module_utils.etcd.quorum import Step, decide
 from ..module_utils.host import files as host_files
 from ..module_utils.host import services
-from ..module_utils.host.services import WantedService
+from ..module_utils.host.services import DesiredService
 
 
 class Service:
@@ -134,7 +134,7 @@ class Service:
 
     def is_older_than(self, paths: list[str]) -> bool:
         """Whether the running process started before one of the files was written."""
-        wanted = WantedService(self.name, restart_on=tuple(paths))
+        wanted = DesiredService(self.name, restart_on=tuple(paths))
         return "restart" in services.actions(wanted, self.state, (), services.file_times(wanted))
 
     def act(self, verb: str) -> None:
@@ -179,12 +179,12 @@ class LocalMember:
             created = os.stat(os.path.join(self._params["data_directory"], "member")).st_ctime
         except OSError:
             return False
-        return lost_data.reports_stale_data(self._service.log(created))
+        return data_guard.reports_stale_data(self._service.log(created))
 
     @property
     def _has_data(self) -> bool:
-        wal = os.path.join(self._params["data_directory"], lost_data.WAL)
-        return lost_data.has_wal(Disk(), wal) and not self._has_stale_data
+        wal = os.path.join(self._params["data_directory"], data_guard.WAL)
+        return data_guard.has_wal(Disk(), wal) and not self._has_stale_data
 
     @property
     def _needs_restart(self) -> bool:
@@ -202,9 +202,11 @@ class LocalMember:
         if start.action == "join":
             if start.lost:
                 loss = (
-                    lost_data.OUTDATED if self._has_stale_data else f"has no data in {self._params['data_directory']}"
+                    data_guard.STALE_DATA
+                    if self._has_stale_data
+                    else f"has no data in {self._params['data_directory']}"
                 )
-                self.warnings = [f"W1033 {self._name} etcd member: {loss}. Fix: {lost_data.REJOINS}."]
+                self.warnings = [f"W1033 {self._name} etcd member: {loss}. Fix: {data_guard.REJOINS}."]
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
         self._write_bootstrap(cluster, etcd_bootstrap.NEW)
@@ -231,7 +233,7 @@ class LocalMember:
         if self._membership.dry_run:
             self.steps += ["start the member", f"promote {self._name}"]
             return
-        view = self._membership.look()
+        view = self._membership.query()
         cluster = etcd_bootstrap.existing_cluster(view, self._name, self._peer_url)
         self._write_bootstrap(cluster, etcd_bootstrap.EXISTING)
         self._apply("start the member", "restart" if self._service.state.running else "start")
@@ -289,7 +291,7 @@ class LocalMember:
             return
         text = etcd_bootstrap.environment(cluster, state, self._params["token"])
         path = self._params["bootstrap_file"]
-        host_files.put(host_files.WantedFile(path, text), host_files.read(path))
+        host_files.put(host_files.DesiredFile(path, text), host_files.read(path))
 
     def _apply(self, step: str, verb: str) -> None:
         self.steps.append(step)
@@ -299,7 +301,7 @@ class LocalMember:
     def _check_version(self) -> None:
         """Refuse if the installed binary is too new for the version that any member still runs."""
         installed = etcd_release.installed_version(self._runner, "/usr/local/bin/etcd")
-        for version in sorted({view.version for view in self._membership.look().views}):
+        for version in sorted({view.version for view in self._membership.query().views}):
             etcd_release.require_upgradable(version, installed or version)
 
     def _wait_until_allowed(self) -> None:
@@ -307,7 +309,7 @@ class LocalMember:
             decision = decide(view.for_quorum(), Step("restart", self._peer_url), self._membership.control_planes)
             return [] if decision.allowed else [decision.why]
 
-        wait_until(self._membership.look, missing, self._params["timeout"], "E2307", "Repair the other members first.")
+        wait_until(self._membership.query, missing, self._params["timeout"], "E2307", "Repair the other members first.")
 
     def _wait_until_healthy(self) -> None:
         """Wait until the new process is ready and all members agree. The old process may still respond briefly."""
@@ -327,7 +329,7 @@ class LocalMember:
 
     def _query(self) -> ClusterView:
         """The status of all members. None may be reachable, because the only member may be starting."""
-        return etcd_client.look(self._membership.gateway, self._membership.endpoints)
+        return etcd_client.query_cluster(self._membership.gateway, self._membership.endpoints)
 
 
 def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:

@@ -118,7 +118,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         etcdutl=params["etcdutl"],
         credentials=gateway.credentials,
     )
-    with writeback.in_portions(runner, Disk(), job.directory):
+    with writeback.batched_sync(runner, Disk(), job.directory):
         path, snapshot = snapshot_job.save(job, gateway, runner)
     return {"changed": True, "path": path, "snapshot": snapshot, "removed": snapshot_job.prune(job)}
 

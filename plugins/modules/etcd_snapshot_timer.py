@@ -78,9 +78,9 @@ from ..module_utils.core.module import Result, finish, require
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.etcd import snapshot_program
 from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.files import WantedFile
+from ..module_utils.host.files import DesiredFile
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.services import WantedService
+from ..module_utils.host.services import DesiredService
 
 
 def install(module: AnsibleModule, paths: snapshot_program.Paths, host: HostConfig) -> None:
@@ -92,16 +92,16 @@ def install(module: AnsibleModule, paths: snapshot_program.Paths, host: HostConf
             os.makedirs(params["directory"], mode=0o700)
     # Let systemd check the schedule before anything is installed.
     validate = ("systemd-analyze", "calendar", params["schedule"])
-    timer = WantedFile(paths.timer, params["timer"], validate=validate)
-    host.write_files([WantedFile(paths.service, params["service"]), timer])
+    timer = DesiredFile(paths.timer, params["timer"], validate=validate)
+    host.write_files([DesiredFile(paths.service, params["service"]), timer])
     program = snapshot_program.build()
     if snapshot_program.read(paths.program) != program:
         host.changes.append(f"write {paths.program}")
         if not check_mode:
             snapshot_program.put(paths.program, program)
     names = os.path.basename(paths.service), os.path.basename(paths.timer)
-    host.settle_services(
-        [WantedService(names[0]), WantedService(names[1], "started", enabled=True, restart_on=(paths.timer,))]
+    host.apply_services(
+        [DesiredService(names[0]), DesiredService(names[1], "started", enabled=True, restart_on=(paths.timer,))]
     )
 
 

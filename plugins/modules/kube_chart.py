@@ -142,7 +142,7 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
         text = charts.render(runner, kubectl, helm, chart, params)
     name, namespace, record = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
     desired = objects.parse(kubectl, text) if text.strip() else []
-    recorded = addons.read(kubectl.get("configmap", record, namespace)).get(name, [])
+    recorded = addons.read(kubectl.config_map(record, namespace)).get(name, [])
     if not (recorded or params["overwrite"]):
         charts.refuse_overwrite(kubectl, name, desired)
     rendered = [objects.reference(item) for item in desired]

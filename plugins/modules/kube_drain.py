@@ -116,7 +116,7 @@ def run(drainer: Drainer, state: str, own_only: bool) -> Result:
     else:
         pods = drainer.drain()
         if drainer.check_mode:
-            blockers = [str(blocker) for blocker in drainer.outlook()[2]]
+            blockers = [str(blocker) for blocker in drainer.preview()[2]]
     return {**changed(drainer.steps), "steps": drainer.steps, "pods": pods, "blockers": blockers}
 
 

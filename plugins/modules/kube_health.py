@@ -193,23 +193,23 @@ def etcd_reasons(disk: Disk) -> list[str]:
         return ["the kube-apiserver manifest has no etcd connection settings"]
     endpoints, credentials = connection
     try:
-        return etcd_members.disagreements(etcd_client.look(etcd_client.HttpGateway(credentials), endpoints))
+        return etcd_members.disagreements(etcd_client.query_cluster(etcd_client.HttpGateway(credentials), endpoints))
     except QuorumError as error:
-        return [error.seen]
+        return [error.problem]
 
 
 def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
     """The local static pods that do not match their manifests yet. Shortens the kubelet's grace period and back-off."""
-    manifests = host_state.static_pods(disk.filled)
+    manifests = host_state.static_pods(disk.has_content)
     try:
         desired, running = kubelet.pods(disk), containers.running()
         if not check_mode:
             old = static_pods.of_component(kubelet.replaced(desired, running), paths.API_SERVER)
-            containers.end([str(one.get("id")) for one in old], static_pods.API_SERVER_SECONDS)
-            containers.hurry(kubelet.paused(desired, running))
+            containers.stop_by_id([str(one.get("id")) for one in old], static_pods.API_SERVER_SECONDS)
+            containers.reset_backoff(kubelet.in_backoff(desired, running))
         return kubelet.unsettled(desired, running, manifests)
     except QuorumError as error:
-        return [error.seen]
+        return [error.problem]
     except (OSError, ValueError, http.client.HTTPException) as error:
         return [f"cannot list the kubelet's pods: {error}"]
 
@@ -298,7 +298,7 @@ class Poller:
         This saves up to 10 s until the pod becomes a kube-dns endpoint. A failure only makes the wait longer.
         """
         name, address = pod["metadata"]["name"], pod["status"].get("podIP")
-        if address and name not in self._probed and kubelet.answers(pod, health.COREDNS, address, DNS_SECONDS):
+        if address and name not in self._probed and kubelet.passes_probe(pod, health.COREDNS, address, DNS_SECONDS):
             self._probed.add(name)
             patch = {"metadata": {"annotations": {PROBE_ANNOTATION: str(int(time.time()))}}}
             with contextlib.suppress(QuorumError):

@@ -115,7 +115,7 @@ def apply(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
             kubectl.patch("node", desired["name"], change, kind="merge")
             return
         except QuorumError as error:
-            if "Conflict" not in error.seen or attempt == ATTEMPTS:
+            if "Conflict" not in error.problem or attempt == ATTEMPTS:
                 raise
         node = kubectl.node(desired["name"])
         change = node_changes.patch(node, desired) if node else {}

@@ -100,7 +100,7 @@ def etcd_members(disk: Disk) -> list[MemberView]:
     if connection is None:
         raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
     endpoints, credentials = connection
-    view = etcd_client.look(etcd_client.HttpGateway(credentials), endpoints)
+    view = etcd_client.query_cluster(etcd_client.HttpGateway(credentials), endpoints)
     if not view.members:
         raise QuorumError("E2301", view.error, "check the etcd log on each member's host")
     return view.for_quorum()

@@ -114,7 +114,7 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     drained = [step for step in planned if step.drain]
 
     def outlook(step: upgrade_plan.HostStep) -> tuple[list[str], list[Blocker], list[Blocker]]:
-        return Drainer(kubectl, step.node, policy).outlook()
+        return Drainer(kubectl, step.node, policy).preview()
 
     with ThreadPoolExecutor(NODES_AT_ONCE) as threads:
         outlooks = dict(zip([step.host for step in drained], threads.map(outlook, drained)))

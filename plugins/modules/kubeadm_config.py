@@ -107,7 +107,7 @@ from ..module_utils.core.long_command import LongCommand, failure
 from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
-from ..module_utils.etcd import lost_data
+from ..module_utils.etcd import data_guard
 from ..module_utils.kubeadm import (
     cluster_facts,
     config_facts,
@@ -205,7 +205,7 @@ class Host:
                 self._verifier.kubelet(ready=False)
         except QuorumError as error:
             self._roll_back(part, error)
-            return f"rolled back: {error.seen}"
+            return f"rolled back: {error.problem}"
         self._journal.end(part)
         return "verified"
 
@@ -217,7 +217,7 @@ class Host:
             self._cluster_info(desired)
         elif part in kubeconfigs.FILES:
             self._kubeconfig(part, desired)
-        elif part in drift.KEPT:
+        elif part in drift.CONFIG_MAP_KEYS:
             self._phase(UPLOADS[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
         elif part == drift.CERTIFICATE:
             self._certificate(desired)
@@ -261,13 +261,13 @@ class Host:
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
             kubelet.pods(self._disk)
         if name == drift.ETCD:
-            lost_data.protect(self._disk)
+            data_guard.protect(self._disk)
             # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
         generated = self._dry_run(PHASES[name], f"{name}.yaml", desired)
         previous = self._disk.read(paths.manifest(name))
         if name == drift.ETCD:
-            actual, new = map(lost_data.log_folder, (previous, generated))
+            actual, new = map(data_guard.wal_directory, (previous, generated))
             manual_changes.refuse_moved_data(manual_changes.MovedData(actual, new) if actual != new else None)
         # Recorded first: whatever an interruption leaves in the manifest must not be taken for a manual change.
         applied, settings = self._journal.applied().get(name, []), drift.component_settings(desired.cluster, name)
@@ -303,7 +303,7 @@ class Host:
                 # If the API server was down for long, pods stay NotReady until the kubelet's back-off has ended.
                 kubelet.restart(self._runner)
         except QuorumError as error:
-            message = f"{cause.seen}; the rollback failed too: {error.seen}"
+            message = f"{cause.problem}; the rollback failed too: {error.problem}"
             fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
             raise QuorumError("E2579", message, fix) from error
         finally:
@@ -401,7 +401,7 @@ class Host:
         on_disk = disk_facts.read(self._disk)
         init = documents.of_node(on_disk.node_name, on_disk.api or NO_API_SERVER)
         found = [init, *(one for one in (desired.cluster, desired.kubelet, desired.proxy) if one)]
-        return documents.to_text(lost_data.with_existing_patches(self._disk, found))
+        return documents.to_text(data_guard.with_existing_patches(self._disk, found))
 
     def _run(self, argv: list[str], config: str) -> None:
         title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])
@@ -410,7 +410,7 @@ class Host:
             raise failure(title, outcome, self._command.log_path, "E2571")
 
     def _missing_sans(self, desired: Configuration) -> list[str]:
-        missing = config_facts.names_not_shown(disk_facts.read(self._disk).api or ("", ""), desired)
+        missing = config_facts.missing_sans(disk_facts.read(self._disk).api or ("", ""), desired)
         return [f"the certificate that the API server presents lacks the SAN {name}" for name in missing]
 
     def _restart_kubelet(self) -> None:
@@ -419,7 +419,7 @@ class Host:
 
 def rolled_back(error: QuorumError) -> QuorumError:
     """The error of a change after its rollback."""
-    return QuorumError(error.code, f"{error.seen}; the previous file was restored and works", error.fix)
+    return QuorumError(error.code, f"{error.problem}; the previous file was restored and works", error.fix)
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Result:
@@ -438,8 +438,8 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
     desired = replace(desired, kubelet_args=params["kubelet_extra_args"])
     if params["part"] == KUBELET:
         return try_kubelet(desired, check_mode, host)
-    stored = config_facts.kept(kubectl) if kubectl else Configuration()
-    maps = drift.kept_changes(stored, desired)
+    stored = config_facts.stored(kubectl) if kubectl else Configuration()
+    maps = drift.stored_changes(stored, desired)
     if params["part"] == CLUSTER:
         changes = maps
     elif params["part"] == KUBECONFIGS:

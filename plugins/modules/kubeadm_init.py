@@ -77,7 +77,7 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand, failure
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
-from ..module_utils.etcd import lost_data
+from ..module_utils.etcd import data_guard
 from ..module_utils.facts import gather
 from ..module_utils.host import network
 from ..module_utils.kubeadm import disk_facts, documents, host_state
@@ -102,9 +102,9 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
     current = gather.state_now(runner, disk, on_disk, init["nodeRegistration"]["name"])
     ports = network.listening(runner, disk, kubeadm_init.local_ports(init["localAPIEndpoint"]["bindPort"]))
     local_etcd = "external" not in (cluster.get("etcd") or {})
-    plan = kubeadm_init.plan(on_disk.seen, current, ports, local_etcd, params["clean"])
+    plan = kubeadm_init.plan(on_disk.observed, current, ports, local_etcd, params["clean"])
     if plan.run and local_etcd and current.state == host_state.NONE:
-        lost_data.refuse_other_files(disk, params["ignore_preflight_errors"])
+        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"])
     if plan.run and not check_mode:
         run(params, plan, disk, long_command, local_etcd)
     return {
@@ -121,12 +121,12 @@ def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: L
     for path in plan.remove:
         disk.remove(path)
     if local_etcd:
-        lost_data.prepare(disk)
-    config = lost_data.with_existing_patches(disk, params["documents"])
-    ignore = lost_data.ignored(params["ignore_preflight_errors"], plan.ignore)
+        data_guard.prepare(disk)
+    config = data_guard.with_existing_patches(disk, params["documents"])
+    ignore = data_guard.ignored_preflight_checks(params["ignore_preflight_errors"], plan.ignore)
     for argv, content in (
         (kubeadm_init.command(long_command.config_path, ignore), config),
-        (kubeadm_init.last_command(long_command.config_path), lost_data.of_living_cluster(config)),
+        (kubeadm_init.last_command(long_command.config_path), data_guard.for_existing_cluster(config)),
     ):
         outcome = long_command.run(TITLE, argv, params["timeout"], config=documents.to_text(content))
         if not outcome.ok:

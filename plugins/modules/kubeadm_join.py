@@ -128,9 +128,9 @@ from ..module_utils.core.long_command import LongCommand, Outcome, failure
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import data_directory, lost_data
+from ..module_utils.etcd import data_directory, data_guard
 from ..module_utils.facts import gather
-from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, kubelet, turns
+from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, join_order, kubelet
 from ..module_utils.kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils.kubeadm.discovery import with_endpoint_advice
 
@@ -182,8 +182,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     has_member = params["local_etcd"] and "controlPlane" in document
     if has_member and current.state == host_state.NONE:
         # An interrupted rejoin may have left copies of the old data.
-        copies = data_directory.own(disk.names(paths.ETCD_DATA))
-        lost_data.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
+        copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
+        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
     if current.state == host_state.PARTIAL:
         host_state.allow_interrupted(current, params["clean"])
         refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)
@@ -195,15 +195,15 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
             result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         cleanup.restore_saved_pki(disk)
         first_start = kubelet.FirstStart(runner, disk)
-        run(params, runner, disk, long_command, has_member, meanwhile=first_start.look)
+        run(params, runner, disk, long_command, has_member, meanwhile=first_start.poll)
         if "controlPlane" in document:
-            first_start.tell()
+            first_start.restart_once()
     return result
 
 
 def refuse_foreign_etcd_data(on_disk: disk_facts.OnDisk, ca_cert_hashes: list[str], check_mode: bool) -> None:
     """Raise QuorumError if the host has etcd data but not this cluster's CA. Check mode may have no hashes."""
-    if on_disk.seen.etcd_data and on_disk.ca_sha256 not in ca_cert_hashes and (ca_cert_hashes or not check_mode):
+    if on_disk.observed.etcd_data and on_disk.ca_sha256 not in ca_cert_hashes and (ca_cert_hashes or not check_mode):
         problem = f"{paths.ETCD_DATA} contains etcd data that may belong to another cluster"
         raise QuorumError("E2114", problem, "back up the data if you need it, empty the directory, and run again")
 
@@ -226,14 +226,16 @@ def run(
     config = documents.with_discovery(
         params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
     )
-    patched = has_member or (bool(params["certificate_key"]) and disk.exists(lost_data.PATCHES))
-    text = documents.to_text(lost_data.with_patches(config) if patched else config)
-    ignore = lost_data.ignored(params["ignore_preflight_errors"], [lost_data.PREFLIGHT_CHECK] if has_member else [])
+    patched = has_member or (bool(params["certificate_key"]) and disk.exists(data_guard.PATCHES))
+    text = documents.to_text(data_guard.with_patches(config) if patched else config)
+    ignore = data_guard.ignored_preflight_checks(
+        params["ignore_preflight_errors"], [data_guard.PREFLIGHT_CHECK] if has_member else []
+    )
     argv = ["kubeadm", "join", f"--config={long_command.config_path}", *ignore_flag(ignore)]
 
     def attempt() -> Outcome:
         if has_member:
-            lost_data.prepare(disk)
+            data_guard.prepare(disk)
         return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
 
     deadline = clock() + NODE_EXISTS_SECONDS
@@ -251,12 +253,12 @@ def run(
 
 def await_turn(params: Params, long_command: LongCommand, configuration: str) -> None:
     """Generate this host's certificates, then wait for the control planes that join before it."""
-    for phase in turns.EARLY_PHASES:
+    for phase in join_order.EARLY_PHASES:
         argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]
         outcome = long_command.run(TITLE, argv, params["timeout"], configuration)
         if not outcome.ok:
             raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
-    turns.wait_for(params["after"], etcd_client.HttpGateway(etcd_client.Credentials()))
+    join_order.wait_for(params["after"], etcd_client.HttpGateway(etcd_client.Credentials()))
 
 
 def main() -> None:

@@ -85,7 +85,7 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
     if removed and not check_mode:
         cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
-    host.give_swap_back()
+    host.restore_swap()
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
     removed += host.changes + tools.remove(disk, check_mode)
     before = "".join(f"{line}\n" for line in removed)

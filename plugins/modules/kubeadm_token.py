@@ -153,7 +153,7 @@ def delete(kubectl: Kubectl, params: Params, check_mode: bool) -> Result:
         token_id = params["token_id"] or ""  # an explicit ID may also name a token that another tool created
         token_ids = [token_id] if tokens.exists(kubectl, token_id) else []
     else:
-        token_ids = tokens.ours(kubectl)
+        token_ids = tokens.managed_ids(kubectl)
         certificates = tokens.certificates_uploaded(kubectl)
     if not check_mode:
         tokens.delete(kubectl, token_ids)

@@ -81,7 +81,7 @@ from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import kubeadm_copies, lost_data
+from ..module_utils.etcd import data_guard, kubeadm_copies
 from ..module_utils.host import writeback
 from ..module_utils.kubeadm import (
     cluster_facts,
@@ -119,7 +119,7 @@ def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
     """The versions on this host."""
     manifests = {
         name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
-        for name in host_state.static_pods(disk.filled)
+        for name in host_state.static_pods(disk.has_content)
     }
     kubelet = _KUBELET_VERSION.search(runner.run(["kubelet", "--version"], timeout=20).stdout)
     kubelet_version = kubelet.group(1) if kubelet else ""
@@ -142,7 +142,7 @@ def check_kubeadm(runner: Runner, version: str) -> None:
 def refuse_moved_data(runner: Runner, disk: Disk) -> None:
     """Raise QuorumError if kubeadm's manifest would start this host's etcd member on another directory."""
     kubectl = Kubectl(runner)
-    moved = manual_changes.moved_data(config_facts.running(kubectl, disk), config_facts.kept(kubectl))
+    moved = manual_changes.moved_data(config_facts.running(kubectl, disk), config_facts.stored(kubectl))
     manual_changes.refuse_moved_data(moved)
 
 
@@ -199,17 +199,17 @@ def run(
     """
     config = [kubeadm_upgrade.configuration(params["version"], params["ignore_preflight_errors"], params["timeouts"])]
     if upgrade_plan.ETCD in versions.manifests:
-        lost_data.protect(disk)
+        data_guard.protect(disk)
         if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
             Containers(runner).drain_api_server()
-    text = documents.to_text(lost_data.with_existing_patches(disk, config) if versions.control_plane else config)
+    text = documents.to_text(data_guard.with_existing_patches(disk, config) if versions.control_plane else config)
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version
     for attempt in range(1, ATTEMPTS + 1):
         remove_copies(disk, connect)
         argv = kubeadm_upgrade.command(versions, params["version"], command.config_path)
-        with writeback.in_portions(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
+        with writeback.batched_sync(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
             outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_watcher(runner, disk))
         if outcome.ok:
             remove_copies(disk, connect)

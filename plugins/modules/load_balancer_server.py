@@ -111,7 +111,7 @@ def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
 
 def stop_old_workers(master: str) -> None:
     """Terminate the workers from before a reload, so that their clients reconnect."""
-    for process in haproxy.old_workers(haproxy.ask(master)) if os.path.exists(master) else ():
+    for process in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else ():
         with contextlib.suppress(ProcessLookupError):
             os.kill(process, signal.SIGTERM)
 
@@ -131,7 +131,7 @@ def work(params: Options, check_mode: bool) -> Result:
     """Apply the options to the running haproxy."""
     try:
         return run_all(
-            params, check_mode, haproxy.ask(params["socket"]), lambda: stop_old_workers(params["master_socket"])
+            params, check_mode, haproxy.connect(params["socket"]), lambda: stop_old_workers(params["master_socket"])
         )
     except QuorumError:
         if not check_mode:

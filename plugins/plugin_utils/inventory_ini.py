@@ -44,14 +44,14 @@ def problems(path: str, text: str) -> Iterator[Unread]:
             if name.startswith(_PREFIXES) and re.search(r"(^|\s)[#;](\s|$)|\s[#;]", value) and not _is_literal(value):
                 wrong = f"has a comment after {name}, and Ansible reads it as part of the value"
                 fix = "move the comment to its own line; if a passphrase is already in use with it, quote the value"
-                yield Unread(path, number, wrong, fix, code="0946")
+                yield Unread(path, number, wrong, fix, code="W0946")
         elif ":" not in section:  # on a host's line, a # starts a comment even inside a word
             host, *words = shlex.split(line, comments=True)
             for name, _equals, value in (word.partition("=") for word in words):
                 yield from host_values.conflict(host, name, value, number)
             if words and words[-1].startswith(_PREFIXES) and f"{words[-1]}#" in line:
                 wrong = f"has a # in the value of {words[-1].partition('=')[0]}, and Ansible drops the rest of the line"
-                yield Unread(path, number, wrong, "quote the value, or put a space before the comment", code="0946")
+                yield Unread(path, number, wrong, "quote the value, or put a space before the comment", code="W0946")
 
 
 def _is_literal(value: str) -> bool:

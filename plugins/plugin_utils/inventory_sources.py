@@ -41,7 +41,7 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
         checker = _Checker(task_vars["hostvars"]._inventory, loader)
         found = [problem for source in sources for problem in checker.check_source(source, sources)]
         if task_vars["groups"].get("all"):  # an empty source is harmless if another one has hosts
-            found = [problem._replace(code="0127") if problem.wrong == _NO_HOSTS else problem for problem in found]
+            found = [problem._replace(code="W0127") if problem.wrong == _NO_HOSTS else problem for problem in found]
         for more in (
             checker.invisible_characters(),
             skipped_variables.find(task_vars, loader, sources, checker.parsed),
@@ -49,7 +49,7 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
             found += [] if any(problem.is_fatal for problem in found) else more
     except AttributeError as error:
         wrong = f"was not checked for skipped sources, because this ansible-core has no attribute {error.name}"
-        return (Unread("inventory", 0, wrong, "read Ansible's own warnings, or update this collection", code="0128"),)
+        return (Unread("inventory", 0, wrong, "read Ansible's own warnings, or update this collection", code="W0128"),)
     return tuple(problem._replace(file=_relative(problem.file)) for problem in found)
 
 
@@ -81,13 +81,13 @@ class _Checker:
             return
         files = [path for path in _files(source) if _first_entry(path)]
         if not files and not _only_provides_variables(source, sources):
-            yield Unread(source, 0, _NO_HOSTS, "add hosts to it, or do not pass it", code="0119")
+            yield Unread(source, 0, _NO_HOSTS, "add hosts to it, or do not pass it", code="E0119")
         for path in files:
             if os.path.isfile(path):  # a pipe cannot be read twice
                 yield from self._check_file(path, source)
             elif path not in self.parsed and not os.path.exists(path):
                 fix = "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"
-                yield Unread(path, 0, "does not exist", fix, code="0119")
+                yield Unread(path, 0, "does not exist", fix, code="E0119")
 
     def invisible_characters(self) -> Iterator[Unread]:
         """Lines with an unprintable character, such as a no-break space, in the name of a host, group or variable."""
@@ -115,16 +115,16 @@ class _Checker:
             return [Unread(path, 0, wrong, "save it as UTF-8 without a BOM")]
         debug = f"run `ansible-inventory --list -i {_relative(path)}` to see why"
         if kind == SCRIPT:
-            return [Unread(path, 0, "is an inventory script that failed", debug, code="0120")]
+            return [Unread(path, 0, "is an inventory script that failed", debug, code="E0120")]
         if text.startswith("#!"):
-            return [Unread(path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="0120")]
+            return [Unread(path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="E0120")]
         found = list(inventory_ini.problems(path, text)) if kind == INI and is_parsed else []
         if kind == YAML:
             found = inventory_yaml.problems(path, text, [name for name in self._groups if self._is_defined(name, path)])
         if is_parsed or any(problem.is_fatal for problem in found):
             return found
         if kind == YAML and re.search("^plugin:", text, re.MULTILINE):
-            return [*found, Unread(path, 0, "configures an inventory plugin that failed", debug, code="0120")]
+            return [*found, Unread(path, 0, "configures an inventory plugin that failed", debug, code="E0120")]
         error_found = inventory_parser.parse_error(kind, path, self._loader, self._groups)
         return [*found, error_found or Unread(path, 0, "was not parsed by any inventory plugin", debug)]
 

@@ -70,7 +70,7 @@ class _Checker:
         for name, key in self._children.items():
             if name not in self._defined_groups:
                 fix = f"list a host under hosts:, or define an empty group as {name}: {{hosts: {{}}}}"
-                self._add(key, f"has {name} under children:, which is a group without hosts", fix, "0126")
+                self._add(key, f"has {name} under children:, which is a group without hosts", fix, "W0126")
 
     def _check_group(self, group: str, node: MappingNode) -> None:
         for name, key, value in self._entries(node):
@@ -123,5 +123,5 @@ class _Checker:
         elif len(key.value.split()) > 1:
             self._add(key, f"has a space in the name {key.value.split()[0]}", "write one name and a colon per line")
 
-    def _add(self, node: Node, wrong: str, fix: str, code: str = "0118") -> None:
+    def _add(self, node: Node, wrong: str, fix: str, code: str = "E0118") -> None:
         self.problems.append(Unread(self._path, node.start_mark.line + 1, wrong, fix, code=code))

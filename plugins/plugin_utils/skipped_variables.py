@@ -52,7 +52,7 @@ def find(
             wrong = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
             # A variant is often disabled on purpose, but no cluster was ever built without kube_version.
             blocks = IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
-            yield Unread(str(file), 0, wrong, fix, code="0916", blocks=ALWAYS if "kube_version" in missing else blocks)
+            yield Unread(str(file), 0, wrong, fix, code="E0916", blocks=ALWAYS if "kube_version" in missing else blocks)
 
 
 def _files(top: Path, owners: Mapping[str, list[str]]) -> Iterator[tuple[Path, str]]:

@@ -14,7 +14,11 @@ from types import TracebackType
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.waiter import wait_until
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import Credentials, HttpGateway, look
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import (
+    Credentials,
+    HttpGateway,
+    query_cluster,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import ClusterView, disagreements
 
 # The addresses certificates are made for; a member stays on its own port when it is started again.
@@ -147,7 +151,7 @@ class RealEtcd:
 
     def look(self) -> ClusterView:
         """What all members say."""
-        return look(self.gateway, self.endpoints)
+        return query_cluster(self.gateway, self.endpoints)
 
     def settle(self, timeout: float = 20) -> ClusterView:
         """Wait until all members are healthy and agree."""

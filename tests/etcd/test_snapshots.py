@@ -107,7 +107,7 @@ def test_bad_snapshots_are_refused(etcd: RealEtcd, tmp_path: Path) -> None:
         verify(etcd, good, dataclasses.replace(expected_of(described), revision=99))
     with pytest.raises(QuorumError, match=r"E2343 a snapshot of etcd 3\.[67] cannot be restored by etcd 3\.5\.30"):
         verify(etcd, good, expected_of(described), "3.5.30")
-    with pytest.raises(QuorumError, match="E2347 the snapshot .* does not exist"):
+    with pytest.raises(QuorumError, match=r"E2347 the snapshot .* does not exist"):
         verify(etcd, tmp_path / "nothing.db")
     verify(etcd, good, expected_of(described))
 

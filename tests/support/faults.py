@@ -340,7 +340,12 @@ FAULTS = {
         3,
     ),
     "all schedulers hang": Fault(
-        "ControllersWork", "kube-scheduler has no active leader", "cp1 cp2 cp3", f"kill -STOP {PID}", f"kill -CONT {PID}; true", 50
+        "ControllersWork",
+        "kube-scheduler has no active leader",
+        "cp1 cp2 cp3",
+        f"kill -STOP {PID}",
+        f"kill -CONT {PID}; true",
+        50,
     ),
     "a service selects no pod": Fault(
         "ServiceAnswers",

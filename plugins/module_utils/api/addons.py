@@ -12,7 +12,7 @@ from typing import TypedDict
 from ..core.module import Json
 from . import health, nodes
 from .kubectl import Kubectl
-from .objects import KEPT, Reference, is_unmanaged, reference
+from .objects import NEVER_DELETED, Reference, is_unmanaged, reference
 from .schema import ConfigMap
 
 RECORD, NAMESPACE = "quorum-addons", "kube-system"
@@ -66,7 +66,9 @@ def skip_unmanaged(kubectl: Kubectl, objects: Sequence[Json]) -> tuple[list[Json
     unmanaged = {reference(item).identity for item in kubectl.get_all(objects, managed=True) if is_unmanaged(item)}
     if not unmanaged:
         return list(objects), []
-    remaining = [item for item in objects if reference(item).identity not in unmanaged and item["kind"] in KEPT]
+    remaining = [
+        item for item in objects if reference(item).identity not in unmanaged and item["kind"] in NEVER_DELETED
+    ]
     return remaining, sorted(identity[-1] for identity in unmanaged)
 
 

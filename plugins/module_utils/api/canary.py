@@ -118,7 +118,7 @@ class Canary:
             apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, patience=0)
             wait_until(self._unreachable, list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
         except QuorumError as error:
-            return error.seen
+            return error.problem
         finally:
             with contextlib.suppress(QuorumError):
                 self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)

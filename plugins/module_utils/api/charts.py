@@ -15,7 +15,7 @@ import tempfile
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
@@ -155,7 +155,7 @@ def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: 
     online = runner.run(argv, stdin=values, timeout=120)
     if not online.ok:
         # The last line is only a hint to use --debug.
-        reason = last_words.plain(online.stderr.partition("Use --debug")[0], 400) or online.reason()
+        reason = log_lines.sanitized(online.stderr.partition("Use --debug")[0], 400) or online.reason()
         fix = "correct the chart values in the inventory"
         raise QuorumError("E2754", f"helm template failed: {reason}", fix)
     return online.stdout
@@ -182,4 +182,4 @@ def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> No
 
 def _change(key: str, before: str, after: str) -> str:
     """A changed key, with its values unless they are whole files."""
-    return key if "\n" in before + after else last_words.plain(f"{key}: {before!r} -> {after!r}")
+    return key if "\n" in before + after else log_lines.sanitized(f"{key}: {before!r} -> {after!r}")

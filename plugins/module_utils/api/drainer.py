@@ -96,7 +96,7 @@ class Drainer:
         self.steps += [f"evict {name}" for name in names]
         return names
 
-    def outlook(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
+    def preview(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
         """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
         pods = eviction.to_evict(self._pods())
         violations = eviction.policy_violations(pods, self.policy)

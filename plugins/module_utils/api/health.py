@@ -256,7 +256,7 @@ def pod_to_move(state: Observation) -> str | None:
     """
     pods = dns_pods(state)
     hosts = {node_name(pod) for pod in pods}
-    others = {name for name, node in state.nodes.items() if nodes.takes_pods(node)} - hosts
+    others = {name for name, node in state.nodes.items() if nodes.is_schedulable(node)} - hosts
     if len(pods) < 2 or len(hosts) != 1 or "" in hosts or not others or others & state.stale:
         return None
     unready = [pod for pod in pods if not is_ready(pod)]

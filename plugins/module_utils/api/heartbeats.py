@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Collection, Iterable
 
 from .kubectl import Kubectl
-from .pods import moment
+from .pods import parse_time
 from .schema import LeaseSpec, Node, condition
 
 NAMESPACE = "kube-node-lease"
@@ -46,7 +46,7 @@ class Monitor:
             name = node["metadata"]["name"]
             lease = leases.get(name, {})
             beats = lease.get("renewTime") or "", condition(node.get("status"), "Ready").get("lastHeartbeatTime") or ""
-            times: list[float] = [moment(beat) for beat in beats if beat]
+            times: list[float] = [parse_time(beat) for beat in beats if beat]
             if beats != self._first.setdefault(name, beats):
                 renewed.add(name)
                 times.append(self._appeared.setdefault((name, beats), self._now()))

@@ -62,7 +62,7 @@ def _secret(name: str) -> str:
 
 def _is_forbidden(error: QuorumError) -> bool:
     """Whether the kubeconfig may not use Secrets in kube-system. Then the journal lasts only as long as the module."""
-    return error.code != "E2011" and "forbidden" in error.seen.lower()
+    return error.code != "E2011" and "forbidden" in error.problem.lower()
 
 
 def load(kubectl: Kubectl, name: str) -> Journal | None:
@@ -111,7 +111,7 @@ def restore(kubectl: Kubectl, journal: Journal) -> None:
             _patch(kubectl, item, _operations(_content(found), item))
             managers = item["metadata"].get("managedFields") or [{}]
             _patch(kubectl, item, [{"op": "add", "path": "/metadata/managedFields", "value": managers}])
-    objects.delete(kubectl, [one for one in journal.created if one.kind not in objects.KEPT])
+    objects.delete(kubectl, [one for one in journal.created if one.kind not in objects.NEVER_DELETED])
 
 
 def _operations(live: Json, previous: Json) -> list[Json]:

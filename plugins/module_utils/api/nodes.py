@@ -80,7 +80,7 @@ def has_lifecycle_taint(node: Node) -> bool:
     return any(taint.get("key") in LIFECYCLE_TAINTS for taint in summary(node)["taints"])
 
 
-def takes_pods(node: Node) -> bool:
+def is_schedulable(node: Node) -> bool:
     """Whether a pod without tolerations can be scheduled on the node: it is Ready, not cordoned and not tainted."""
     fields = summary(node)
     tainted = any(taint.get("effect") in ("NoSchedule", "NoExecute") for taint in fields["taints"])

@@ -16,7 +16,7 @@ from .kubectl import FIELD_MANAGER, TO_JSON, Kubectl, kubectl_error, parse_strea
 from .schema import Object
 
 #: Never deleted, because users' objects and data would be deleted with them.
-KEPT = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
+NEVER_DELETED = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
 _Found = TypeVar("_Found", bound=Union[Json, Object])
 _NOT_SERVED = re.compile(r'no matches for kind "([^"]+)" in version "([^"]+)"')
 
@@ -65,7 +65,7 @@ def find(item: Json | Object, others: Iterable[_Found]) -> _Found | None:
 def obsolete(recorded: Iterable[Reference], desired: Iterable[Reference]) -> list[Reference]:
     """The recorded objects that are no longer desired and can be deleted without losing users' data."""
     identities = {one.identity for one in desired}
-    return [one for one in recorded if one.identity not in identities and one.kind not in KEPT]
+    return [one for one in recorded if one.identity not in identities and one.kind not in NEVER_DELETED]
 
 
 def is_unmanaged(item: Json | Object) -> bool:

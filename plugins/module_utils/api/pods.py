@@ -10,7 +10,7 @@ import time
 from collections.abc import Sequence
 from typing import TypedDict
 
-from ..core import last_words
+from ..core import log_lines
 from .kubectl import Kubectl
 from .schema import Event, Metadata, Pod, PodStatus, condition, of_kind
 
@@ -71,7 +71,7 @@ def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], no
     overdue: list[tuple[Pod, str]] = []
     for pod in pods:
         error = reason(pod.get("status") or {})
-        if now - moment(pod["metadata"]["creationTimestamp"]) >= (ERROR_SECONDS if error else STARTUP_SECONDS):
+        if now - parse_time(pod["metadata"]["creationTimestamp"]) >= (ERROR_SECONDS if error else STARTUP_SECONDS):
             overdue.append((pod, error))
     del overdue[MAX_REPORTED_PODS:]
     unbound = [pod for pod, error in overdue if _claims(pod) and (not error or "PersistentVolumeClaims" in error)]
@@ -88,7 +88,7 @@ def refused(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[Pod
     failed = _latest_by_controller([event for event in warnings if event.get("reason") == "FailedCreate"])
     created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}
     return [
-        PodProblem(pod=name, owned=True, node="", said=last_words.plain(message.rpartition(" is forbidden: ")[2]))
+        PodProblem(pod=name, owned=True, node="", said=log_lines.sanitized(message.rpartition(" is forbidden: ")[2]))
         for name, (at, message) in failed.items()
         if at > max(now - RETRY_SECONDS, created.get(name, (0, ""))[0])
     ][:MAX_REPORTED_PODS]
@@ -100,7 +100,7 @@ def _latest_by_controller(events: Sequence[Event]) -> dict[str, tuple[int, str]]
     for event in filter(_time, events):
         controller = event["involvedObject"]
         name = f"{controller.get('namespace')}/{_workload_name(controller.get('kind'), controller.get('name', ''))}"
-        latest[name] = max(latest.get(name, (0, "")), (moment(_time(event)), str(event.get("message"))))
+        latest[name] = max(latest.get(name, (0, "")), (parse_time(_time(event)), str(event.get("message"))))
     return latest
 
 
@@ -112,7 +112,7 @@ def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[P
     """The running pods whose probe has been failing for minutes."""
     messages: dict[tuple[str, str], str] = {}  # by namespace and name, oldest first
     for event in sorted(filter(_time, warnings), key=_time):
-        if event.get("reason") == "Unhealthy" and now - moment(_time(event)) < PROBE_EVENT_SECONDS:
+        if event.get("reason") == "Unhealthy" and now - parse_time(_time(event)) < PROBE_EVENT_SECONDS:
             key = str(event["involvedObject"].get("namespace")), str(event["involvedObject"].get("name"))
             messages.pop(key, None)
             messages[key] = str(event.get("message"))
@@ -136,13 +136,13 @@ def _stays_unready(pod: Pod, now: float) -> bool:
     ready = condition(status, "Ready")
     if status.get("phase") != "Running" or ready.get("status") != "False" or reason(status):
         return False
-    return now - moment(ready["lastTransitionTime"]) > STARTUP_SECONDS
+    return now - parse_time(ready["lastTransitionTime"]) > STARTUP_SECONDS
 
 
 def _problem(pod: Pod, message: str) -> PodProblem:
     metadata = pod["metadata"]
     name = f"{metadata['namespace']}/{owner(metadata) or metadata['name']}"
-    return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), said=last_words.plain(message))
+    return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), said=log_lines.sanitized(message))
 
 
 def _claims(pod: Pod) -> list[str]:
@@ -160,7 +160,7 @@ def _unbound_claim(pod: Pod, events: Sequence[Event]) -> str:
     return ""
 
 
-def moment(text: str) -> int:
+def parse_time(text: str) -> int:
     """Convert an API timestamp, with or without microseconds, to epoch seconds."""
     return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S"))
 

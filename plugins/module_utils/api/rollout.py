@@ -13,9 +13,9 @@ import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.errors import QuorumError
-from . import health, pods
+from . import pods
 from .kubectl import Kubectl
 from .schema import ContainerStatus, Node, Object, Pod, PodSpec, Requirement, Term, Workload, condition, of_kind
 
@@ -131,10 +131,10 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
             node=_node(one),
             updated=(one["metadata"].get("labels") or {}).get(label) == current,
             terminating=bool(one["metadata"].get("deletionTimestamp")),
-            ready=health.pod_ready(one),
+            ready=pods.is_ready(one),
         )
         for one in of_kind(items, Pod)
-        if _is_owned(one, [workload, *revisions]) and not _is_finished(one)
+        if _is_owned(one, [workload, *revisions]) and not pods.is_finished(one)
     ]
     down = frozenset(node["metadata"]["name"] for node in kubectl.nodes() if is_down(node))
     return State(workload, workload if workload["kind"] == DAEMON_SET else newest, found, down)
@@ -143,11 +143,6 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
 def _is_owned(item: Object, owners: list[Workload]) -> bool:
     uids = {owner["metadata"]["uid"] for owner in owners}
     return any(one["uid"] in uids for one in item["metadata"].get("ownerReferences") or [])
-
-
-def _is_finished(pod: Pod) -> bool:
-    """Evicted pods stay until the garbage collector deletes them."""
-    return (pod.get("status") or {}).get("phase") in ("Failed", "Succeeded")
 
 
 def _revision(item: Workload) -> int:
@@ -177,10 +172,10 @@ def _failure(kubectl: Kubectl, pod: Replica, container: ContainerStatus) -> str:
     state, name = container["state"], container["name"]
     waiting = state.get("waiting") or {"reason": "CrashLoopBackOff"}
     if waiting["reason"] != "CrashLoopBackOff":
-        return f"{pod} is in {waiting['reason']}: {last_words.plain(waiting.get('message', ''))}"
+        return f"{pod} is in {waiting['reason']}: {log_lines.sanitized(waiting.get('message', ''))}"
     exited = state.get("terminated") or (container.get("lastState") or {}).get("terminated") or {}
     log = kubectl.run_once(["logs", pod.name, "-n", pod.item["metadata"]["namespace"], "-c", name, "--tail=200"])
-    line = last_words.of((log.stdout or exited.get("message", "")).splitlines()) or exited.get("reason", "")
+    line = log_lines.exit_reason((log.stdout or exited.get("message", "")).splitlines()) or exited.get("reason", "")
     return f"{pod} is in CrashLoopBackOff: container {name} exited with code {exited.get('exitCode')}: {line}"
 
 
@@ -248,9 +243,9 @@ def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str
     # Under anti-affinity a replica stays Pending until the starting one is ready, so report the starting one.
     for pod in sorted(waiting, key=lambda pod: not pod.node):
         if event := pods.last_event(events, pod.item["metadata"]):
-            return last_words.plain(f"{event} ({pod})")
+            return log_lines.sanitized(f"{event} ({pod})")
     event = pods.last_event(events, state.owner["metadata"])
-    return last_words.plain(event) if event.startswith(_EVENT_FAILURES) else ""
+    return log_lines.sanitized(event) if event.startswith(_EVENT_FAILURES) else ""
 
 
 def _fatal(state: State, down_before: Collection[str]) -> str:

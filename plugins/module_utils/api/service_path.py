@@ -11,15 +11,13 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple, TypedDict
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.addresses import join_host_port
 from ..host import dns, tcp
 from . import pods
-from .health import pod_ready
 from .kubectl import Kubectl
 from .schema import ContainerPort, EndpointSlice, NetworkPolicy, Pod, Service, ServicePort, ServiceSpec, of_kind
 
-unreached = tcp.connect
 KINDS = "services,pods,networkpolicies.networking.k8s.io,endpointslices.discovery.k8s.io"
 MAX_PROBED_PODS = 5
 MAX_NAMES_SHOWN = 3
@@ -76,7 +74,7 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
             link = Link(problem, f"fix what the API server rejects, or {link.fix}")
     if link:
         return _broken(service, link)
-    ready = f"{sum(map(pod_ready, backends))} of {len(backends)} pods are ready" if backends else ""
+    ready = f"{sum(map(pods.is_ready, backends))} of {len(backends)} pods are ready" if backends else ""
     path = full_name, spec.get("clusterIP") or spec.get("externalName"), ready or ", ".join(endpoints[:MAX_NAMES_SHOWN])
     return {"name": service, "way": ", ".join(filter(None, path))}
 
@@ -108,7 +106,7 @@ def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable
         hint = f"; pods in the namespace have {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
         problem = f"no pod matches its selector {', '.join(f'{key}={selector[key]}' for key in selector)}{hint}"
         return Link(problem, "correct the Service's selector or the pods' labels, or start the pods")
-    ready = [pod for pod in backends if pod_ready(pod)]
+    ready = [pod for pod in backends if pods.is_ready(pod)]
     if not ready:
         problem = f"none of its {len(backends)} pods is ready: {backends[0]['metadata']['name']}: {reason(backends[0])}"
         nodes = tuple(sorted({pod["spec"]["nodeName"] for pod in backends if pod["spec"].get("nodeName")}))
@@ -162,7 +160,7 @@ def _target_port(port: ServicePort, pod: Pod) -> int:
 def _check_connections(spec: ServiceSpec, backends: Sequence[Pod], policies: Sequence[NetworkPolicy]) -> Link | None:
     """Check that the pods and the cluster IP accept connections. Only TCP ports can be probed."""
     for port in [one for one in spec.get("ports") or [] if one.get("protocol", "TCP") == "TCP"]:
-        for pod in [one for one in backends if pod_ready(one)][:MAX_PROBED_PODS]:
+        for pod in [one for one in backends if pods.is_ready(one)][:MAX_PROBED_PODS]:
             if reason := tcp.connect(pod["status"]["podIP"], _target_port(port, pod)):
                 return _unreachable_pod(pod, _target_port(port, pod), reason, policies)
         address = spec.get("clusterIP")
@@ -185,7 +183,7 @@ def _unreachable_pod(pod: Pod, port: int, reason: str, policies: Sequence[Networ
 
 
 def _check_dns(name: str, name_server: str) -> Link | None:
-    reason = dns.unanswered(name_server, name) if name_server else ""
+    reason = dns.lookup_error(name_server, name) if name_server else ""
     problem = f"the cluster DNS does not resolve {name}: {reason}"
     return Link(problem, "check the CoreDNS pods", anywhere=True) if reason else None
 
@@ -196,8 +194,8 @@ def _not_ready_reason(kubectl: Kubectl, pod: Pod) -> str:
     for one in status.get("containerStatuses") or []:
         if (one.get("lastState") or {}).get("terminated") and not one.get("ready"):
             tail = ["logs", "--previous", "--tail=40", "-n", metadata["namespace"], metadata["name"], "-c", one["name"]]
-            line = last_words.of(kubectl.run_once(tail).stdout.splitlines())
+            line = log_lines.exit_reason(kubectl.run_once(tail).stdout.splitlines())
             code = one["lastState"]["terminated"].get("exitCode")
             return f"container {one['name']} exited with code {code}{': ' if line else ''}{line}"
     events = kubectl.events(metadata["namespace"], "type=Warning")
-    return last_words.plain(pods.last_event(events, metadata) or pods.reason(status) or "it has just started")
+    return log_lines.sanitized(pods.last_event(events, metadata) or pods.reason(status) or "it has just started")

@@ -15,14 +15,14 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from ..core.errors import QuorumError
 from . import apply, canary, journal, objects, rollout
 from .journal import Journal
 from .kubectl import Kubectl
 from .objects import Reference
-from .schema import Workload, WorkloadSpec
+from .schema import Workload, WorkloadSpec, of_kind
 
 TIMEOUT_SECONDS = 300
 _PACE = ("minReadySeconds", "updateStrategy")
@@ -83,8 +83,9 @@ class Transaction:
 
     def _change(self, text: str, interrupted: Journal | None) -> list[str]:
         record, desired = interrupted or Journal(), objects.parse(self.kubectl, text) if self.timeout else []
-        workloads = [item for item in desired if item["apiVersion"] == "apps/v1" and item["kind"] in rollout.KINDS]
-        running = objects.existing(self.kubectl, [objects.reference(item) for item in workloads])
+        workloads = of_kind((item for item in desired if item["apiVersion"] == "apps/v1"), Workload, *rollout.KINDS)
+        live = objects.existing(self.kubectl, [objects.reference(item) for item in workloads])
+        running = of_kind(live, Workload, *rollout.KINDS)
         results = apply.dry_run(self.kubectl, [item for item in workloads if objects.find(item, running)])
         for result in results:
             self._record_workload(record, result, objects.find(result, running) or result)
@@ -95,7 +96,7 @@ class Transaction:
             record.add(named, objects.existing(self.kubectl, [objects.reference(item) for item in named]))
             stored = journal.save(self.kubectl, self.name, record) or stored
             try:
-                applied = self._roll_out(named, results, record.workloads)
+                applied = self._roll_out(cast("list[Workload]", named), results, record.workloads)
             except QuorumError as cause:
                 raise self._roll_back(record, stored, cause) from cause
         else:
@@ -169,7 +170,7 @@ class Transaction:
         try:
             journal.restore(self.kubectl, record)
         except QuorumError as error:
-            message = f"{cause.seen.rstrip('.')}. The rollback failed too: {error.seen}"
+            message = f"{cause.problem.rstrip('.')}. The rollback failed too: {error.problem}"
             return QuorumError("E2764", message, "correct the change and run again")
         if stored:
             journal.discard(self.kubectl, self.name)
@@ -177,9 +178,9 @@ class Transaction:
             for one in record.workloads:
                 self._await(one, ignored=record.unready[str(one)])
         except QuorumError as error:
-            message = f"{cause.seen.rstrip('.')}. The previous objects were restored, but {error.seen}"
+            message = f"{cause.problem.rstrip('.')}. The previous objects were restored, but {error.problem}"
             return QuorumError("E2767", message, "run check.yml, and repair the pod or node that is named last")
-        message = f"{cause.seen.rstrip('.')}. The change was rolled back"
+        message = f"{cause.problem.rstrip('.')}. The change was rolled back"
         fix = cause.fix if cause.code == "E2769" else "correct the setting that caused it and run again"
         return QuorumError("E2763", message, fix)
 

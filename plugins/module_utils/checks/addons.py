@@ -13,12 +13,12 @@ from ..inventory.spelling import closest
 from ..inventory.values import show
 from ..inventory.variables import RANGES
 from ..plan import addons, endpoint
+from .address_space import networks, outside, overlap
 from .common import Rule, about, nested
 from .context import BUILD, UPGRADE, Context
 from .endpoints import PORTS, free_port
 from .findings import Finding
 from .releases import target, untested
-from .space import networks, outside, overlap
 
 NAME, ADDRESSES, PROXY = "kube_addons", "kube_load_balancer_addresses", "kube_proxy_config"
 BALANCER = "load-balancer"
@@ -31,7 +31,7 @@ def names(inventory: Inventory) -> Iterator[Finding]:
         if name not in inventory.addons:
             similar = closest(name, inventory.addons)
             fix = f"write {similar}" if similar else f"choose from {', '.join(inventory.addons)}"
-            yield about(inventory, "0460", NAME, "is not an add-on of this collection", fix, seen=show(name))
+            yield about(inventory, "E0460", NAME, "is not an add-on of this collection", fix, observed=show(name))
 
 
 def kubernetes(inventory: Inventory) -> Iterator[Finding]:
@@ -41,9 +41,9 @@ def kubernetes(inventory: Inventory) -> Iterator[Finding]:
         since = str(addon["kubernetes"])
         if wanted and versions.minor_number(wanted.line) < versions.minor_number(since):
             wrong = f"needs Kubernetes {since} or later, and kube_version is {wanted}"
-            yield about(inventory, "0461", NAME, wrong, "leave it out until you have upgraded", seen=name)
+            yield about(inventory, "E0461", NAME, wrong, "leave it out until you have upgraded", observed=name)
         if "tested" in addon:
-            yield from untested(inventory, "0475", f"the {name} add-on", str(addon["tested"]), "collection release")
+            yield from untested(inventory, "W0475", f"the {name} add-on", str(addon["tested"]), "collection release")
 
 
 def certificates(inventory: Inventory) -> Iterator[Finding]:
@@ -52,7 +52,7 @@ def certificates(inventory: Inventory) -> Iterator[Finding]:
     checking = [name for name, addon in addons.chosen(inventory).items() if addon.get("checks_kubelets")]
     if checking and settings.get(addons.SIGNED) is False:
         wrong = f"disables the signed kubelet serving certificates that {checking[0]} verifies"
-        yield about(inventory, "0462", "kube_kubelet_config", wrong, "leave it out", seen=f"{addons.SIGNED} false")
+        yield about(inventory, "E0462", "kube_kubelet_config", wrong, "leave it out", observed=f"{addons.SIGNED} false")
 
 
 def required_variables(inventory: Inventory) -> Iterator[Finding]:
@@ -61,7 +61,7 @@ def required_variables(inventory: Inventory) -> Iterator[Finding]:
         variable = str(addon.get("needs", ""))
         if variable and not inventory.value(variable):
             fix = "list unused addresses in the node network, such as [10.0.0.200-10.0.0.220]"
-            yield about(inventory, "0463", variable, f"is empty, and {name} needs it", fix)
+            yield about(inventory, "E0463", variable, f"is empty, and {name} needs it", fix)
 
 
 def _networks_of(text: str) -> tuple[IPNetwork, ...]:
@@ -85,10 +85,10 @@ def addresses(inventory: Inventory) -> Iterator[Finding]:
         parts = _networks_of(text)
         if not parts:
             fix = "write it as 10.0.0.200-10.0.0.220 or 10.0.0.192/27"
-            yield about(inventory, "0464", ADDRESSES, "is not an address range", fix, seen=show(text))
+            yield about(inventory, "E0464", ADDRESSES, "is not an address range", fix, observed=show(text))
         found = next((what for what, other in taken.items() if any(overlap(one, other) for one in parts)), "")
         if found:
-            yield about(inventory, "0465", ADDRESSES, f"overlaps {found}", _USE_FREE_ADDRESSES, seen=show(text))
+            yield about(inventory, "E0465", ADDRESSES, f"overlaps {found}", _USE_FREE_ADDRESSES, observed=show(text))
 
 
 def strict_arp(inventory: Inventory) -> Iterator[Finding]:
@@ -96,7 +96,7 @@ def strict_arp(inventory: Inventory) -> Iterator[Finding]:
     is_strict = nested(inventory.mapping(PROXY), "ipvs", "strictARP") is True
     if BALANCER in addons.chosen(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
         wrong = "lets every node answer ARP requests for LoadBalancer IPs"
-        yield about(inventory, "0466", PROXY, wrong, "add ipvs: {strictARP: true}, or use nftables mode")
+        yield about(inventory, "E0466", PROXY, wrong, "add ipvs: {strictARP: true}, or use nftables mode")
 
 
 def ports(inventory: Inventory) -> Iterator[Finding]:
@@ -108,7 +108,7 @@ def ports(inventory: Inventory) -> Iterator[Finding]:
         if any(port in addons.host_ports(inventory, host) for host in hosts):
             wrong = "is also a hostPort of the gateway add-on"
             fix = f"enable the load-balancer add-on too, or choose a port such as {free_port(inventory, name)}"
-            yield about(inventory, "0470", name, wrong, fix)
+            yield about(inventory, "E0470", name, wrong, fix)
 
 
 def _cilium_assigns_ips(inventory: Inventory) -> bool:
@@ -121,7 +121,7 @@ def one_load_balancer(inventory: Inventory) -> Iterator[Finding]:
     """Only one controller assigns LoadBalancer IPs."""
     if BALANCER in addons.chosen(inventory) and _cilium_assigns_ips(inventory):
         wrong = "assigns LoadBalancer IPs, and kube_cilium_values makes Cilium do the same"
-        yield about(inventory, "0469", NAME, wrong, "disable one of them", seen=BALANCER)
+        yield about(inventory, "E0469", NAME, wrong, "disable one of them", observed=BALANCER)
 
 
 def cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
@@ -134,7 +134,7 @@ def cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
     if inventory.text("kube_network_plugin") == "cilium" and needed and not reachable:
         wrong = "does not enable hostPort support, which the gateway add-on needs"
         fix = "add cni: {chainingMode: portmap}, or enable the load-balancer add-on too"
-        yield about(inventory, "0471", name, wrong, fix)
+        yield about(inventory, "E0471", name, wrong, fix)
 
 
 def host_addresses(context: Context) -> Iterator[Finding]:
@@ -145,7 +145,7 @@ def host_addresses(context: Context) -> Iterator[Finding]:
         for text, parts in ranges.items():
             if any(address in network for address in assigned if address for network in parts):
                 wrong = f"contains the address of {host}"
-                yield about(context.inventory, "0465", ADDRESSES, wrong, _USE_FREE_ADDRESSES, seen=show(text))
+                yield about(context.inventory, "E0465", ADDRESSES, wrong, _USE_FREE_ADDRESSES, observed=show(text))
 
 
 def kubelets_prepared(context: Context) -> Iterator[Finding]:
@@ -157,7 +157,7 @@ def kubelets_prepared(context: Context) -> Iterator[Finding]:
         if addon.get("checks_kubelets"):
             wrong = "is new, and upgrade.yml does not set up the kubelet serving certificates that it needs"
             fix = "run cluster.yml with the current kube_version first, or add it after the upgrade"
-            yield about(context.inventory, "0467", NAME, wrong, fix, seen=name)
+            yield about(context.inventory, "E0467", NAME, wrong, fix, observed=name)
 
 
 def pod_network(context: Context) -> Iterator[Finding]:
@@ -166,22 +166,22 @@ def pod_network(context: Context) -> Iterator[Finding]:
     is_new = context.purpose == BUILD and not context.existing()
     if is_new and inventory.text("kube_network_plugin") == "none" and BALANCER in addons.chosen(inventory):
         wrong = "needs a pod network, which a new cluster with kube_network_plugin: none does not have"
-        yield about(inventory, "0468", NAME, wrong, "add it once the pod network is running", seen=BALANCER)
+        yield about(inventory, "E0468", NAME, wrong, "add it once the pod network is running", observed=BALANCER)
 
 
 HOST_RULES = (
-    Rule("0465", host_addresses),
-    Rule("0467", kubelets_prepared),
-    Rule("0468", pod_network),
+    Rule("E0465", host_addresses),
+    Rule("E0467", kubelets_prepared),
+    Rule("E0468", pod_network),
 )
 RULES = (
-    Rule("0460", names),
-    Rule("0461", kubernetes),
-    Rule("0462", certificates),
-    Rule("0463", required_variables),
-    Rule("0464", addresses),
-    Rule("0466", strict_arp),
-    Rule("0469", one_load_balancer),
-    Rule("0470", ports),
-    Rule("0471", cilium_host_ports),
+    Rule("E0460", names),
+    Rule("E0461", kubernetes),
+    Rule("E0462", certificates),
+    Rule("E0463", required_variables),
+    Rule("E0464", addresses),
+    Rule("E0466", strict_arp),
+    Rule("E0469", one_load_balancer),
+    Rule("E0470", ports),
+    Rule("E0471", cilium_host_ports),
 )

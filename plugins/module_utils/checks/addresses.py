@@ -13,11 +13,11 @@ from ..kubeadm.cleanup import BRIDGE
 from ..kubeadm.host_state import COMPLETE, PARTIAL
 from ..plan import endpoint as plan_endpoint
 from ..plan import load_balancer
+from .address_space import networks
 from .common import Rule, about, duplicates
 from .context import BUILD, Context
 from .endpoints import user_endpoint
 from .findings import Finding
-from .space import networks
 
 _OVERHEAD = {4: 50, 6: 70}  # VXLAN header size in bytes, by IP family
 # `kubeadm reset` leaves these interfaces, and the same CNI plugin reconfigures them.
@@ -41,7 +41,7 @@ def on_an_interface(context: Context) -> Iterator[Finding]:
                     "correct kube_node_ip" if name == "kube_node_ip" else "set kube_node_ip to an address of this host"
                 )
                 problem = f"is not on any interface (the host has {has})"
-                yield about(context.inventory, "0207", name, problem, fix, host=host, seen=text)
+                yield about(context.inventory, "E0207", name, problem, fix, host=host, observed=text)
 
 
 def unchanged(context: Context) -> Iterator[Finding]:
@@ -59,7 +59,7 @@ def unchanged(context: Context) -> Iterator[Finding]:
             if not set(inventory.control_planes) <= set(moved):  # removing a node needs a working control plane
                 fix += ", or remove the node (remove_node.yml) and add it again"
             problem = f"was configured when the node joined, but is not on any interface (the host has {has})"
-            yield Finding("1035", "address", moved[host], problem, fix, host)
+            yield Finding("E1035", "address", moved[host], problem, fix, host)
         elif (
             facts.state == COMPLETE
             and facts.built_with
@@ -68,7 +68,7 @@ def unchanged(context: Context) -> Iterator[Finding]:
         ):
             problem = f"differs from the address that the node joined with, {facts.built_with}, which cannot be changed"
             fix = f"set kube_node_ip: {facts.built_with}, or remove the node and add it again"
-            yield Finding("1036", "address", now, problem, fix, host)
+            yield Finding("W1036", "address", now, problem, fix, host)
 
 
 def known(context: Context) -> Iterator[Finding]:
@@ -83,17 +83,17 @@ def known(context: Context) -> Iterator[Finding]:
         has = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
         problem = f"its addresses are {has}" if facts else "its facts were not gathered"
         fix = "set kube_node_ip to the address at which other nodes reach it"
-        yield Finding("0210", "node address", "", f"cannot be determined: {problem}", fix, host)
+        yield Finding("E0210", "node address", "", f"cannot be determined: {problem}", fix, host)
 
 
 def unique(context: Context) -> Iterator[Finding]:
-    """No two hosts have the same node address. Declared addresses were compared before (0211)."""
+    """No two hosts have the same node address. Declared addresses were compared before (E0211)."""
     inventory = context.inventory
     found = ((host, text) for host in inventory.hosts for text in context.addresses(host))
     for host, other, text in duplicates(found):
         if not (inventory.declared_addresses(host) and inventory.declared_addresses(other)):
             problem = f"is also the address of {other}"
-            yield Finding("0211", "node address", text, problem, "give each host its own address", host)
+            yield Finding("E0211", "node address", text, problem, "give each host its own address", host)
 
 
 def families(context: Context) -> Iterator[Finding]:
@@ -104,7 +104,7 @@ def families(context: Context) -> Iterator[Finding]:
         for family in sorted(required - has) if has else ():
             problem = f"has no IPv{family} address but kube_pod_subnet has an IPv{family} CIDR"
             fix = f"assign one, set kube_node_ip to both addresses (address,address), or remove the IPv{family} CIDR"
-            yield Finding("0313", "", "", problem, fix, host)
+            yield Finding("E0313", "", "", problem, fix, host)
 
 
 def interfaces(context: Context) -> Iterator[Finding]:
@@ -120,14 +120,14 @@ def interfaces(context: Context) -> Iterator[Finding]:
             for name, network in ranges:
                 if address.ip not in network or (taken_over and name == "kube_pod_subnet"):
                     continue
-                code = "0304" if address.ip in node_ips else "0316"
-                if code == "0304" and inventory.declared_addresses(host):
+                code = "E0304" if address.ip in node_ips else "E0316"
+                if code == "E0304" and inventory.declared_addresses(host):
                     continue
-                seen = f"interface {address.interface} {address.address}/{address.prefix}"
+                observed = f"interface {address.interface} {address.address}/{address.prefix}"
                 fix = f"choose another {name}, or remove the interface"
                 if address.interface == BRIDGE:  # the bridge plugin refuses an old bridge with another address
                     fix = f"delete the bridge of an earlier cluster (ip link delete {BRIDGE}), or choose another {name}"
-                yield Finding(code, "", seen, f"is inside {name} {network}", fix, host)
+                yield Finding(code, "", observed, f"is inside {name} {network}", fix, host)
 
 
 def endpoint_name(context: Context) -> Iterator[Finding]:
@@ -142,13 +142,13 @@ def endpoint_name(context: Context) -> Iterator[Finding]:
             continue
         if not answers:
             fix = "add it to DNS, or to /etc/hosts on every node"
-            yield Finding("0405", "", "", f"cannot resolve {endpoint.host}", fix, host)
+            yield Finding("E0405", "", "", f"cannot resolve {endpoint.host}", fix, host)
             continue
         reference = reference or (host, answers)
         if not set(answers) & set(reference[1]):
             problem = f"resolves to {reference[1][0]} on {reference[0]} but to {answers[0]} on {host}"
             fix = "correct DNS or /etc/hosts so that all nodes get the same address"
-            yield about(context.inventory, "0406", "kube_api_endpoint", problem, fix, seen=endpoint.host)
+            yield about(context.inventory, "E0406", "kube_api_endpoint", problem, fix, observed=endpoint.host)
 
 
 def stable_endpoint(context: Context) -> Iterator[Finding]:
@@ -160,7 +160,7 @@ def stable_endpoint(context: Context) -> Iterator[Finding]:
         problem = "would be the API endpoint, which has to move before a second control plane can provide failover"
         fix = "to avoid this, set kube_api_endpoint to a DNS name and port, such as api.example.com:6443, "
         fix += f"which resolves to {host} now and to a load balancer later"
-        yield Finding("0125", "", "", problem, fix, host)
+        yield Finding("W0125", "", "", problem, fix, host)
 
 
 def virtual_ip(context: Context) -> Iterator[Finding]:
@@ -177,12 +177,12 @@ def virtual_ip(context: Context) -> Iterator[Finding]:
             present = ", ".join(dict.fromkeys(address.interface for address in facts.addresses or ())) or "none"
             fix = "set it to one of these interfaces, or unset it"
             problem = f"is not an interface with an address (has {present})"
-            yield about(inventory, "0416", "kube_api_vip_interface", problem, fix, host=host, seen=interface)
+            yield about(inventory, "E0416", "kube_api_vip_interface", problem, fix, host=host, observed=interface)
         elif not any(in_subnet(str(vip), address.address, address.prefix) for address in subnets):
             listed = ", ".join(f"{address.address}/{address.prefix}" for address in subnets)
             problem = f"is not in any subnet of interface {interface} ({listed})"
             fix = "choose a free address of that subnet, or another kube_api_vip_interface"
-            yield Finding("0409", "kube_api_vip", str(vip), problem, fix, host, inventory.origin("kube_api_vip"))
+            yield Finding("E0409", "kube_api_vip", str(vip), problem, fix, host, inventory.origin("kube_api_vip"))
 
 
 def pod_interface(context: Context) -> Iterator[Finding]:
@@ -198,13 +198,13 @@ def pod_interface(context: Context) -> Iterator[Finding]:
     for host, other, address in islice(duplicates((host, one.address) for host, one in on_interface), 1):
         problem = f"has the address {address} on {other} and on {host}, so their pods would not reach each other"
         fix = "set it to an interface with a unique address on each node, or unset it"
-        yield about(inventory, "0847", "kube_flannel_interface", problem, fix, seen=name)
+        yield about(inventory, "E0847", "kube_flannel_interface", problem, fix, observed=name)
     for host, facts in context.found(inventory.nodes) if name else ():
         present = dict.fromkeys(address.interface for address in facts.addresses or ())
         if name not in present:
             problem = f"is not an interface with an address on {host} (has {', '.join(present) or 'none'})"
             fix = "set it to an interface that all nodes have, or unset it"
-            yield about(inventory, "0834", "kube_flannel_interface", problem, fix, seen=name)
+            yield about(inventory, "E0834", "kube_flannel_interface", problem, fix, observed=name)
 
 
 def mtu(context: Context) -> Iterator[Finding]:
@@ -222,7 +222,7 @@ def mtu(context: Context) -> Iterator[Finding]:
             problem = f"is too large for VXLAN on {host} {carrier.interface} (MTU {carrier.mtu}): at most {largest}"
             yield about(
                 inventory,
-                "0805",
+                "E0805",
                 "kube_network_mtu",
                 problem,
                 f"set it to {largest}, or to 0 to detect it automatically",
@@ -230,15 +230,15 @@ def mtu(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("0207", on_an_interface),
-    Rule("1035", unchanged),
-    Rule("0210", known),
-    Rule("0211", unique),
-    Rule("0313", families),
-    Rule("0316", interfaces),
-    Rule("0405", endpoint_name),
-    Rule("0125", stable_endpoint),
-    Rule("0409", virtual_ip),
-    Rule("0834", pod_interface),
-    Rule("0805", mtu),
+    Rule("E0207", on_an_interface),
+    Rule("E1035", unchanged),
+    Rule("E0210", known),
+    Rule("E0211", unique),
+    Rule("E0313", families),
+    Rule("E0316", interfaces),
+    Rule("E0405", endpoint_name),
+    Rule("W0125", stable_endpoint),
+    Rule("E0409", virtual_ip),
+    Rule("E0834", pod_interface),
+    Rule("E0805", mtu),
 )

@@ -29,15 +29,15 @@ class Rule(Generic[Subject]):
 
 
 def about(
-    inventory: Inventory, code: str, name: str, wrong: str, fix: str, host: str = "", seen: str | None = None
+    inventory: Inventory, code: str, name: str, wrong: str, fix: str, host: str = "", observed: str | None = None
 ) -> Finding:
     """A finding about a variable of one host, or of the whole cluster if no host is given.
 
-    By default `seen` is the value of the variable.
+    By default `observed` is the value of the variable.
     """
-    if seen is None:
-        seen = show(inventory.host_value(host, name) if host else inventory.value(name))
-    return Finding(code, name, seen, wrong, fix, host, inventory.origin(name, host))
+    if observed is None:
+        observed = show(inventory.host_value(host, name) if host else inventory.value(name))
+    return Finding(code, name, observed, wrong, fix, host, inventory.origin(name, host))
 
 
 def duplicates(values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, Value]]:

@@ -14,7 +14,7 @@ from ..inventory.variables import default_of
 from ..kubeadm.documents import CRI_SOCKET, seconds
 from .common import Rule, about, is_host, is_url, nested, socket_path
 from .findings import Finding
-from .proposals import meant
+from .proposals import corrected
 
 _CONFIGURATION = "kube_cluster_configuration"
 _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
@@ -51,16 +51,16 @@ def pod_network(inventory: Inventory) -> Iterator[Finding]:
     if plugin == "manifests" and not manifests:
         fix = "list your manifest files, or choose another kube_network_plugin"
         wrong = "is empty, but kube_network_plugin is manifests"
-        yield about(inventory, "0801", "kube_network_manifests", wrong, fix, seen="")
+        yield about(inventory, "E0801", "kube_network_manifests", wrong, fix, observed="")
     if manifests and plugin != "manifests":
         fix = "set kube_network_plugin to manifests, or remove them"
         yield about(
-            inventory, "0802", "kube_network_manifests", f"is ignored because kube_network_plugin is {plugin}", fix
+            inventory, "W0802", "kube_network_manifests", f"is ignored because kube_network_plugin is {plugin}", fix
         )
     if nested(inventory.mapping(_CONFIGURATION), "proxy", "disabled") is True and plugin in ("flannel", "calico"):
         wrong = f"requires a CNI plugin that replaces kube-proxy, which {plugin} does not"
         fix = "keep kube-proxy enabled, or set kube_network_plugin to cilium"
-        yield about(inventory, "0803", _CONFIGURATION, wrong, fix, seen="proxy disabled")
+        yield about(inventory, "E0803", _CONFIGURATION, wrong, fix, observed="proxy disabled")
 
 
 def mtu(inventory: Inventory) -> Iterator[Finding]:
@@ -69,7 +69,7 @@ def mtu(inventory: Inventory) -> Iterator[Finding]:
     smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
     if size and not smallest <= size <= _MAX_MTU:
         wrong = f"must be 0 or {smallest}-{_MAX_MTU}"
-        yield about(inventory, "0804", "kube_network_mtu", wrong, "write 0 to let the CNI plugin detect the MTU")
+        yield about(inventory, "E0804", "kube_network_mtu", wrong, "write 0 to let the CNI plugin detect the MTU")
 
 
 def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
@@ -77,14 +77,14 @@ def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
     mode = inventory.text("kube_proxy_mode")
     if mode == "ipvs":
         wrong = "is deprecated since Kubernetes 1.35 and disabled by default from 1.40"
-        yield about(inventory, "0807", "kube_proxy_mode", wrong, "use nftables or iptables")
+        yield about(inventory, "W0807", "kube_proxy_mode", wrong, "use nftables or iptables")
     configured = inventory.mapping("kube_proxy_config")
     for key, variable in (("mode", "kube_proxy_mode"), ("clusterCIDR", "kube_pod_subnet")):
         value = configured.get(key)
         if value is not None and str(value) != inventory.text(variable):
             wrong = f"differs from {variable} {show(inventory.text(variable))}"
             fix = f"set {variable} and leave {key} out"
-            yield about(inventory, "0827", "kube_proxy_config", wrong, fix, seen=f"{key} {show(value)}")
+            yield about(inventory, "E0827", "kube_proxy_config", wrong, fix, observed=f"{key} {show(value)}")
 
 
 def kubelet(inventory: Inventory) -> Iterator[Finding]:
@@ -94,18 +94,18 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
     if driver != "systemd":
         wrong = "differs from containerd's cgroup driver, systemd"
         fix = "leave cgroupDriver out, so that both use systemd"
-        yield about(inventory, "0808", "kube_kubelet_config", wrong, fix, seen=f"cgroupDriver {show(driver)}")
+        yield about(inventory, "E0808", "kube_kubelet_config", wrong, fix, observed=f"cgroupDriver {show(driver)}")
     domain = configured.get("clusterDomain")
     if domain is not None and domain != inventory.text("kube_dns_domain"):
         wrong = f"differs from kube_dns_domain {show(inventory.text('kube_dns_domain'))}"
         fix = "set kube_dns_domain and leave clusterDomain out"
-        yield about(inventory, "0827", "kube_kubelet_config", wrong, fix, seen=f"clusterDomain {show(domain)}")
+        yield about(inventory, "E0827", "kube_kubelet_config", wrong, fix, observed=f"clusterDomain {show(domain)}")
     socket = configured.get("containerRuntimeEndpoint")
     if socket and socket_path(str(socket)) != socket_path(CRI_SOCKET):
         wrong = f"differs from the containerd socket that this collection configures, {CRI_SOCKET}"
         fix = "leave containerRuntimeEndpoint out"
-        seen = f"containerRuntimeEndpoint {show(socket)}"
-        yield about(inventory, "0827", "kube_kubelet_config", wrong, fix, seen=seen)
+        observed = f"containerRuntimeEndpoint {show(socket)}"
+        yield about(inventory, "E0827", "kube_kubelet_config", wrong, fix, observed=observed)
 
 
 def images(inventory: Inventory) -> Iterator[Finding]:
@@ -115,7 +115,7 @@ def images(inventory: Inventory) -> Iterator[Finding]:
         form = _REPOSITORY if name == "kube_image_repository" else _IMAGE
         if (text or name == "kube_image_repository") and not form.fullmatch(text):
             wrong = "is not a valid image reference: it must be lowercase, without a scheme or trailing slash"
-            yield about(inventory, "0811", name, wrong, f"use a value such as {show(_suggested_image(text))}")
+            yield about(inventory, "E0811", name, wrong, f"use a value such as {show(_suggested_image(text))}")
 
 
 def _suggested_image(text: str) -> str:
@@ -128,14 +128,14 @@ def mirrors(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_registry_mirrors"
     for host in inventory.holders(name):
         for registry, urls in inventory.mapping(name, host).items():
-            for wrong, seen in _mirror_problems(registry, urls):
+            for wrong, observed in _mirror_problems(registry, urls):
                 example = _suggested_mirrors(registry, urls) or "{registry.k8s.io: [https://mirror.example.com]}"
                 fix = f"use a value such as {example}"
-                yield about(inventory, "0825", name, wrong, fix, host=host, seen=show(seen))
+                yield about(inventory, "E0825", name, wrong, fix, host=host, observed=show(observed))
 
 
 def _suggested_mirrors(registry: str, urls: object) -> str:
-    key = meant(registry, _is_registry)
+    key = corrected(registry, _is_registry)
     listed = urls if isinstance(urls, list) else [urls]
     found = [_suggested_url(url, "https") if isinstance(url, str) else "" for url in listed]
     return f"{{{key}: [{', '.join(found)}]}}" if key and found and all(found) else ""
@@ -169,14 +169,14 @@ def repositories(inventory: Inventory) -> Iterator[Finding]:
                 default = default_of(name)
                 default_url = str(default.get("url") if isinstance(default, dict) else default)
                 fix = f"write {_suggested_url(url if is_directory else url.rstrip('/'), 'https') or default_url}"
-                code, wrong = "0826", "is not an http or https URL"
+                code, wrong = "E0826", "is not an http or https URL"
                 if is_url(url):
                     code, wrong, fix = (
-                        "0859",
+                        "W0859",
                         "ends with a slash",
                         f"{fix} unless the file really is served at that URL",
                     )
-                yield about(inventory, code, name, wrong, fix, host=host, seen=f"url {show(url)}")
+                yield about(inventory, code, name, wrong, fix, host=host, observed=f"url {show(url)}")
 
 
 def _suggested_url(text: str, scheme: str) -> str:
@@ -196,7 +196,7 @@ def proxies(inventory: Inventory) -> Iterator[Finding]:
             if inventory.text(name, host) and not is_url(inventory.text(name, host)):
                 found = _suggested_url(inventory.text(name, host), "http")
                 fix = f"write {found or 'a URL such as http://proxy.example.com:3128'}"
-                yield about(inventory, "0849", name, "is not an http or https URL", fix, host=host)
+                yield about(inventory, "E0849", name, "is not an http or https URL", fix, host=host)
 
 
 def no_proxy(inventory: Inventory) -> Iterator[Finding]:
@@ -207,7 +207,7 @@ def no_proxy(inventory: Inventory) -> Iterator[Finding]:
             if not (_NO_PROXY_ENTRY.fullmatch(part) or parse_networks(part) or is_host(part)):
                 fix = "write a domain such as .example.com, an IP address, or a CIDR such as 10.0.0.0/16"
                 yield about(
-                    inventory, "0944", name, "is not a domain, IP address or CIDR", fix, host=host, seen=show(part)
+                    inventory, "W0944", name, "is not a domain, IP address or CIDR", fix, host=host, observed=show(part)
                 )
 
 
@@ -219,10 +219,10 @@ def leader_election(inventory: Inventory) -> Iterator[Finding]:
         duration = seconds(value)
         if key not in times:
             wrong = "is not a leader election setting" + did_you_mean(closest(key, times))
-            yield about(inventory, "0833", name, wrong, f"use one of {', '.join(times)}", seen=show(key))
+            yield about(inventory, "E0833", name, wrong, f"use one of {', '.join(times)}", observed=show(key))
         elif not duration:
             wrong = "is not a duration"
-            yield about(inventory, "0833", name, wrong, "use a duration such as 60s", seen=f"{key} {show(value)}")
+            yield about(inventory, "E0833", name, wrong, "use a duration such as 60s", observed=f"{key} {show(value)}")
         else:
             times[key] = duration
     for longer, shorter, factor in (
@@ -232,7 +232,7 @@ def leader_election(inventory: Inventory) -> Iterator[Finding]:
         if times[longer] <= times[shorter] * factor:
             wrong = f"is not longer than {f'{factor} times ' if factor > 1 else ''}{shorter} ({times[shorter]:g} s)"
             fix = "scale all three defaults (15s, 10s and 2s) by the same factor"
-            yield about(inventory, "0833", name, wrong, fix, seen=f"{longer} ({times[longer]:g} s)")
+            yield about(inventory, "E0833", name, wrong, fix, observed=f"{longer} ({times[longer]:g} s)")
 
 
 def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
@@ -241,19 +241,19 @@ def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.nodes:
         if any(check.lower() == "all" for check in inventory.strings(name, host)):
             wrong = "disables all of kubeadm's preflight checks"
-            yield about(inventory, "0829", name, wrong, "list only the checks to skip, such as Mem", host=host)
+            yield about(inventory, "W0829", name, wrong, "list only the checks to skip, such as Mem", host=host)
 
 
 RULES = (
-    Rule("0801", pod_network),
-    Rule("0804", mtu),
-    Rule("0807", kube_proxy),
-    Rule("0808", kubelet),
-    Rule("0811", images),
-    Rule("0825", mirrors),
-    Rule("0826", repositories),
-    Rule("0849", proxies),
-    Rule("0944", no_proxy),
-    Rule("0833", leader_election),
-    Rule("0829", ignored_checks),
+    Rule("E0801", pod_network),
+    Rule("E0804", mtu),
+    Rule("W0807", kube_proxy),
+    Rule("E0808", kubelet),
+    Rule("E0811", images),
+    Rule("E0825", mirrors),
+    Rule("E0826", repositories),
+    Rule("E0849", proxies),
+    Rule("W0944", no_proxy),
+    Rule("E0833", leader_election),
+    Rule("W0829", ignored_checks),
 )

@@ -26,7 +26,7 @@ from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
 
-_INVALID, _CONFLICT, _INCOMPLETE = "0853", "0854", "0855"
+_INVALID, _CONFLICT, _INCOMPLETE = "E0853", "E0854", "W0855"
 
 # Lowest and highest value, in seconds for a duration.
 _LIMITS = {
@@ -163,7 +163,7 @@ class _Problem(NamedTuple):
     setting: Setting
     wrong: str
     fix: str
-    seen: str = ""
+    observed: str = ""
 
 
 def _number(setting: Setting | None) -> float | None:
@@ -204,8 +204,8 @@ def _combinations(configured: Settings) -> Iterator[_Problem]:
     for first, second in _REQUIRES:
         one = _find(configured, first)
         if one and one.name not in excluded and not _find(configured, second):
-            seen = first if "=" in first else one.name
-            yield _Problem(_INCOMPLETE, one, f"requires {second}", f"set {second} too", seen)
+            observed = first if "=" in first else one.name
+            yield _Problem(_INCOMPLETE, one, f"requires {second}", f"set {second} too", observed)
 
 
 def _orders(configured: Settings) -> Iterator[_Problem]:
@@ -257,7 +257,7 @@ def _problems(configured: Settings) -> list[_Problem]:
 def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str = "") -> Finding:
     wrong = f"{problem.wrong}: {problem.setting.component} would not start"
     code = code or (_CONFLICT if problem.code == _INCOMPLETE else problem.code)
-    return problem.setting.finding(inventory, code, wrong, fix or problem.fix, problem.seen)
+    return problem.setting.finding(inventory, code, wrong, fix or problem.fix, problem.observed)
 
 
 def _cluster_wide(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
@@ -315,8 +315,8 @@ def listeners(inventory: Inventory) -> Iterator[Finding]:
                 if address and address in owners and set(hosts) - {owners[address]}:
                     wrong = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
                     fix = "listen on 0.0.0.0 instead, or keep the default"
-                    yield one.finding(inventory, "0856", wrong, fix, f"{one.name} {show(item)}")
+                    yield one.finding(inventory, "E0856", wrong, fix, f"{one.name} {show(item)}")
 
 
-RULES = (Rule(_INVALID, startup), Rule("0856", listeners))
+RULES = (Rule(_INVALID, startup), Rule("E0856", listeners))
 HOST_RULES = (Rule(_CONFLICT, on_hosts),)

@@ -21,7 +21,7 @@ from .findings import Finding
 
 VARIABLE = "kube_containerd_config"
 
-_FATAL, _IGNORED = "0860", "0861"
+_FATAL, _IGNORED = "E0860", "W0861"
 _IMAGES, _RUNTIME = "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime"
 _SERVER = "io.containerd.grpc.v1.cri"  # containerd 1 had all CRI settings here
 _REGISTRIES, _CNI = "/etc/containerd/certs.d", "/etc/cni/net.d"

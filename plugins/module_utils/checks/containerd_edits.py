@@ -28,7 +28,7 @@ def manual_changes(context: Context) -> Iterator[Finding]:
         if lost:
             problem = f"has manual changes that this run would remove: {', '.join(containerd_edits.names(lost))}"
             fix = f"move them to {containerd_edits.DROP_INS}, or merge `{json.dumps(lost)}` into kube_containerd_config"
-            yield Finding("1090", CONTAINERD.config, "", problem, fix, host)
+            yield Finding("E1090", CONTAINERD.config, "", problem, fix, host)
 
 
-RULES = (Rule("1090", manual_changes),)
+RULES = (Rule("E1090", manual_changes),)

@@ -24,7 +24,7 @@ RESTORE = "restore"
 class Context:
     """The inventory, the facts of the reachable hosts, the purpose of the playbook, and the controller's clock.
 
-    `unasked` are hosts that the playbook does not need, such as workers in a backup. `lost` are hosts whose
+    `skipped` are hosts that the playbook does not need, such as workers in a backup. `lost` are hosts whose
     facts could not be gathered, with the reason. `delegates` are excluded by --limit and only provide their facts.
     """
 
@@ -32,7 +32,7 @@ class Context:
     facts: Mapping[str, HostFacts]
     purpose: str = BUILD
     now: float = 0.0
-    unasked: frozenset[str] = frozenset()
+    skipped: frozenset[str] = frozenset()
     lost: Mapping[str, str] = field(default_factory=dict)
     delegates: frozenset[str] = frozenset()
 

@@ -16,12 +16,12 @@ from ..inventory.variables import VARIABLES, default_of
 from ..kubeadm import drift
 from ..kubeadm.documents import DUAL_STACK_MASKS, LEADER_ELECTION_FLAGS, extra_args
 from ..plan import documents
+from .address_space import NODE_MASKS
 from .common import Rule, about, flags
 from .findings import Finding
 from .releases import accepted_by
 from .settings import CONFIGURATION, SECTIONS
 from .settings import VARIABLES as EXTRA_ARGS
-from .space import NODE_MASKS
 
 _DOCUMENTS = {name: variable.merged_into for name, variable in VARIABLES.items() if variable.merged_into}
 # ClusterConfiguration fields that other components depend on, and what to set instead.
@@ -42,10 +42,10 @@ _MOVED = {
 }
 # Variables and fields that have their own error code.
 _CODES = {
-    "kube_timeouts": "0828",
-    "encryptionAlgorithm": "0709",
-    "certificateValidityPeriod": "0710",
-    "caCertificateValidityPeriod": "0710",
+    "kube_timeouts": "E0828",
+    "encryptionAlgorithm": "E0709",
+    "certificateValidityPeriod": "E0710",
+    "caCertificateValidityPeriod": "E0710",
 }
 
 
@@ -61,7 +61,7 @@ class Problem(NamedTuple):
 def managed_fields(inventory: Inventory) -> Iterator[Finding]:
     """ClusterConfiguration does not contradict the variables."""
     for path, wrong, fix in _contradictions(inventory):
-        yield about(inventory, "0831", CONFIGURATION, wrong, fix, seen=path)
+        yield about(inventory, "E0831", CONFIGURATION, wrong, fix, observed=path)
 
 
 def _contradictions(inventory: Inventory) -> Iterator[tuple[str, str, str]]:
@@ -103,18 +103,18 @@ def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
     """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat non-default ones."""
     for section, own in variable_flags(inventory).items():
         listed = inventory.nested(CONFIGURATION, f"{section}.extraArgs")
-        repeated = {drift.meaning("=".join(flag)) for flag in flags(listed)}
+        repeated = {drift.normalized("=".join(flag)) for flag in flags(listed)}
         lost = {
             variable: None
             for flag, variable in own.items()
-            if drift.meaning("=".join(flag)) not in repeated and inventory.value(variable) != default_of(variable)
+            if drift.normalized("=".join(flag)) not in repeated and inventory.value(variable) != default_of(variable)
         }
         if lost and isinstance(listed, list):
             wrong = f"would replace the flags of {' and '.join(lost)}"
             code, fix = (
-                ("0831", f"put its flags into {_FLAGS[section]}") if listed else ("0852", "delete the empty list")
+                ("E0831", f"put its flags into {_FLAGS[section]}") if listed else ("W0852", "delete the empty list")
             )
-            yield about(inventory, code, CONFIGURATION, wrong, fix, seen=f"{section}.extraArgs")
+            yield about(inventory, code, CONFIGURATION, wrong, fix, observed=f"{section}.extraArgs")
 
 
 def fields(inventory: Inventory) -> Iterator[Finding]:
@@ -123,7 +123,7 @@ def fields(inventory: Inventory) -> Iterator[Finding]:
         given = inventory.mapping(variable)
         for problem in problems(accepted_by(inventory), kind, "", given) if given else ():
             code = _CODES.get(variable) or _CODES.get(problem.path, problem.code)
-            yield about(inventory, code, variable, problem.wrong, problem.fix, seen=problem.path)
+            yield about(inventory, code, variable, problem.wrong, problem.fix, observed=problem.path)
 
 
 def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Problem]:
@@ -144,11 +144,11 @@ def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Prob
         if value not in ("", *choices):
             fix = f"write {closest(str(value), choices, likeness=0.6) or 'one of them'}"
             one_of = "one of " if len(choices) > 1 else ""
-            yield Problem("0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
+            yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
     elif kind.split("|")[0] not in KINDS or not is_kind(kind, value):
         name, fix = _expected(table, kind, value)
-        seen = "null" if value is None else f"the {type_name(value)} {show(value)}"
-        yield Problem("0840", path, f"must be {name}, not {seen}", fix)
+        observed = "null" if value is None else f"the {type_name(value)} {show(value)}"
+        yield Problem("E0840", path, f"must be {name}, not {observed}", fix)
 
 
 def _field_problems(table: Table, kind: str, path: str, key: str, value: object) -> Iterator[Problem]:
@@ -157,7 +157,7 @@ def _field_problems(table: Table, kind: str, path: str, key: str, value: object)
     place = f"{path}.{right or key}".lstrip(".")
     if right != key:
         fix = _MANAGED_FIELDS.get(place, f"write {right}") if right else _advice(table, key)
-        yield Problem("0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
+        yield Problem("E0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
     if right:
         yield from problems(table, known[right], place, value)
 
@@ -202,7 +202,7 @@ def _expected(table: Table, kind: str, value: object) -> tuple[str, str]:
 
 
 RULES = (
-    Rule("0831", managed_fields),
-    Rule("0831", replaced_flags),
-    Rule("0839", fields),
+    Rule("E0831", managed_fields),
+    Rule("E0831", replaced_flags),
+    Rule("E0839", fields),
 )

@@ -11,8 +11,8 @@ from ..kubeadm.drift import KUBEADM_MAP
 from ..plan import cluster, endpoint, endpoint_move, load_balancer
 from .common import Rule, about
 from .context import BUILD, Context
+from .existing_cluster import nodes_not_in_inventory
 from .findings import Finding
-from .living_cluster import nodes_not_in_inventory
 
 _SUBJECT = "API endpoint"
 _ADMIN = "admin.conf"
@@ -50,7 +50,7 @@ def confirmed(context: Context) -> Iterator[Finding]:
     if given:
         problem += f"; kube_confirm_endpoint is {given}"
     fix = f"to move it, run cluster.yml with -e kube_confirm_endpoint={desired}; or {keep}"
-    yield Finding("0412", _SUBJECT, "", problem, fix, file=inventory.origin("kube_api_endpoint"))
+    yield Finding("E0412", _SUBJECT, "", problem, fix, file=inventory.origin("kube_api_endpoint"))
 
 
 def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
@@ -64,7 +64,7 @@ def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
     ):
         if names:
             problem = f"cannot move from {current} unless all nodes move, and these are {problem}: "
-            yield Finding("0440", _SUBJECT, "", problem + ", ".join(names), fix)
+            yield Finding("E0440", _SUBJECT, "", problem + ", ".join(names), fix)
 
 
 def old_addresses(context: Context) -> Iterator[Finding]:
@@ -74,7 +74,7 @@ def old_addresses(context: Context) -> Iterator[Finding]:
         return
     decided = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
     resolved = endpoint_move.still_resolved(inventory, facts, decided)
-    unseen = endpoint_move.unseen_nodes(inventory, facts)
+    unseen = endpoint_move.uninspected_nodes(inventory, facts)
     has_old = endpoint_move.before(inventory, facts, decided.kind) or endpoint_move.unneeded(
         inventory, facts, decided.kind
     )
@@ -83,11 +83,11 @@ def old_addresses(context: Context) -> Iterator[Finding]:
             f"resolves to {', '.join(resolved)}, which the inventory no longer has: the load balancers keep serving it"
         )
         fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml again to remove it"
-        yield Finding("0441", _SUBJECT, "", problem, fix)
+        yield Finding("W0441", _SUBJECT, "", problem, fix)
     elif unseen and has_old:
         problem = f"keeps its old address or port on the load balancers, because {', '.join(unseen)} may still use it"
         fix = "run cluster.yml with all nodes reachable and in the inventory, or remove them with remove_node.yml"
-        yield Finding("0442", _SUBJECT, "", problem, fix)
+        yield Finding("W0442", _SUBJECT, "", problem, fix)
 
 
 def one_family(context: Context) -> Iterator[Finding]:
@@ -105,14 +105,14 @@ def one_family(context: Context) -> Iterator[Finding]:
         if interface and address and not load_balancer.vrrp_address(inventory, host, address, facts):
             problem = f"cannot be announced by keepalived: {host} has no IPv{vip.version} address on {interface}"
             yield about(
-                inventory, "0443", "kube_api_vip", problem, "add one, or choose a virtual IP of the other family"
+                inventory, "E0443", "kube_api_vip", problem, "add one, or choose a virtual IP of the other family"
             )
         elif others and context.existing():
             problem = (
                 f"has a different IP family than {others[0]}, and keepalived cannot serve both while the endpoint moves"
             )
             fix = "keep the family, or move the endpoint to the address of a load balancer first"
-            yield about(inventory, "0443", "kube_api_vip", problem, fix)
+            yield about(inventory, "E0443", "kube_api_vip", problem, fix)
 
 
-RULES = (Rule("0412", confirmed), Rule("0441", old_addresses), Rule("0443", one_family))
+RULES = (Rule("E0412", confirmed), Rule("W0441", old_addresses), Rule("E0443", one_family))

@@ -14,7 +14,7 @@ from ..inventory.variables import default_of
 from ..plan import endpoint as plan_endpoint
 from .common import Rule, about, is_host
 from .findings import Finding
-from .proposals import meant, write
+from .proposals import corrected, write
 
 PORTS = ("kube_api_port", "kube_load_balancer_port", "kube_local_load_balancer_port")
 NODE_PORTS = {
@@ -55,19 +55,19 @@ def syntax(inventory: Inventory) -> Iterator[Finding]:
     try:
         host, _port = plan_endpoint.split_host_port(text)
     except plan_endpoint.BadPort as error:
-        yield about(inventory, "0403", "kube_api_endpoint", str(error), fix)
+        yield about(inventory, "E0403", "kube_api_endpoint", str(error), fix)
     except ValueError as error:
-        yield about(inventory, "0401", "kube_api_endpoint", str(error), fix)
+        yield about(inventory, "E0401", "kube_api_endpoint", str(error), fix)
     else:
         if not is_host(host):
-            yield about(inventory, "0401", "kube_api_endpoint", "has no valid IP address or DNS name", fix)
+            yield about(inventory, "E0401", "kube_api_endpoint", "has no valid IP address or DNS name", fix)
 
 
 def _corrected_endpoint(inventory: Inventory, text: str) -> str:
     """The intended endpoint for a value with a scheme, a netmask or no port; "" if it cannot be guessed."""
     found = re.search(r":([0-9]{3,5})(/.*)?[\s'\"]*$", text)
     port = found[1] if found and int(found[1]) <= 65535 else str(inventory.number("kube_api_port"))
-    hosts = (meant(part, is_host) for part in (text[: found.start()] if found else text, text))
+    hosts = (corrected(part, is_host) for part in (text[: found.start()] if found else text, text))
     return next((join_host_port(host, port) for host in hosts if host), "")
 
 
@@ -78,17 +78,17 @@ def ports(inventory: Inventory) -> Iterator[Finding]:
         port = inventory.number(name)
         if not 1 <= port <= 65535:
             fix = f"use a port such as {free_port(inventory, name)}"
-            yield about(inventory, "0403", name, "is not a valid port (1-65535)", fix)
+            yield about(inventory, "E0403", name, "is not a valid port (1-65535)", fix)
         elif not _listens_on_nodes(inventory, name, kind):
             continue
         elif port in NODE_PORTS:
             wrong = f"is already used by {NODE_PORTS[port]} on nodes"
             fix = f"choose another port, such as {free_port(inventory, name)}"
-            yield about(inventory, "0415", name, wrong, fix)
+            yield about(inventory, "E0415", name, wrong, fix)
         elif port in _NODE_PORT_RANGE:
             wrong = "is in the NodePort range 30000-32767"
             fix = f"choose a port outside this range, such as {free_port(inventory, name)}"
-            yield about(inventory, "0417", name, wrong, fix)
+            yield about(inventory, "W0417", name, wrong, fix)
 
 
 def free_port(inventory: Inventory, name: str) -> int:
@@ -116,14 +116,14 @@ def virtual_ip(inventory: Inventory) -> Iterator[Finding]:
     if not _is_assignable(text):
         wrong = "is not an IP address that can be assigned to a host"
         fix = write(text, _is_assignable, "use an unused address in the load balancers' subnet")
-        yield about(inventory, "0404", "kube_api_vip", wrong, fix)
+        yield about(inventory, "E0404", "kube_api_vip", wrong, fix)
     if not inventory.load_balancers:
         fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
-        yield about(inventory, "0402", "kube_api_vip", "needs hosts in the group load_balancer", fix)
+        yield about(inventory, "E0402", "kube_api_vip", "needs hosts in the group load_balancer", fix)
     for host in inventory.hosts:
         if address is not None and address in [parse_address(own) for own in inventory.declared_addresses(host)]:
             wrong = f"is already the address of {host}"
-            yield about(inventory, "0408", "kube_api_vip", wrong, "choose an unused address in the same subnet")
+            yield about(inventory, "E0408", "kube_api_vip", wrong, "choose an unused address in the same subnet")
 
 
 def _is_assignable(text: str) -> bool:
@@ -135,7 +135,7 @@ def router_id(inventory: Inventory) -> Iterator[Finding]:
     """The VRRP router ID fits into one byte."""
     if not 1 <= inventory.number("kube_api_vip_router_id") <= 255:
         wrong = "must be 1-255 and unique in the network"
-        yield about(inventory, "0410", "kube_api_vip_router_id", wrong, "use a number from 1 to 255, such as 51")
+        yield about(inventory, "E0410", "kube_api_vip_router_id", wrong, "use a number from 1 to 255, such as 51")
 
 
 def interface_name(inventory: Inventory) -> Iterator[Finding]:
@@ -145,7 +145,7 @@ def interface_name(inventory: Inventory) -> Iterator[Finding]:
         if name and not _INTERFACE.fullmatch(name):
             wrong = "is not a valid interface name (1-15 characters, no spaces or slashes)"
             fix = write(name, lambda text: bool(_INTERFACE.fullmatch(text)), "leave it out")
-            yield about(inventory, "0416", "kube_api_vip_interface", wrong, fix, host=host)
+            yield about(inventory, "E0416", "kube_api_vip_interface", wrong, fix, host=host)
 
 
 def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
@@ -156,14 +156,16 @@ def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
     if plan_endpoint.is_loopback(endpoint.host):
         wrong = "is a loopback address, so every host would connect to itself"
         fix = "leave it out: without load balancers every node gets a local load balancer"
-        yield about(inventory, "0411", "kube_api_endpoint", wrong, fix)
+        yield about(inventory, "E0411", "kube_api_endpoint", wrong, fix)
     address = parse_address(endpoint.host)
     for host in inventory.control_planes if len(inventory.control_planes) > 1 else ():
         names = {host, inventory.node_name(host), inventory.plain_text(host, "ansible_host")}
         own = [parse_address(text) for text in inventory.declared_addresses(host)]
         if endpoint.host in names or (address is not None and address in own):
             fix = "use a virtual IP or a load balancer"
-            yield about(inventory, "0407", "kube_api_endpoint", f"points at {host} alone, so there is no failover", fix)
+            yield about(
+                inventory, "E0407", "kube_api_endpoint", f"points at {host} alone, so there is no failover", fix
+            )
 
 
 def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
@@ -173,7 +175,7 @@ def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
     address = parse_address(endpoint.host) if endpoint else None
     if vip is not None and address is not None and vip != address:
         wrong = f"differs from kube_api_vip {vip}, so the virtual IP would be unused"
-        yield about(inventory, "0414", "kube_api_endpoint", wrong, "remove one of them")
+        yield about(inventory, "W0414", "kube_api_endpoint", wrong, "remove one of them")
 
 
 def extra_sans(inventory: Inventory) -> Iterator[Finding]:
@@ -182,7 +184,7 @@ def extra_sans(inventory: Inventory) -> Iterator[Finding]:
         if not _is_valid_san(name):
             wrong = "is neither an IP address nor a DNS name"
             fix = write(name, _is_valid_san, "use a name such as api.example.com, without port or scheme")
-            yield about(inventory, "0413", "kube_cert_extra_sans", wrong, fix, seen=show(name))
+            yield about(inventory, "E0413", "kube_cert_extra_sans", wrong, fix, observed=show(name))
 
 
 def _is_valid_san(name: str) -> bool:
@@ -191,12 +193,12 @@ def _is_valid_san(name: str) -> bool:
 
 
 RULES = (
-    Rule("0401", syntax),
-    Rule("0403", ports),
-    Rule("0404", virtual_ip),
-    Rule("0410", router_id),
-    Rule("0416", interface_name),
-    Rule("0407", single_point_of_failure),
-    Rule("0414", endpoint_matches_vip),
-    Rule("0413", extra_sans),
+    Rule("E0401", syntax),
+    Rule("E0403", ports),
+    Rule("E0404", virtual_ip),
+    Rule("E0410", router_id),
+    Rule("E0416", interface_name),
+    Rule("E0407", single_point_of_failure),
+    Rule("W0414", endpoint_matches_vip),
+    Rule("E0413", extra_sans),
 )

@@ -77,12 +77,12 @@ def external(inventory: Inventory) -> Iterator[Finding]:
         if host in inventory.nodes:
             wrong = "is also in kube_control_plane or kube_node"
             fix = "remove the etcd group to run stacked etcd on the control planes, or use dedicated etcd hosts"
-            yield Finding("0603", "etcd", "", wrong, fix, host)
+            yield Finding("E0603", "etcd", "", wrong, fix, host)
     text = inventory.text("kube_etcd_version")
     version = external_version(inventory)
     if text and version is None:
         fix = f"use a version such as '{_default_version(inventory)}'"
-        yield about(inventory, "0515", "kube_etcd_version", "is not a version of the form X.Y.Z", fix)
+        yield about(inventory, "E0515", "kube_etcd_version", "is not a version of the form X.Y.Z", fix)
     elif inventory.etcd_hosts and version is not None:
         yield from _compatibility(inventory, version)
 
@@ -90,32 +90,32 @@ def external(inventory: Inventory) -> Iterator[Finding]:
 def _compatibility(inventory: Inventory, version: versions.Version) -> Iterator[Finding]:
     name = "kube_etcd_version"
     patched = versions.ETCD_SECURITY_FLOORS.get(version.line)
-    oldest = versions.wanted_by(versions.parse(inventory.text("kube_version"))).external_etcd
+    oldest = versions.components_or_newest(versions.parse(inventory.text("kube_version"))).external_etcd
     if version < oldest or version.line not in versions.ETCD_LINES:
         wrong = f"is not compatible with Kubernetes {inventory.text('kube_version')}"
         lines = ", ".join(versions.ETCD_LINES)
         fix = f"use {oldest} or later from the release lines {lines}, such as '{_default_version(inventory)}'"
-        yield about(inventory, "0508", name, wrong, fix, seen=f"etcd {version}")
+        yield about(inventory, "E0508", name, wrong, fix, observed=f"etcd {version}")
     elif patched is not None and version < patched:
         wrong = "can be blocked by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
-        yield about(inventory, "0611", name, wrong, f"write '{patched}' or later", seen=f"etcd {version}")
+        yield about(inventory, "W0611", name, wrong, f"write '{patched}' or later", observed=f"etcd {version}")
 
 
 def members(inventory: Inventory) -> Iterator[Finding]:
     """There is an odd number of external members, at most seven."""
     count = len(inventory.etcd_hosts)
     if count > _MAX_MEMBERS:
-        yield Finding("0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
+        yield Finding("E0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
     elif count and count % 2 == 0:
         wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
-        yield Finding("0602", "etcd", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
+        yield Finding("W0602", "etcd", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
 
 
 def quota(inventory: Inventory) -> Iterator[Finding]:
     """The quota is 2-8 GiB: etcd's default is 2, and it recommends at most 8."""
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
-        yield about(inventory, "0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "write 2048 to 8192")
+        yield about(inventory, "E0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "write 2048 to 8192")
     text = extra_flags(inventory).get(_QUOTA)
     if text is None:
         return
@@ -123,7 +123,7 @@ def quota(inventory: Inventory) -> Iterator[Finding]:
     if not 2 * GIB <= size <= 8 * GIB:
         wrong = "must be 2-8 GiB"
         fix = f"use a number of bytes from {2 * GIB} to {8 * GIB}"
-        yield about(inventory, "0604", _VARIABLE, wrong, fix, seen=f"etcd quota-backend-bytes {text}")
+        yield about(inventory, "E0604", _VARIABLE, wrong, fix, observed=f"etcd quota-backend-bytes {text}")
 
 
 def retention(inventory: Inventory) -> Iterator[Finding]:
@@ -131,7 +131,7 @@ def retention(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text("kube_etcd_compaction_retention")
     if not text.isdigit() and seconds(text) is None:
         wrong = "is neither a duration nor a number of hours"
-        yield about(inventory, "0612", "kube_etcd_compaction_retention", wrong, "use a duration such as 8h")
+        yield about(inventory, "E0612", "kube_etcd_compaction_retention", wrong, "use a duration such as 8h")
 
 
 def schedule(inventory: Inventory) -> Iterator[Finding]:
@@ -139,7 +139,7 @@ def schedule(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text("kube_etcd_snapshot_schedule")
     if text and not _EVENT.fullmatch(text):
         fix = "use a schedule such as daily or '*-*-* 00/4:00', and test it with systemd-analyze calendar"
-        yield about(inventory, "0613", "kube_etcd_snapshot_schedule", "is not a systemd calendar event", fix)
+        yield about(inventory, "E0613", "kube_etcd_snapshot_schedule", "is not a systemd calendar event", fix)
 
 
 def election(inventory: Inventory) -> Iterator[Finding]:
@@ -151,7 +151,7 @@ def election(inventory: Inventory) -> Iterator[Finding]:
             wrong = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_LONGEST_ELECTION_MS}"
             suggested = heartbeat if 0 < 10 * heartbeat <= _LONGEST_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
             fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
-            yield about(inventory, "0607", variable, wrong, fix, seen=f"etcd election-timeout {timeout}")
+            yield about(inventory, "E0607", variable, wrong, fix, observed=f"etcd election-timeout {timeout}")
 
 
 def _settings(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
@@ -170,7 +170,7 @@ def managed_flags(inventory: Inventory) -> Iterator[Finding]:
         for name in given:
             if name.replace("_", "-") in _MANAGED:
                 wrong = "is managed by this collection"
-                yield about(inventory, "0815", variable, wrong, "remove it", seen=f"etcd flag '{name}'")
+                yield about(inventory, "E0815", variable, wrong, "remove it", observed=f"etcd flag '{name}'")
 
 
 def removed_flags(inventory: Inventory) -> Iterator[Finding]:
@@ -185,7 +185,7 @@ def removed_flags(inventory: Inventory) -> Iterator[Finding]:
             if line:
                 wrong = f"was removed in etcd {line}, so {deployed} would not start"
                 fix = "remove it, or use the name without experimental-"
-                yield about(inventory, "0610", variable, wrong, fix, seen=f"etcd flag '{name}'")
+                yield about(inventory, "E0610", variable, wrong, fix, observed=f"etcd flag '{name}'")
 
 
 def _removed_in(flag: str, deployed: versions.Version) -> str:
@@ -202,13 +202,13 @@ def known_flags(inventory: Inventory) -> Iterator[Finding]:
         return
     for name, flag in settings.of_etcd(inventory).items():
         if name not in FLAGS and not any(removed.fullmatch(name) for removed in _REMOVED.values()):
-            code, effect = ("0617", "it is ignored") if inventory.etcd_hosts else ("0816", "etcd would not start")
+            code, effect = ("W0617", "it is ignored") if inventory.etcd_hosts else ("E0816", "etcd would not start")
             similar = closest(name, FLAGS)
             fix = f"remove it{', or use ' + similar if similar else ''}"
             yield flag.finding(inventory, code, f"is unknown: {effect}", fix, f"etcd flag '{name}'")
         elif flag.text and name != _QUOTA and not re.fullmatch((kind := KINDS[FLAGS.get(name, "")]).form, flag.text):
             wrong = f"must be {kind.name}, or etcd would not start"
-            yield flag.finding(inventory, "0842", wrong, f"write its value as {kind.example}")
+            yield flag.finding(inventory, "E0842", wrong, f"write its value as {kind.example}")
 
 
 def for_stacked(inventory: Inventory, variable: str) -> str:
@@ -222,13 +222,13 @@ def for_stacked(inventory: Inventory, variable: str) -> str:
 
 
 RULES = (
-    Rule("0601", members),
-    Rule("0508", external),
-    Rule("0604", quota),
-    Rule("0612", retention),
-    Rule("0613", schedule),
-    Rule("0607", election),
-    Rule("0815", managed_flags),
-    Rule("0610", removed_flags),
-    Rule("0816", known_flags),
+    Rule("E0601", members),
+    Rule("E0508", external),
+    Rule("E0604", quota),
+    Rule("E0612", retention),
+    Rule("E0613", schedule),
+    Rule("E0607", election),
+    Rule("E0815", managed_flags),
+    Rule("E0610", removed_flags),
+    Rule("E0816", known_flags),
 )

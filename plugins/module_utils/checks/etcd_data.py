@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ..core.addresses import etcd_peer_url
 from ..core.paths import ETCD_DATA, ETCD_MANIFEST, MANIFESTS
-from ..etcd.data_directory import KEPT
+from ..etcd.data_directory import OLD_DATA_PREFIX
 from ..etcd.members import MemberStatus
 from ..facts.model import HostFacts
 from ..facts.records import Unknown
@@ -60,7 +60,7 @@ def one_etcd(context: Context) -> Iterator[Finding]:
         problem = f"run separate etcd clusters: {'; '.join(' and '.join(group) for group in groups)}"
         fix = f"decide which has the data that you need. On the others move {ETCD_MANIFEST} out of {MANIFESTS}, "
         fix += "then run cluster.yml, which renames their data and joins them again"
-        yield Finding("1040" if context.maintains else "1031", "control planes", "", problem, fix)
+        yield Finding("W1040" if context.maintains else "E1031", "control planes", "", problem, fix)
 
 
 def _rejoining(context: Context) -> list[str]:
@@ -81,10 +81,10 @@ def rejoins(context: Context) -> Iterator[Finding]:
     for host in _rejoining(context):
         facts = context.facts[host]
         if facts.etcd_data and facts.etcd_data["has_data"] and not facts.data_loss:
-            problem = f"is renamed to {ETCD_DATA}/{KEPT}TIME, because the host is reset and joins again"
+            problem = f"is renamed to {ETCD_DATA}/{OLD_DATA_PREFIX}TIME, because the host is reset and joins again"
             reasons = f" ({'; '.join(facts.reasons)})" if facts.reasons else ""
             yield Finding(
-                "1037", "etcd data", "", problem + reasons, "remove that copy when you no longer need it", host
+                "W1037", "etcd data", "", problem + reasons, "remove that copy when you no longer need it", host
             )
 
 
@@ -104,7 +104,7 @@ def confirmed(context: Context) -> Iterator[Finding]:
         problem = f"have etcd data that would be replaced by that of {source}, whose etcd does not list them as members"
         fix = f"if {source} has the data that you need, run again with -e kube_confirm_rejoin={','.join(others)}; "
         fix += f"otherwise stop etcd on {source} and start it on these hosts"
-        yield Finding("1038", ", ".join(others), "", problem, fix)
+        yield Finding("E1038", ", ".join(others), "", problem, fix)
 
 
 def copies(context: Context) -> Iterator[Finding]:
@@ -114,7 +114,7 @@ def copies(context: Context) -> Iterator[Finding]:
         if sizes:
             problem = f"takes {sum(sizes.values())} MiB on etcd's disk"
             fix = f"when you no longer need it, delete it: rm -r {' '.join(sorted(sizes))}"
-            yield Finding("1039", "etcd data from before a restore or rejoin", "", problem, fix, host)
+            yield Finding("W1039", "etcd data from before a restore or rejoin", "", problem, fix, host)
 
 
 def same_machine(context: Context) -> Iterator[Finding]:
@@ -128,13 +128,13 @@ def same_machine(context: Context) -> Iterator[Finding]:
             urls = ", ".join(member["peer_urls"])
             problem = f"is healthy on another machine ({urls}), and would be removed when this host joins"
             fix = "correct ansible_host; to replace that machine, shut it down or use remove_node.yml first"
-            yield Finding("1041", "etcd member", member["name"], problem, fix, host)
+            yield Finding("E1041", "etcd member", member["name"], problem, fix, host)
 
 
 RULES = (
-    Rule("1040", one_etcd),
-    Rule("1037", rejoins),
-    Rule("1038", confirmed),
-    Rule("1039", copies),
-    Rule("1041", same_machine),
+    Rule("W1040", one_etcd),
+    Rule("W1037", rejoins),
+    Rule("E1038", confirmed),
+    Rule("W1039", copies),
+    Rule("E1041", same_machine),
 )

@@ -18,7 +18,7 @@ _MAX_HOSTS_LISTED = 3
 class Finding:
     """One problem.
 
-    `subject` is usually a variable or a group, and `seen` its value (never a secret). `wrong` describes the problem,
+    `subject` is usually a variable or a group, and `observed` its value (never a secret). `wrong` describes the problem,
     and `fix` the remedy. `host` is set if the problem is specific to a host, and `file` if Ansible knows where the
     value is defined. `blocks` says whether an error also stops a run on an existing cluster. `waived` is the reason
     why an error is downgraded to a warning in this run.
@@ -26,7 +26,7 @@ class Finding:
 
     code: str
     subject: str
-    seen: str
+    observed: str
     wrong: str
     fix: str
     host: str = ""
@@ -51,7 +51,7 @@ class Finding:
         return f"{place} ({self.file})" if self.file else place
 
     def __str__(self) -> str:
-        problem = " ".join(part for part in (self.seen, self.wrong) if part)
+        problem = " ".join(part for part in (self.observed, self.wrong) if part)
         alternative = f", or set {self.override}: true" if self.override else ""
         if self.override == OVERWRITE:  # E0915 rejects it in a file
             alternative = f", or run with -e {self.override}=true"
@@ -63,7 +63,7 @@ class Finding:
 def in_order(findings: Iterable[Finding]) -> list[Finding]:
     """Sort by severity, place and code. Identical findings on several hosts are merged."""
     return sorted(
-        _merge(findings), key=lambda one: (one.severity != ERROR, one.place, codes.number(one.code), one.seen)
+        _merge(findings), key=lambda one: (one.severity != ERROR, one.place, codes.number(one.code), one.observed)
     )
 
 

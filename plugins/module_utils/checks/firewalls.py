@@ -55,7 +55,7 @@ def blocked_traffic(context: Context) -> Iterator[Finding]:
             fix = "; ".join(dict.fromkeys(refused.values()))
             fix += "; firewall-cmd --reload" if "firewall-cmd" in fix else ""
             problem = f"blocks traffic that the cluster needs: {', '.join(refused)}"
-            yield Finding("0850", "firewall", "", problem, fix, host)
+            yield Finding("E0850", "firewall", "", problem, fix, host)
 
 
 def _clients(hosts: tuple[str, ...], addresses: Mapping[str, str]) -> list[str]:
@@ -96,4 +96,4 @@ def _command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str
     return command.format(port=packet.port, protocol=packet.protocol, source=source, chain=chain, six=six)
 
 
-RULES = (Rule("0850", blocked_traffic),)
+RULES = (Rule("E0850", blocked_traffic),)

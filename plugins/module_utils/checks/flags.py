@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from ..core import paths
-from ..inventory.accepted import KINDS, gone_since
+from ..inventory.accepted import KINDS, removed_in
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
@@ -95,8 +95,8 @@ _KUBELET_NEEDS: dict[str, tuple[object, str]] = {
 }
 
 
-def _finding(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, seen: str = "") -> Finding:
-    return flag.finding(inventory, code, wrong, fix, seen or f"{flag.component} flag {show(flag.name)}")
+def _finding(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, observed: str = "") -> Finding:
+    return flag.finding(inventory, code, wrong, fix, observed or f"{flag.component} flag {show(flag.name)}")
 
 
 def _managed_by(component: str, name: str) -> str | None:
@@ -112,15 +112,15 @@ def names(inventory: Inventory) -> Iterator[Finding]:
         may_override = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
         if not _FLAG.fullmatch(flag.name):
             fix = f"write '{flag.name.lstrip('-').split('=')[0]}', without leading dashes and without the value"
-            yield _finding(inventory, "0913", flag, "is not a flag name", fix)
+            yield _finding(inventory, "E0913", flag, "is not a flag name", fix)
         elif variable is None or may_override or _is_harmless(inventory, flag, variable):
             yield from accepted(inventory, flag)
         elif flag.name == "allocate-node-cidrs":
             wrong = f"leaves nodes without the pod CIDR that {inventory.text('kube_network_plugin')} needs"
-            yield flag.finding(inventory, "0815", wrong, "remove it, or use a CNI with its own IPAM")
+            yield flag.finding(inventory, "E0815", wrong, "remove it, or use a CNI with its own IPAM")
         else:
             fix = f"remove it and set {variable}" if variable else "remove it"
-            yield _finding(inventory, "0815", flag, "is managed by this collection", fix)
+            yield _finding(inventory, "E0815", flag, "is managed by this collection", fix)
 
 
 def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
@@ -140,19 +140,19 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     section = f"flags of {flag.component}"
     if known and flag.name not in known[section]:
         unmanaged = {name for name in known[section] if _managed_by(flag.component, name) is None}
-        yield _finding(inventory, "0816", flag, *_unknown(flag, section, flag.name, unmanaged))
+        yield _finding(inventory, "E0816", flag, *_unknown(flag, section, flag.name, unmanaged))
     elif known:
         kind = KINDS[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
             wrong = f"must be {kind.name}, or the {flag.component} would not start"
-            seen = f"{flag.component} flag {flag.name} {show(flag.value)}"
-            yield _finding(inventory, "0842", flag, wrong, f"write its value as {kind.example}", seen)
+            observed = f"{flag.component} flag {flag.name} {show(flag.value)}"
+            yield _finding(inventory, "E0842", flag, wrong, f"write its value as {kind.example}", observed)
         elif flag.component == KUBELET:
             yield from _as_kubelet_field(inventory, flag)
     for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
         if plugin not in known["admission plugins"]:
             problem = _unknown(flag, "admission plugins", plugin, known["admission plugins"])
-            yield _finding(inventory, "0816", flag, *problem, f"admission plugin {show(plugin)}")
+            yield _finding(inventory, "E0816", flag, *problem, f"admission plugin {show(plugin)}")
 
 
 def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
@@ -162,12 +162,12 @@ def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     kind = known["KubeletConfiguration"].get(field, "")
     if kind.lstrip("[]{}").startswith(("=", "size", "threshold", "duration")):
         for problem in documents.problems(known, kind, flag.name, value):
-            yield _finding(inventory, "0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
+            yield _finding(inventory, "E0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
 
 
 def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
     """The message and the fix for a name that this version does not have."""
-    gone = gone_since(section, name)
+    gone = removed_in(section, name)
     suggestion = "" if gone else closest(name, known)
     wrong = f"was removed in Kubernetes {gone}" if gone else "is unknown to this version of Kubernetes"
     return (
@@ -212,7 +212,7 @@ def feature_gates(inventory: Inventory) -> Iterator[Finding]:
             problem = f"is locked to {fixed_value}: the {gate.flag.component} would not start", "remove it"
         else:
             continue
-        yield _finding(inventory, "0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
+        yield _finding(inventory, "E0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
 
 
 def service(inventory: Inventory) -> Iterator[Finding]:
@@ -220,7 +220,7 @@ def service(inventory: Inventory) -> Iterator[Finding]:
     for flag in all_flags(inventory):
         problem = _out_of_service(flag) if flag.component == API_SERVER else None
         if problem:
-            yield _finding(inventory, "0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
+            yield _finding(inventory, "E0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
 
 
 def _out_of_service(flag: Setting) -> tuple[str, str] | None:
@@ -243,13 +243,13 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
             one = given.get(name)
             is_optional = name == "staticPodPath" and not inventory.is_control_plane(host)
             if one and not is_optional and isinstance(one.value, type(needed)) and _differs(one, needed):
-                yield one.finding(inventory, "0837", wrong, "remove it")
+                yield one.finding(inventory, "E0837", wrong, "remove it")
         if (port := given.get("healthzPort")) and port.value == 0:
             wrong = "disables the kubelet's health endpoint, which kubeadm checks"
-            yield port.finding(inventory, "0837", wrong, "remove it")
+            yield port.finding(inventory, "E0837", wrong, "remove it")
         if (root := given.get("root-dir")) and _differs(root, paths.KUBELET):
             wrong = "is not checked for free space, and reset.yml leaves the pods' volumes there"
-            yield root.finding(inventory, "0858", wrong, f"remove it, and mount the disk at {paths.KUBELET}")
+            yield root.finding(inventory, "W0858", wrong, f"remove it, and mount the disk at {paths.KUBELET}")
 
 
 def _differs(setting: Setting, needed: object) -> bool:
@@ -266,8 +266,8 @@ def reservations(inventory: Inventory) -> Iterator[Finding]:
         given = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
         for key, wrong, fix in _unreserved(configured, given):
             fix = f"set {fix}, unless /etc/default/kubelet does"
-            seen = f"{key} {show(configured[key])}"
-            yield about(inventory, "0838", KUBELET_CONFIG, wrong, fix, host=host, seen=seen)
+            observed = f"{key} {show(configured[key])}"
+            yield about(inventory, "W0838", KUBELET_CONFIG, wrong, fix, host=host, observed=observed)
 
 
 def _unreserved(configured: Mapping[str, object], given: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
@@ -296,7 +296,7 @@ def files(inventory: Inventory) -> Iterator[Finding]:
                 wrong = f"is not mounted into the container of the {flag.component}, so it would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
                 fix = f"add it to {volumes}, and put it on every control plane"
-                yield _finding(inventory, "0836", flag, wrong, fix, f"{flag.name} {show(path)}")
+                yield _finding(inventory, "E0836", flag, wrong, fix, f"{flag.name} {show(path)}")
 
 
 def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
@@ -318,19 +318,19 @@ def audit(inventory: Inventory) -> Iterator[Finding]:
     backends = [given[name] for name in _AUDIT_BACKENDS if name in given]
     policy, log = given.get("audit-policy-file"), given.get("audit-log-path")
     if backends and not policy:
-        yield backends[0].finding(inventory, "0857", "records no events without a policy", "set audit-policy-file too")
+        yield backends[0].finding(inventory, "W0857", "records no events without a policy", "set audit-policy-file too")
     if policy and not backends:
         fix = f"set {' or '.join(_AUDIT_BACKENDS)} too"
-        yield policy.finding(inventory, "0857", "records no events without a backend", fix)
+        yield policy.finding(inventory, "W0857", "records no events without a backend", fix)
     if log and log.text != "-" and not log.text.startswith("/dev/"):
         volume = _mount(inventory, API_SERVER, log.text)
         fix = f"mount its directory writable with apiServer.extraVolumes in {CONFIGURATION}"
         if volume is None:
             yield log.finding(
-                inventory, "0857", "is inside the container, and is lost when the container restarts", fix
+                inventory, "W0857", "is inside the container, and is lost when the container restarts", fix
             )
         elif volume.get("readOnly") is True:
-            yield log.finding(inventory, "0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
+            yield log.finding(inventory, "E0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
 
 
 def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
@@ -342,17 +342,17 @@ def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
         given = settings.of_kubelet(inventory, host)
         if not any(name in given and given[name].value for name in (addons.SIGNED, "tlsCertFile")):
             wrong = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
-            yield flag.finding(inventory, "0857", wrong, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
+            yield flag.finding(inventory, "W0857", wrong, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
             return
 
 
 RULES = (
-    Rule("0815", names),
-    Rule("0830", feature_gates),
-    Rule("0835", service),
-    Rule("0836", files),
-    Rule("0837", kubelet),
-    Rule("0838", reservations),
-    Rule("0857", audit),
-    Rule("0857", kubelet_certificates),
+    Rule("E0815", names),
+    Rule("E0830", feature_gates),
+    Rule("E0835", service),
+    Rule("E0836", files),
+    Rule("E0837", kubelet),
+    Rule("W0838", reservations),
+    Rule("W0857", audit),
+    Rule("W0857", kubelet_certificates),
 )

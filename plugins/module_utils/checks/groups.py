@@ -26,7 +26,7 @@ def misspelt(raw: RawInventory) -> Iterator[Finding]:
         blocks = ALWAYS
         if may_be_unrelated(name, intended):
             blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(name) else IF_CLUSTER_IS_NEW
-        yield Finding("0116", "inventory", f"unknown group '{name}'", wrong, fix, blocks=blocks)
+        yield Finding("E0116", "inventory", f"unknown group '{name}'", wrong, fix, blocks=blocks)
 
 
 def children(raw: RawInventory) -> Iterator[Finding]:
@@ -34,7 +34,7 @@ def children(raw: RawInventory) -> Iterator[Finding]:
     for host, name in groups_as_hosts(raw.groups).items():
         wrong = f"is a group, but is listed as a host of '{name}'"
         fix = f"list it under [{name}:children], or under children in YAML"
-        yield Finding("0124", "inventory", f"'{host}'", wrong, fix)
+        yield Finding("E0124", "inventory", f"'{host}'", wrong, fix)
 
 
 def unused_hosts(inventory: Inventory) -> Iterator[Finding]:
@@ -51,7 +51,7 @@ def unused_hosts(inventory: Inventory) -> Iterator[Finding]:
             rest -= set(members)
     wrong = f"not in any of the groups {', '.join(GROUPS)}, and therefore ignored"
     fix = f"add cluster hosts to one of these groups, or add {', '.join([*names, *sorted(rest)])} to kube_own_groups"
-    yield from (Finding("0123", "", "", wrong, fix, host) for host in unused)  # merged into one line
+    yield from (Finding("W0123", "", "", wrong, fix, host) for host in unused)  # merged into one line
 
 
 def _is_controller(inventory: Inventory, host: str) -> bool:
@@ -64,12 +64,12 @@ def control_planes(inventory: Inventory) -> Iterator[Finding]:
     if not count:
         present = "is empty" if "kube_control_plane" in inventory.groups else "is missing"
         fix = "add 1, 3 or 5 hosts to this group"
-        yield Finding("0101", "inventory", "group 'kube_control_plane'", present, fix)
+        yield Finding("E0101", "inventory", "group 'kube_control_plane'", present, fix)
     elif count > _MAX_CONTROL_PLANES:
-        yield Finding("0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
+        yield Finding("E0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
     elif count % 2 == 0 and not inventory.etcd_hosts:
         wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
-        yield Finding("0102", "kube_control_plane", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
+        yield Finding("W0102", "kube_control_plane", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
 
 
 def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
@@ -77,7 +77,7 @@ def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
     if inventory.control_planes and not inventory.groups.get("kube_node"):
         wrong = "has no hosts, so workload pods would stay Pending"
         fix = "add workers, or also list the control planes in kube_node"
-        yield Finding("0104", "inventory", "group 'kube_node'", wrong, fix)
+        yield Finding("W0104", "inventory", "group 'kube_node'", wrong, fix)
 
 
 def shared_port(inventory: Inventory) -> Iterator[Finding]:
@@ -88,7 +88,7 @@ def shared_port(inventory: Inventory) -> Iterator[Finding]:
             wrong = f"would bind port {port} twice, for haproxy and for the API server"
             usable = free_port(inventory, "kube_load_balancer_port")
             fix = f"set kube_load_balancer_port to {usable}, or use another host"
-            yield Finding("0110", "load_balancer", "", wrong, fix, host)
+            yield Finding("E0110", "load_balancer", "", wrong, fix, host)
 
 
 def local_port(inventory: Inventory) -> Iterator[Finding]:
@@ -97,7 +97,7 @@ def local_port(inventory: Inventory) -> Iterator[Finding]:
     if endpoint.kind_of(inventory) == endpoint.LOCAL and port == inventory.number("kube_api_port"):
         wrong = "is also the API server's port, and both listen on every control plane"
         fix = f"choose another port, such as {free_port(inventory, 'kube_local_load_balancer_port')}"
-        yield about(inventory, "0111", "kube_local_load_balancer_port", wrong, fix)
+        yield about(inventory, "E0111", "kube_local_load_balancer_port", wrong, fix)
 
 
 def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
@@ -106,7 +106,7 @@ def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
         wrong = "need kube_api_vip, the virtual IP that fails over between them"
         fix = "set kube_api_vip to a free address in their subnet"
-        yield Finding("0112", "kube_api_vip", f"{count} load balancers", wrong, fix)
+        yield Finding("E0112", "kube_api_vip", f"{count} load balancers", wrong, fix)
 
 
 def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
@@ -117,14 +117,14 @@ def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
         if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
             subject, shown = ("", host) if by_name else ("ansible_host", f"ansible_host {address}")
             fix = "list it by its routable address" if by_name else "set kube_node_ip to its routable address"
-            yield Finding("0113", subject, f"host {shown}", "is loopback, so it cannot be a cluster node", fix, host)
+            yield Finding("E0113", subject, f"host {shown}", "is loopback, so it cannot be a cluster node", fix, host)
 
 
 def same_machine(inventory: Inventory) -> Iterator[Finding]:
     """Two hosts with the same address and port are the same machine."""
     for host, other, target in duplicates((host, _connection(inventory, host)) for host in inventory.hosts):
         wrong = f"both have ansible_host {target[0]}" if target and target[0] else "both have ansible_connection local"
-        yield Finding("0117", f"{other} and {host}", "", wrong, "give each host its own address, or remove one")
+        yield Finding("E0117", f"{other} and {host}", "", wrong, "give each host its own address, or remove one")
 
 
 def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
@@ -138,14 +138,14 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
     return (str(parse_address(address) or address.lower()), port) if address else None
 
 
-RAW_RULES = (Rule("0116", misspelt), Rule("0124", children))
+RAW_RULES = (Rule("E0116", misspelt), Rule("E0124", children))
 RULES = (
-    Rule("0123", unused_hosts),
-    Rule("0101", control_planes),
-    Rule("0104", schedulable_nodes),
-    Rule("0110", shared_port),
-    Rule("0111", local_port),
-    Rule("0112", several_load_balancers),
-    Rule("0113", loopback_hosts),
-    Rule("0117", same_machine),
+    Rule("W0123", unused_hosts),
+    Rule("E0101", control_planes),
+    Rule("W0104", schedulable_nodes),
+    Rule("E0110", shared_port),
+    Rule("E0111", local_port),
+    Rule("E0112", several_load_balancers),
+    Rule("E0113", loopback_hosts),
+    Rule("E0117", same_machine),
 )

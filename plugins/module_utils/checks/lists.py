@@ -30,12 +30,12 @@ def flag_lists(inventory: Inventory) -> Iterator[Finding]:
             if omitted := ",".join(defaults.omitted_items(args, name)):
                 fix = f"add {omitted} to the list to silence this warning{_OPT_OUT.get(name, '')}"
                 yield configured[name].finding(
-                    inventory, "0851", f"omits kubeadm's default {omitted}, which is kept", fix
+                    inventory, "W0851", f"omits kubeadm's default {omitted}, which is kept", fix
                 )
         for name in _FOR_JOINS:
             if f"-{name}" in defaults.list_items(args, "controllers"):
                 wrong = f"disables {name}, so no node can join"
-                yield configured["controllers"].finding(inventory, "0852", wrong, "enable it before you add nodes")
+                yield configured["controllers"].finding(inventory, "W0852", wrong, "enable it before you add nodes")
 
 
 def eviction(inventory: Inventory) -> Iterator[Finding]:
@@ -43,14 +43,14 @@ def eviction(inventory: Inventory) -> Iterator[Finding]:
     if omitted := defaults.omitted_thresholds(inventory.mapping(KUBELET_CONFIG)):
         wrong = f"omits the kubelet's defaults {_thresholds(omitted)}, which are kept"
         fix = f"set {defaults.MERGE_EVICTION}: true to silence this warning, or false to drop them"
-        yield about(inventory, "0851", KUBELET_CONFIG, wrong, fix, seen="evictionHard")
+        yield about(inventory, "W0851", KUBELET_CONFIG, wrong, fix, observed="evictionHard")
     for host in inventory.nodes:
         flag = settings.of_kubelet(inventory, host).get("evictionHard")
         if not flag or flag.variable != KUBELET_ARGS:
             continue
         if omitted := defaults.omitted_thresholds({"evictionHard": flag.value}):
             wrong = f"replaces all thresholds, so nothing is evicted for {', '.join(omitted)}"
-            yield flag.finding(inventory, "0852", wrong, f"add {_thresholds(omitted)} to it", flag.name)
+            yield flag.finding(inventory, "W0852", wrong, f"add {_thresholds(omitted)} to it", flag.name)
 
 
 def immediate_eviction(context: Context) -> Iterator[Finding]:
@@ -65,12 +65,12 @@ def immediate_eviction(context: Context) -> Iterator[Finding]:
                 free = f"{space['available_mib']} of {space['total_mib']} MiB"
                 wrong = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
-                yield Finding("0821", path, "", wrong, fix, host)
+                yield Finding("E0821", path, "", wrong, fix, host)
 
 
 def _thresholds(limits: dict[str, str]) -> str:
     return ",".join(f"{signal}<{limit}" for signal, limit in limits.items())
 
 
-RULES = (Rule("0851", flag_lists), Rule("0852", eviction))
-HOST_RULES = (Rule("0821", immediate_eviction),)
+RULES = (Rule("W0851", flag_lists), Rule("W0852", eviction))
+HOST_RULES = (Rule("E0821", immediate_eviction),)

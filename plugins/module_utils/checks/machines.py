@@ -45,8 +45,8 @@ def system(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.hosts):
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
-            seen = f"runs {os['pretty'] or os['id']} on {arch}"
-            yield Finding("0809", "", seen, "(not supported)", f"use a supported system ({_SUPPORT})", host)
+            observed = f"runs {os['pretty'] or os['id']} on {arch}"
+            yield Finding("E0809", "", observed, "(not supported)", f"use a supported system ({_SUPPORT})", host)
 
 
 def control_plane_size(context: Context) -> Iterator[Finding]:
@@ -58,11 +58,11 @@ def control_plane_size(context: Context) -> Iterator[Finding]:
         if 0 < memory < _CONTROL_PLANE_MIB and not context.ignores(host, "Mem"):
             problem = f"is less than the {_CONTROL_PLANE_MIB} MiB that a control plane needs"
             fix = "give it more memory, or add Mem to kube_ignore_preflight_errors"
-            yield Finding("0810", "memory", f"{memory} MiB", problem, fix, host)
+            yield Finding("E0810", "memory", f"{memory} MiB", problem, fix, host)
         if 0 < cpus < _CONTROL_PLANE_CPUS and not context.ignores(host, "NumCPU"):
             problem = f"is less than the {_CONTROL_PLANE_CPUS} that a control plane needs"
             fix = "give it another CPU, or add NumCPU to kube_ignore_preflight_errors"
-            yield Finding("0812", "CPU count", str(cpus), problem, fix, host)
+            yield Finding("E0812", "CPU count", str(cpus), problem, fix, host)
 
 
 def reserved_memory(context: Context) -> Iterator[Finding]:
@@ -71,9 +71,11 @@ def reserved_memory(context: Context) -> Iterator[Finding]:
     parts = {key: mib(nested(configured, key, "memory")) for key in ("kubeReserved", "systemReserved")}
     for host, facts in context.found(context.inventory.nodes):
         if facts.machine and 0 < facts.machine["memory_mib"] <= sum(parts.values()):
-            seen = " and ".join(f"{key} {mib:.0f} MiB" for key, mib in parts.items() if mib)
+            observed = " and ".join(f"{key} {mib:.0f} MiB" for key, mib in parts.items() if mib)
             problem = f"would use all of the host's memory ({facts.machine['memory_mib']} MiB)"
-            yield Finding("0813", "kube_kubelet_config", seen, problem, "reserve less, or give it more memory", host)
+            yield Finding(
+                "E0813", "kube_kubelet_config", observed, problem, "reserve less, or give it more memory", host
+            )
 
 
 def swap(context: Context) -> Iterator[Finding]:
@@ -84,7 +86,7 @@ def swap(context: Context) -> Iterator[Finding]:
         devices = facts.machine["swap"] if facts.machine else []
         if predicates.swap_blocks_kubelet(devices, is_allowed) and not inventory.flag("kube_swap_off", host):
             fix = "set kube_swap_off: true, or failSwapOn: false in kube_kubelet_config"
-            yield Finding("0814", "swap", ", ".join(devices), "is on, and the kubelet would not start", fix, host)
+            yield Finding("E0814", "swap", ", ".join(devices), "is on, and the kubelet would not start", fix, host)
 
 
 def cgroups(context: Context) -> Iterator[Finding]:
@@ -101,7 +103,7 @@ def cgroups(context: Context) -> Iterator[Finding]:
                 " kube_kubelet_config and add SystemVerification to kube_ignore_preflight_errors"
             )
             problem = f"is refused by Kubernetes {desired.line}"
-            yield Finding("0817", "", "cgroup v1", problem, fix, host)
+            yield Finding("E0817", "", "cgroup v1", problem, fix, host)
 
 
 def kernel(context: Context) -> Iterator[Finding]:
@@ -113,7 +115,7 @@ def kernel(context: Context) -> Iterator[Finding]:
         match = re.match(r"(\d+)\.(\d+)", release)
         if match and (int(match[1]), int(match[2])) < _NFTABLES_KERNEL:
             problem = "is too old for kube_proxy_mode nftables, which needs 5.13"
-            yield Finding("0832", "kernel", release, problem, "use iptables, or a newer kernel", host)
+            yield Finding("E0832", "kernel", release, problem, "use iptables, or a newer kernel", host)
 
 
 def clocks(context: Context) -> Iterator[Finding]:
@@ -125,7 +127,7 @@ def clocks(context: Context) -> Iterator[Finding]:
     }
     ahead, behind, gap = predicates.largest_clock_skew(offsets)
     if gap > predicates.MAX_CLOCK_SKEW_SECONDS:
-        code = "0818" if gap > _CLOCK_ERROR_S else "0819"
+        code = "E0818" if gap > _CLOCK_ERROR_S else "W0819"
         fix = "synchronize all clocks with NTP (systemd-timesyncd or chrony)"
         yield Finding(code, f"{ahead} and {behind}", "", f"have clocks at least {gap:.0f} s apart", fix)
 
@@ -140,7 +142,7 @@ def ports(context: Context) -> Iterator[Finding]:
             if listener is not None and listener["process"] not in allowed:
                 problem = f"is in use by {listener['process'] or 'an unknown process'}"
                 owner = listener["unit"] or listener["process"] or "it"
-                yield Finding("0820", "port", str(port), problem, f"stop {owner}, or configure another port", host)
+                yield Finding("E0820", "port", str(port), problem, f"stop {owner}, or configure another port", host)
 
 
 def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tuple[str, ...]]:
@@ -177,7 +179,7 @@ def disks(context: Context) -> Iterator[Finding]:
                 continue
             if disk["free_mib"] < needed_mib:
                 problem = f"has {disk['free_mib']} MiB free, less than {needed_mib}"
-                yield Finding("0821", path, "", problem, "free up space, or move it to a separate file system", host)
+                yield Finding("E0821", path, "", problem, "free up space, or move it to a separate file system", host)
             elif is_etcd and quota.isdigit():
                 yield from _quota(context.inventory, host, int(quota) / 2**20, disk["free_mib"])
 
@@ -198,15 +200,20 @@ def disk_pressure(context: Context) -> Iterator[Finding]:
                     f"has {available} of {total} MiB available, and below {limits[signal]} the kubelet evicts pods"
                 )
                 fix = f"free up space, or set {signal} of evictionHard in kube_kubelet_config"
-                yield Finding("0821", path, "", problem, fix, host)
+                yield Finding("E0821", path, "", problem, fix, host)
 
 
 def _quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterator[Finding]:
     if quota > free / 2:
         problem = f"is more than half of the free disk ({host} has {free:.0f} MiB free)"
-        seen = f"etcd quota-backend-bytes {quota:.0f} MiB"
+        observed = f"etcd quota-backend-bytes {quota:.0f} MiB"
         yield about(
-            inventory, "0604", "kube_cluster_configuration", problem, "lower it, or give etcd a larger disk", seen=seen
+            inventory,
+            "E0604",
+            "kube_cluster_configuration",
+            problem,
+            "lower it, or give etcd a larger disk",
+            observed=observed,
         )
 
 
@@ -215,12 +222,12 @@ def unique(context: Context) -> Iterator[Finding]:
     nodes = context.inventory.nodes
     for host, other, name in duplicates((host, facts.hostname) for host, facts in context.found(nodes)):
         problem, fix = f"both have the host name {show(name)}", "give each host its own name (hostnamectl hostname)"
-        yield Finding("0216", f"{other} and {host}", "", problem, fix)
+        yield Finding("W0216", f"{other} and {host}", "", problem, fix)
     machine_ids = ((host, facts.machine["machine_id"]) for host, facts in context.found(nodes) if facts.machine)
     for host, other, machine_id in duplicates(machine_ids):
         problem = f"both have the machine ID {show(machine_id)}"
         fix = "remove /etc/machine-id and run systemd-machine-id-setup on one of them"
-        yield Finding("0217", f"{other} and {host}", "", problem, fix)
+        yield Finding("W0217", f"{other} and {host}", "", problem, fix)
 
 
 def static_pods(context: Context) -> Iterator[Finding]:
@@ -230,7 +237,7 @@ def static_pods(context: Context) -> Iterator[Finding]:
             names = ", ".join(facts.unknown_manifests)
             problem = "in /etc/kubernetes/manifests was not created by kubeadm"
             yield Finding(
-                "0823", "static pod", names, problem, "remove it if it is a leftover; no playbook changes it", host
+                "W0823", "static pod", names, problem, "remove it if it is a leftover; no playbook changes it", host
             )
 
 
@@ -245,21 +252,21 @@ def containerd(context: Context) -> Iterator[Finding]:
             floors = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
             problem = f"is too old for Kubernetes {desired}, which needs one of {floors} or a later patch release"
             fix = f"first run cluster.yml with -e kube_containerd_version='{default_of('kube_containerd_version')}'"
-            yield Finding("0512", "containerd", str(installed), problem, fix, host)
+            yield Finding("E0512", "containerd", str(installed), problem, fix, host)
 
 
 RULES = (
-    Rule("0809", system),
-    Rule("0810", control_plane_size),
-    Rule("0813", reserved_memory),
-    Rule("0814", swap),
-    Rule("0817", cgroups),
-    Rule("0832", kernel),
-    Rule("0818", clocks),
-    Rule("0820", ports),
-    Rule("0821", disks),
-    Rule("0821", disk_pressure),
-    Rule("0216", unique),
-    Rule("0823", static_pods),
-    Rule("0512", containerd),
+    Rule("E0809", system),
+    Rule("E0810", control_plane_size),
+    Rule("E0813", reserved_memory),
+    Rule("E0814", swap),
+    Rule("E0817", cgroups),
+    Rule("E0832", kernel),
+    Rule("E0818", clocks),
+    Rule("E0820", ports),
+    Rule("E0821", disks),
+    Rule("E0821", disk_pressure),
+    Rule("W0216", unique),
+    Rule("W0823", static_pods),
+    Rule("E0512", containerd),
 )

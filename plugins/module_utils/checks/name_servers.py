@@ -11,11 +11,11 @@ from ..host.network import SYSTEMD_RESOLVER_FILE
 from ..inventory.model import parse_address
 from ..inventory.variables import RANGES
 from ..plan import cluster
+from .address_space import networks
 from .common import Rule, flags, nested
 from .context import Context
 from .findings import Finding
 from .releases import target
-from .space import networks
 
 _FIX = (
     "write your network's name servers into a file on every node, and set resolvConf in kube_kubelet_config to its path"
@@ -32,7 +32,7 @@ def in_ranges(context: Context) -> Iterator[Finding]:
                 if address is not None and address in network:
                     problem = f"is inside {name} {network}, so DNS would stop working on this host"
                     fix = f"choose another {name}, or another name server"
-                    yield Finding("0306", "", f"resolver {server}", problem, fix, host)
+                    yield Finding("E0306", "", f"resolver {server}", problem, fix, host)
 
 
 def reached_by_pods(context: Context) -> Iterator[Finding]:
@@ -45,13 +45,13 @@ def reached_by_pods(context: Context) -> Iterator[Finding]:
             continue
         servers = facts.resolver_files.get(path)
         if servers is None:
-            yield Finding("0848", path, "", "does not exist, but the kubelet is configured to read it", _FIX, host)
+            yield Finding("E0848", path, "", "does not exist, but the kubelet is configured to read it", _FIX, host)
         elif not servers:
-            yield Finding("0848", path, "", "lists no name server, so CoreDNS would not start", _FIX, host)
+            yield Finding("E0848", path, "", "lists no name server, so CoreDNS would not start", _FIX, host)
         for server in servers or ():
             if (address := parse_address(server)) and address.is_loopback:
                 problem = "is a loopback address, so CoreDNS would forward queries to itself and crash"
-                yield Finding("0848", path, f"name server {server}", problem, _FIX, host)
+                yield Finding("E0848", path, f"name server {server}", problem, _FIX, host)
 
 
 def _file(context: Context, host: str, facts: HostFacts) -> str:
@@ -75,6 +75,6 @@ def _is_shared(context: Context) -> bool:
 
 
 RULES = (
-    Rule("0306", in_ranges),
-    Rule("0848", reached_by_pods),
+    Rule("E0306", in_ranges),
+    Rule("E0848", reached_by_pods),
 )

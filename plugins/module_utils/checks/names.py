@@ -11,7 +11,7 @@ from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.values import show, type_name
 from .common import Rule, about, duplicates, is_dns_name, is_host
 from .findings import Finding
-from .proposals import meant, write
+from .proposals import corrected, write
 
 _CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _LABEL_NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
@@ -31,7 +31,7 @@ def node_names(inventory: Inventory) -> Iterator[Finding]:
         suffix = "" if declared else ", or set kube_node_name"
         if "@" in name:
             suffix = f" and ansible_user={name.partition('@')[0]}"
-        plain = meant(name, lambda text: parse_address(text) is not None) or _plain_name(name)
+        plain = corrected(name, lambda text: parse_address(text) is not None) or _plain_name(name)
         fix = (f"write '{plain}'" if is_dns_name(plain) else "give it another name") + suffix
         if _SEVERAL.search(name):
             fix = "put each host on its own line, or use a host range like cp[1:3]"
@@ -41,12 +41,12 @@ def node_names(inventory: Inventory) -> Iterator[Finding]:
 
 def _name_problems(name: str) -> Iterator[tuple[str, str]]:
     if name != name.lower():
-        yield "0201", "must be lower case (RFC 1123)"
+        yield "E0201", "must be lower case (RFC 1123)"
     lower = name.lower()
     if re.search(r"[^a-z0-9.-]", lower):
-        yield "0202", "may only contain a-z, 0-9, '-' and '.'"
+        yield "E0202", "may only contain a-z, 0-9, '-' and '.'"
     elif not is_dns_name(lower):
-        yield "0203", "is not a DNS name: at most 253 characters, 1-63 per label, alphanumeric at both ends of a label"
+        yield "E0203", "is not a DNS name: at most 253 characters, 1-63 per label, alphanumeric at both ends of a label"
 
 
 def _plain_name(name: str) -> str:
@@ -58,7 +58,7 @@ def duplicate_names(inventory: Inventory) -> Iterator[Finding]:
     """Two hosts with the same node name would use the same Node object."""
     for host, other, name in duplicates((host, inventory.node_name(host)) for host in inventory.nodes):
         wrong = f"is also used by {other}"
-        yield about(inventory, "0204", "kube_node_name", wrong, "use a unique name", host=host, seen=show(name))
+        yield about(inventory, "E0204", "kube_node_name", wrong, "use a unique name", host=host, observed=show(name))
 
 
 def cluster_name(inventory: Inventory) -> Iterator[Finding]:
@@ -67,7 +67,7 @@ def cluster_name(inventory: Inventory) -> Iterator[Finding]:
         wrong = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
         plain = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
         fix = f"use a valid name, such as '{plain if _CLUSTER_NAME.fullmatch(plain) else 'production'}'"
-        yield about(inventory, "0206", "kube_cluster_name", wrong, fix)
+        yield about(inventory, "E0206", "kube_cluster_name", wrong, fix)
 
 
 def dns_domain(inventory: Inventory) -> Iterator[Finding]:
@@ -75,7 +75,7 @@ def dns_domain(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text("kube_dns_domain")
     if not is_dns_name(text):
         fix = write(text, is_dns_name, "use a domain such as 'cluster.local'")
-        yield about(inventory, "0212", "kube_dns_domain", "is not a lowercase DNS name", fix)
+        yield about(inventory, "E0212", "kube_dns_domain", "is not a lowercase DNS name", fix)
 
 
 def addresses(inventory: Inventory) -> Iterator[Finding]:
@@ -88,12 +88,12 @@ def addresses(inventory: Inventory) -> Iterator[Finding]:
             problem = _address_problem(text)
             if problem:
                 fix = write(text, _is_node_address, "use the address at which other nodes reach it")
-                yield about(inventory, problem[0], name, problem[1], fix, host=host, seen=show(text))
+                yield about(inventory, problem[0], name, problem[1], fix, host=host, observed=show(text))
             if address is not None:
                 families.append(address.version)
         if len(families) != len(set(families)):
             fix = f"write {_configured_addresses(inventory, host)[0]} alone, or a comma-separated IPv4 and IPv6 pair"
-            yield about(inventory, "0215", name, "has two addresses of the same IP family", fix, host=host)
+            yield about(inventory, "E0215", name, "has two addresses of the same IP family", fix, host=host)
 
 
 def _configured_addresses(inventory: Inventory, host: str) -> list[str]:
@@ -116,7 +116,7 @@ def _is_node_address(text: str) -> bool:
 def _address_problem(text: str) -> tuple[str, str] | None:
     address = parse_address(text)
     if address is None:
-        return "0209", "is not an IP address"
+        return "E0209", "is not an IP address"
     kinds = (
         (address.is_loopback, "a loopback address"),
         (address.is_unspecified, "the unspecified address"),
@@ -125,7 +125,7 @@ def _address_problem(text: str) -> tuple[str, str] | None:
     )
     kind = next((name for applies, name in kinds if applies), "")
     if kind:
-        return "0208", f"is {kind} and cannot be used as a node address"
+        return "E0208", f"is {kind} and cannot be used as a node address"
     return None
 
 
@@ -137,7 +137,7 @@ def connections(inventory: Inventory) -> Iterator[Finding]:
         if not _TARGET.fullmatch(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
             fix = write(text, is_host, "specify only its IP address or host name")
             subject, file = ("ansible_host", inventory.origin("ansible_host", host)) if ansible_host else ("name", "")
-            yield Finding("0920", subject, show(text), "is neither an IP address nor a host name", fix, host, file)
+            yield Finding("E0920", subject, show(text), "is neither an IP address nor a host name", fix, host, file)
 
 
 def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
@@ -150,7 +150,7 @@ def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
     for host, other, address in duplicates(declared):
         if inventory.text("kube_node_ip", host) or inventory.text("kube_node_ip", other):
             wrong, fix = f"is also the address of {other}", "give each host its own address"
-            yield about(inventory, "0211", "kube_node_ip", wrong, fix, host=host, seen=show(address))
+            yield about(inventory, "E0211", "kube_node_ip", wrong, fix, host=host, observed=show(address))
 
 
 def labels(inventory: Inventory) -> Iterator[Finding]:
@@ -160,7 +160,9 @@ def labels(inventory: Inventory) -> Iterator[Finding]:
         for key, value in inventory.mapping("kube_node_labels", host).items():
             problem = _key_problem(key) or _label_value_problem(value)
             if problem:
-                yield about(inventory, "0213", "kube_node_labels", problem, fix, host=host, seen=f"label {show(key)}")
+                yield about(
+                    inventory, "E0213", "kube_node_labels", problem, fix, host=host, observed=f"label {show(key)}"
+                )
 
 
 def taints(inventory: Inventory) -> Iterator[Finding]:
@@ -172,7 +174,9 @@ def taints(inventory: Inventory) -> Iterator[Finding]:
             value = taint.get("value")
             problem = _key_problem(key) or (_label_value_problem(value) if value is not None else "")
             if problem:
-                yield about(inventory, "0214", "kube_node_taints", problem, fix, host=host, seen=f"taint {show(key)}")
+                yield about(
+                    inventory, "E0214", "kube_node_taints", problem, fix, host=host, observed=f"taint {show(key)}"
+                )
 
 
 def _key_problem(key: str) -> str:
@@ -190,13 +194,13 @@ def _label_value_problem(value: object) -> str:
 
 
 RULES = (
-    Rule("0203", node_names),
-    Rule("0204", duplicate_names),
-    Rule("0206", cluster_name),
-    Rule("0212", dns_domain),
-    Rule("0209", addresses),
-    Rule("0920", connections),
-    Rule("0211", duplicate_addresses),
-    Rule("0213", labels),
-    Rule("0214", taints),
+    Rule("E0203", node_names),
+    Rule("E0204", duplicate_names),
+    Rule("E0206", cluster_name),
+    Rule("E0212", dns_domain),
+    Rule("E0209", addresses),
+    Rule("E0920", connections),
+    Rule("E0211", duplicate_addresses),
+    Rule("E0213", labels),
+    Rule("E0214", taints),
 )

@@ -54,7 +54,7 @@ def unused(inventory: Inventory) -> Iterator[Finding]:
         if plugin not in plugins and inventory.deciding_host(name) and inventory.value(name) != default_of(name):
             wrong = f"has no effect, because kube_network_plugin is {plugin}"
             choose = f", or choose {plugins[0]} before you build the cluster" if len(plugins) == 1 else ""
-            yield about(inventory, "0940", name, wrong, f"remove it{choose}", seen="")
+            yield about(inventory, "W0940", name, wrong, f"remove it{choose}", observed="")
 
 
 def calico(inventory: Inventory) -> Iterator[Finding]:
@@ -65,7 +65,7 @@ def calico(inventory: Inventory) -> Iterator[Finding]:
         fix = (
             "use kubernetes-internal-ip, first-found, interface=REGEX, skip-interface=REGEX, cidr=CIDR or can-reach=IP"
         )
-        yield about(inventory, "0456", name, "is not a Calico IP autodetection method", fix)
+        yield about(inventory, "E0456", name, "is not a Calico IP autodetection method", fix)
 
 
 def cilium(inventory: Inventory) -> Iterator[Finding]:
@@ -76,7 +76,7 @@ def cilium(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _finding(inventory: Inventory, code: str, path: str, wrong: str, fix: str) -> Finding:
-    return about(inventory, code, _VALUES, wrong, fix, seen=f"{path}: {json.dumps(cilium_value(inventory, path))}")
+    return about(inventory, code, _VALUES, wrong, fix, observed=f"{path}: {json.dumps(cilium_value(inventory, path))}")
 
 
 def _cidrs(inventory: Inventory) -> dict[int, str]:
@@ -89,10 +89,10 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
     for path, since in _REMOVED.items():
         if minor >= since and cilium_value(inventory, path):
             fix = f"see the upgrade notes of Cilium 1.{since} for its replacement"
-            yield _finding(inventory, "0453", path, f"was removed in Cilium 1.{since}", fix)
+            yield _finding(inventory, "E0453", path, f"was removed in Cilium 1.{since}", fix)
     replacement = as_text(cilium_value(inventory, "kubeProxyReplacement", ""))
     if minor >= _BOOLEAN_REPLACEMENT_SINCE and replacement not in ("", "true", "false"):
-        yield _finding(inventory, "0453", "kubeProxyReplacement", "is rejected by the chart", "use true or false")
+        yield _finding(inventory, "E0453", "kubeProxyReplacement", "is rejected by the chart", "use true or false")
     mode = cilium_value(inventory, "ipam.mode")
     derived = mode == "cluster-pool" and cilium_value(inventory, "nativeRoutingCIDRFromClusterPool")
     exempt = derived or mode in ("eni", "alibabacloud") or cilium_value(inventory, "ipMasqAgent.enabled")
@@ -104,12 +104,12 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
         )
         if masquerades and not cilium_value(inventory, f"ipv{family}NativeRoutingCIDR"):
             key = f"ipv{family}NativeRoutingCIDR"
-            yield _finding(inventory, "0453", "routingMode", f"needs {key}", f"add {key}: {cidr}")
+            yield _finding(inventory, "E0453", "routingMode", f"needs {key}", f"add {key}: {cidr}")
 
 
 def _agent(inventory: Inventory) -> Iterator[Finding]:
     if as_text(cilium_value(inventory, "agent", True)) == "false":
-        yield _finding(inventory, "0454", "agent", "leaves all nodes without a CNI", "delete this value")
+        yield _finding(inventory, "E0454", "agent", "leaves all nodes without a CNI", "delete this value")
 
 
 def _services(inventory: Inventory) -> Iterator[Finding]:
@@ -117,11 +117,11 @@ def _services(inventory: Inventory) -> Iterator[Finding]:
         return
     if as_text(cilium_value(inventory, "kubeProxyReplacement", True)) == "false":
         wrong = "leaves Services without an implementation, because kube_cluster_configuration disables kube-proxy"
-        yield _finding(inventory, "0454", "kubeProxyReplacement", wrong, "delete this value, or enable kube-proxy")
+        yield _finding(inventory, "E0454", "kubeProxyReplacement", wrong, "delete this value, or enable kube-proxy")
     elsewhere = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
     if cilium_value(inventory, "k8sServiceHost") == "" and not elsewhere:
         wrong = "leaves Cilium unable to reach the API server, because kube_cluster_configuration disables kube-proxy"
-        yield _finding(inventory, "0454", "k8sServiceHost", wrong, "delete this value")
+        yield _finding(inventory, "E0454", "k8sServiceHost", wrong, "delete this value")
 
 
 def _api_address(inventory: Inventory) -> Iterator[Finding]:
@@ -133,9 +133,9 @@ def _api_address(inventory: Inventory) -> Iterator[Finding]:
     fix = "delete k8sServiceHost and k8sServicePort: the role sets them where they are needed"
     if endpoint.is_loopback(host) and not endpoint.is_loopback(api.host) and inventory.workers:
         wrong = "is a loopback address, but workers run no local load balancer for the API"
-        yield _finding(inventory, "0455", "k8sServiceHost", wrong, fix)
+        yield _finding(inventory, "W0455", "k8sServiceHost", wrong, fix)
     elif port and host != "auto" and port not in (str(api.port), str(inventory.number("kube_api_port"))):
-        yield _finding(inventory, "0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
+        yield _finding(inventory, "W0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
 
 
 def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
@@ -143,7 +143,7 @@ def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
     for family in (4, 6) if cidrs else ():
         path = f"ipv{family}.enabled"
         if cilium_value(inventory, path, family in cidrs) != (family in cidrs):
-            yield _finding(inventory, "0455", path, "contradicts kube_pod_subnet", "delete this value")
+            yield _finding(inventory, "W0455", path, "contradicts kube_pod_subnet", "delete this value")
     for family, cidr in cidrs.items() if cilium_value(inventory, "ipam.mode") == "cluster-pool" else ():
         path = f"ipam.operator.clusterPoolIPv{family}PodCIDRList"
         pools = parse_networks(as_text(cilium_value(inventory, path, "")).replace(" ", ","))
@@ -153,11 +153,11 @@ def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
         ):
             wrong = "assigns pod IPs outside kube_pod_subnet, which are not checked for overlap with hosts and Services"
             fix = f"before you build the cluster, add {path}: [{cidr}]"
-            yield _finding(inventory, "0455", "ipam.mode", wrong, fix)
+            yield _finding(inventory, "W0455", "ipam.mode", wrong, fix)
 
 
 RULES = (
-    Rule("0940", unused),
-    Rule("0456", calico),
-    Rule("0453", cilium),
+    Rule("W0940", unused),
+    Rule("E0456", calico),
+    Rule("E0453", cilium),
 )

@@ -40,7 +40,7 @@ def features(inventory: Inventory) -> Iterator[Finding]:
         for (advice, file), names in found.items():
             wrong = f"{'have' if names[1:] else 'has'} no effect in this collection"
             fix = f"{advice}; then delete the variable, or list it in kube_own_variables"
-            yield Finding("0925", ", ".join(names), "", wrong, fix, host, file)
+            yield Finding("W0925", ", ".join(names), "", wrong, fix, host, file)
 
 
 def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> bool:
@@ -57,7 +57,7 @@ def runtime(inventory: Inventory) -> Iterator[Finding]:
             if isinstance(variables[name], str) and "containerd" not in str(variables[name]):
                 wrong, file = "has no effect: containerd is always used", inventory.origin(name, host)
                 fix = "remove it, as containerd runs the same images; or list it in kube_own_variables"
-                yield Finding("0942", name, show(variables[name]), wrong, fix, host, file)
+                yield Finding("W0942", name, show(variables[name]), wrong, fix, host, file)
 
 
 def _foreign_variables(inventory: Inventory) -> Iterator[tuple[str, dict[str, object]]]:
@@ -101,11 +101,13 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
         fix += ", or kube_api_vip if it is a virtual IP for the hosts in load_balancer"
     if not is_ours:
         fix += "; if it has another purpose, list it in kube_own_variables"
-    code = "0907" if is_ours or ours in DECISIVE else "0925"
-    seen = f"{setting.inside} {show(setting.value)}".strip() if setting.inside or ours == "kube_api_endpoint" else ""
+    code = "E0907" if is_ours or ours in DECISIVE else "W0925"
+    observed = (
+        f"{setting.inside} {show(setting.value)}".strip() if setting.inside or ours == "kube_api_endpoint" else ""
+    )
     return Finding(
-        code, name, seen, f"has no effect; this collection uses {ours}", fix, host, inventory.origin(name, host)
+        code, name, observed, f"has no effect; this collection uses {ours}", fix, host, inventory.origin(name, host)
     )
 
 
-RULES = (Rule("0907", other_names), Rule("0925", features), Rule("0942", runtime))
+RULES = (Rule("E0907", other_names), Rule("W0925", features), Rule("W0942", runtime))

@@ -27,7 +27,7 @@ def confirmations(raw: RawInventory) -> Iterator[Finding]:
         for name, file in found.items():
             wrong = "would confirm every run, not only this one"
             fix = f"remove it from the file, and pass it with -e {name}={'true' if name == OVERWRITE else 'NAME'}"
-            yield Finding("0915", name, "", wrong, fix, host, file)
+            yield Finding("E0915", name, "", wrong, fix, host, file)
 
 
 def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
@@ -38,16 +38,16 @@ def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
         if problem:
             fix = "use a dedicated file for this cluster, such as {{ inventory_dir }}/kubernetes.kubeconfig"
             file = raw.origins.get(host, {}).get(_KUBECONFIG, "")
-            yield Finding("0914", _KUBECONFIG, show(path), problem, fix, host, file)
+            yield Finding("E0914", _KUBECONFIG, show(path), problem, fix, host, file)
 
 
 def data_directory(inventory: Inventory) -> Iterator[Finding]:
     """External etcd has a dedicated data directory. The variable has no effect on stacked etcd."""
     path = inventory.text(_DATA)
-    if inventory.etcd_hosts and path.startswith("/") and etcd_data_directory.is_others(path):
+    if inventory.etcd_hosts and path.startswith("/") and etcd_data_directory.is_system_directory(path):
         wrong = "is a shared directory: the etcd user would become its owner, and other users would lose access"
         fix = "use a dedicated directory, such as /var/lib/etcd or /data/etcd"
-        yield about(inventory, "0614", _DATA, wrong, fix)
+        yield about(inventory, "E0614", _DATA, wrong, fix)
 
 
 def backups(inventory: Inventory) -> Iterator[Finding]:
@@ -56,20 +56,20 @@ def backups(inventory: Inventory) -> Iterator[Finding]:
     if not path.startswith("/"):
         return
     fix = "use another directory, such as /var/backups/kubernetes"
-    external = [data_path] if inventory.etcd_hosts and not etcd_data_directory.is_others(data_path) else []
+    external = [data_path] if inventory.etcd_hosts and not etcd_data_directory.is_system_directory(data_path) else []
     data = [parent for parent in (*external, paths.ETCD_DATA) if etcd_data_directory.is_inside(path, parent)]
-    cleared = [part for parent in data if (part := etcd_data_directory.own_part(path, parent))]
+    cleared = [part for parent in data if (part := etcd_data_directory.managed_entry_of(path, parent))]
     cleared += [parent for parent in cleanup.DIRECTORIES if etcd_data_directory.is_inside(path, parent)]
     if cleared:
         wrong = f"is inside {cleared[0]}, so the backups would be deleted together with that directory"
-        yield about(inventory, "0615", _BACKUPS, wrong, fix)
+        yield about(inventory, "E0615", _BACKUPS, wrong, fix)
     elif data:
         wrong = f"is inside {data[0]}, so the backups would be lost together with the etcd data disk"
-        yield about(inventory, "0616", _BACKUPS, wrong, fix)
+        yield about(inventory, "W0616", _BACKUPS, wrong, fix)
     temporary = [parent for parent in _TEMPORARY_DIRECTORIES if etcd_data_directory.is_inside(path, parent)]
     if temporary:
-        yield about(inventory, "0945", _BACKUPS, f"is inside {temporary[0]}, which is emptied on reboot", fix)
+        yield about(inventory, "W0945", _BACKUPS, f"is inside {temporary[0]}, which is emptied on reboot", fix)
 
 
-RAW_RULES = (Rule("0915", confirmations), Rule("0914", kubeconfig))
-RULES = (Rule("0614", data_directory), Rule("0615", backups))
+RAW_RULES = (Rule("E0915", confirmations), Rule("E0914", kubeconfig))
+RULES = (Rule("E0614", data_directory), Rule("E0615", backups))

@@ -51,7 +51,7 @@ def newer_kubernetes(context: Context) -> Iterator[Finding]:
         else:
             fix = f"run upgrade.yml with kube_version {newest}, or downgrade on the node: {downgrade}"
         problem = f"is installed, and the run would have to downgrade it to {planned}"
-        yield Finding("0517", ", ".join(newer), str(newest), problem, fix, host)
+        yield Finding("E0517", ", ".join(newer), str(newest), problem, fix, host)
 
 
 def newer_containerd(context: Context) -> Iterator[Finding]:
@@ -63,18 +63,18 @@ def newer_containerd(context: Context) -> Iterator[Finding]:
         if found and matched and found > matched[1] and not packages.allows_downgrade(facts):
             problem = f"is older than the installed {CONTAINERD} {found}, which is not downgraded on a node"
             fix = f"set it to '{found.line}.*', or remove it to keep the installed version"
-            yield about(inventory, "0517", CONTAINERD_VARIABLE, problem, fix, host)
+            yield about(inventory, "E0517", CONTAINERD_VARIABLE, problem, fix, host)
 
 
 def kept_containerd(context: Context) -> Iterator[Finding]:
     """An installed containerd that the run does not upgrade is still supported upstream."""
     for host, _facts in _installing(context):
-        found = packages.kept_containerd(context.inventory, context.facts, host)
-        ended = versions.containerd_ended(found, context.inventory.today) if found else None
+        found = packages.retained_containerd(context.inventory, context.facts, host)
+        ended = versions.containerd_end_of_life(found, context.inventory.today) if found else None
         if ended:
             fix = f"set {CONTAINERD_VARIABLE} to '{default_of(CONTAINERD_VARIABLE)}'"
             yield Finding(
-                "0514", CONTAINERD, str(found), f"is not upgraded, and has been end-of-life since {ended}", fix, host
+                "W0514", CONTAINERD, str(found), f"is not upgraded, and has been end-of-life since {ended}", fix, host
             )
 
 
@@ -86,7 +86,7 @@ def runc(context: Context) -> Iterator[Finding]:
             drain = "drain the node, " if facts.state == COMPLETE else ""
             fix = f"{drain}remove the package (apt-get remove runc), and run again"
             problem = f"conflicts with {CONTAINERD}, which contains its own runc"
-            yield Finding("1054", "runc", facts.packages["runc"], problem, fix, host)
+            yield Finding("E1054", "runc", facts.packages["runc"], problem, fix, host)
 
 
 def apparmor_restriction(context: Context) -> Iterator[Finding]:
@@ -102,13 +102,13 @@ def apparmor_restriction(context: Context) -> Iterator[Finding]:
             fix = (
                 f"restart pods that already run there; new hosts keep it with {CONTAINERD_VARIABLE}: '2.4.3*' or later"
             )
-            yield Finding("0890", apparmor.RESTRICTION, "", problem, fix, host)
+            yield Finding("W0890", apparmor.RESTRICTION, "", problem, fix, host)
 
 
 RULES = (
-    Rule("0517", newer_kubernetes),
-    Rule("0517", newer_containerd),
-    Rule("0514", kept_containerd),
-    Rule("1054", runc),
-    Rule("0890", apparmor_restriction),
+    Rule("E0517", newer_kubernetes),
+    Rule("E0517", newer_containerd),
+    Rule("W0514", kept_containerd),
+    Rule("E1054", runc),
+    Rule("W0890", apparmor_restriction),
 )

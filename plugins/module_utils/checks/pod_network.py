@@ -34,7 +34,7 @@ def cilium(context: Context) -> Iterator[Finding]:
     if context.purpose == BUILD and abs(desired.minor - running.minor) > 1:
         step = running.minor + (1 if desired > running else -1)
         problem = f"is more than one minor version away from the cluster's {running}"
-        yield about(inventory, "0530", name, problem, f"first install the latest {running.major}.{step}.x")
+        yield about(inventory, "E0530", name, problem, f"first install the latest {running.major}.{step}.x")
 
 
 def tested(context: Context) -> Iterator[Finding]:
@@ -46,14 +46,14 @@ def tested(context: Context) -> Iterator[Finding]:
     chosen = versions.parse(inventory.text(f"kube_{plugin}_version")) if plugin in ("cilium", "calico") else None
     agent = chosen if is_new and plugin == "cilium" else versions.parse(_pod_network(context).cilium)
     if agent and agent.minor in _TESTED:
-        yield from untested(inventory, "0531", f"Cilium {agent}", _TESTED[agent.minor], "Cilium")
+        yield from untested(inventory, "W0531", f"Cilium {agent}", _TESTED[agent.minor], "Cilium")
     client = _CALICO_CLIENT.get(chosen.minor) if chosen and plugin == "calico" else None
     if client and kubernetes and kubernetes.minor > client + 1:
         problem = (
             f"is more than one minor version ahead of 1.{client}, the Kubernetes that Calico {chosen} is built with"
         )
         yield about(
-            inventory, "0532", "kube_version", problem, "use a newer Calico, or test this on another cluster first"
+            inventory, "W0532", "kube_version", problem, "use a newer Calico, or test this on another cluster first"
         )
 
 
@@ -67,11 +67,11 @@ def takeover(context: Context) -> Iterator[Finding]:
     if changes:
         # upgrade.yml does not apply the CNI.
         problem = f"{installed}, and cluster.yml would change {cni_takeover.described(changes)}"
-        code = "1061" if context.purpose == BUILD else "1062"
+        code = "E1061" if context.purpose == BUILD else "W1062"
         yield about(inventory, code, name, problem, cni_takeover.advice(changes))
     elif cni.helm:
         fix = "stop using helm upgrade and helm uninstall for it, or set kube_network_plugin: none"
-        yield about(inventory, "1062", name, f"{installed}, and cluster.yml takes it over", fix)
+        yield about(inventory, "W1062", name, f"{installed}, and cluster.yml takes it over", fix)
 
 
 def calico(context: Context) -> Iterator[Finding]:
@@ -82,17 +82,17 @@ def calico(context: Context) -> Iterator[Finding]:
     if any(network.version == 6 for network in inventory.pod_networks()):
         fix = "remove the IPv6 CIDR, or set kube_network_plugin: cilium"
         yield about(
-            inventory, "0450", "kube_pod_subnet", "includes IPv6, which this Calico setup does not support", fix
+            inventory, "E0450", "kube_pod_subnet", "includes IPv6, which this Calico setup does not support", fix
         )
     namespace, mode = running.calico, running.vxlan
     keep = "set kube_network_plugin: none to leave it unchanged"
     if namespace not in ("", "kube-system"):
         problem = f"runs in the namespace {namespace} already, and would be installed a second time"
-        yield about(inventory, "0451", "kube_network_plugin", problem, keep)
+        yield about(inventory, "E0451", "kube_network_plugin", problem, keep)
     elif mode not in ("", inventory.text("kube_calico_vxlan")):
         problem = f"differs from the vxlanMode of the cluster's IP pool, {mode}"
         fix = keep if mode == "Never" else f"set it to {mode}, or change the pool with `kubectl patch ippools`"
-        yield about(inventory, "0452", "kube_calico_vxlan", problem, fix)
+        yield about(inventory, "E0452", "kube_calico_vxlan", problem, fix)
 
 
 def policies(context: Context) -> Iterator[Finding]:
@@ -101,13 +101,13 @@ def policies(context: Context) -> Iterator[Finding]:
     if policy and context.inventory.text("kube_network_plugin") == "flannel":
         problem = f"does not enforce NetworkPolicies, so {policy} has no effect"
         fix = "install a policy controller such as kube-network-policies, or delete the policies"
-        yield about(context.inventory, "1060", "kube_network_plugin", problem, fix)
+        yield about(context.inventory, "W1060", "kube_network_plugin", problem, fix)
 
 
 RULES = (
-    Rule("0530", cilium),
-    Rule("0531", tested),
-    Rule("0450", calico),
-    Rule("1060", policies),
-    Rule("1061", takeover),
+    Rule("E0530", cilium),
+    Rule("W0531", tested),
+    Rule("E0450", calico),
+    Rule("W1060", policies),
+    Rule("E1061", takeover),
 )

@@ -15,7 +15,7 @@ _EXTRAS = (
 )
 
 
-def meant(text: str, is_valid: Callable[[str], bool]) -> str:
+def corrected(text: str, is_valid: Callable[[str], bool]) -> str:
     """Strip extra parts from the text until it is valid; "" if it stays invalid."""
     for pattern in _EXTRAS:
         text = re.sub(pattern, "", text)
@@ -27,5 +27,5 @@ def meant(text: str, is_valid: Callable[[str], bool]) -> str:
 
 def write(text: str, is_valid: Callable[[str], bool], otherwise: str) -> str:
     """The advice to write the corrected value, or `otherwise` if there is none."""
-    plain = meant(text, is_valid)
+    plain = corrected(text, is_valid)
     return f"write '{plain}'" if plain else otherwise

@@ -12,23 +12,23 @@ from ..inventory.model import Inventory, IPNetwork, parse_address, split_list
 from ..inventory.values import show
 from ..inventory.variables import RANGES
 from . import settings
-from .common import Rule, about, nested
-from .findings import Finding
-from .space import (
+from .address_space import (
     DEFAULT_PODS,
     LARGEST_DIFFERENCE,
     NODE_MASKS,
     POD,
+    RESERVED,
     SERVICE,
     SERVICE_LENGTHS,
-    SET_ASIDE,
-    instead,
     networks,
     node_mask,
     outside,
     overlap,
     sources,
+    suggest_value,
 )
+from .common import Rule, about, nested
+from .findings import Finding
 
 _LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
 _UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
@@ -36,7 +36,7 @@ _UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
 
 def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "") -> str:
     """A suggested replacement for one CIDR of the variable, to append to a fix; "" if no CIDR is free."""
-    found = instead(inventory, name, part, preferred)
+    found = suggest_value(inventory, name, part, preferred)
     return f", e.g. {found}" if found else ""
 
 
@@ -49,15 +49,15 @@ def syntax(inventory: Inventory) -> Iterator[Finding]:
             if problem:
                 wrong, corrected = problem
                 fix = f"use CIDR notation{_example(inventory, name, part, corrected)}"
-                yield about(inventory, "0301", name, wrong, fix, seen=show(part))
+                yield about(inventory, "E0301", name, wrong, fix, observed=show(part))
         if not 1 <= len(parts) <= 2:
             wrong = "is empty" if not parts else "has more than two CIDRs"
             fix = f"specify one CIDR, or one for each IP family{_example(inventory, name)}"
-            yield about(inventory, "0302", name, wrong, fix, seen=None if parts else "")
+            yield about(inventory, "E0302", name, wrong, fix, observed=None if parts else "")
         families = [network.version for network in networks(inventory, name)]
         if len(parts) == 2 and families in ([4, 4], [6, 6]):
             wrong = f"lists two IPv{families[0]} CIDRs, but dual-stack needs one IPv4 and one IPv6 CIDR"
-            yield about(inventory, "0311", name, wrong, f"change the IP family of one, or write {parts[0]}")
+            yield about(inventory, "E0311", name, wrong, f"change the IP family of one, or write {parts[0]}")
 
 
 def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
@@ -83,11 +83,11 @@ def reserved(inventory: Inventory) -> Iterator[Finding]:
     """A CIDR must not overlap a reserved range, such as the loopback addresses."""
     for name in RANGES:
         for network in networks(inventory, name):
-            special = next((other for other in SET_ASIDE if overlap(network, other)), None)
+            special = next((other for other in RESERVED if overlap(network, other)), None)
             if special is not None:
                 wrong = f"overlaps the reserved range {special}"
                 fix = f"choose another CIDR{_example(inventory, name, str(network))}"
-                yield about(inventory, "0315", name, wrong, fix, seen=str(network))
+                yield about(inventory, "E0315", name, wrong, fix, observed=str(network))
 
 
 def disjoint(inventory: Inventory) -> Iterator[Finding]:
@@ -101,7 +101,7 @@ def disjoint(inventory: Inventory) -> Iterator[Finding]:
                 verb = "is the same as" if outer == inner else "contains"
                 fix = f"choose CIDRs that do not overlap{_example(inventory, POD, str(pod))}"
                 fix += f" for {POD}" if name == SERVICE else ""
-                yield about(inventory, "0303", name, f"{verb} {other} {inner}", fix, seen=str(outer))
+                yield about(inventory, "E0303", name, f"{verb} {other} {inner}", fix, observed=str(outer))
 
 
 def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
@@ -113,7 +113,7 @@ def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
             for owner, address in inside:
                 wrong = f"contains {address}, the address of {owner}"
                 fix = f"choose a CIDR that excludes the hosts' addresses{example}"
-                yield about(inventory, "0304", name, wrong, fix, seen=str(network))
+                yield about(inventory, "E0304", name, wrong, fix, observed=str(network))
 
 
 def sources_outside(inventory: Inventory) -> Iterator[Finding]:
@@ -124,7 +124,7 @@ def sources_outside(inventory: Inventory) -> Iterator[Finding]:
                 if address in network:
                     wrong = f"is in {name} {network}, which is reachable only while the cluster is running"
                     fix = "use an address outside this CIDR, unless you know that it is reachable"
-                    yield about(inventory, "0418", variable, wrong, fix, host=host, seen=str(address))
+                    yield about(inventory, "W0418", variable, wrong, fix, host=host, observed=str(address))
 
 
 def service_size(inventory: Inventory) -> Iterator[Finding]:
@@ -135,7 +135,7 @@ def service_size(inventory: Inventory) -> Iterator[Finding]:
             wrong = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
             resized = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
             fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), resized)}"
-            yield about(inventory, "0307", SERVICE, wrong, fix, seen=str(network))
+            yield about(inventory, "E0307", SERVICE, wrong, fix, observed=str(network))
 
 
 def node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
@@ -146,14 +146,14 @@ def node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
         width = network.max_prefixlen
         if mask <= network.prefixlen or mask > width - 2:
             wrong = f"must be longer than the pod CIDR's prefix /{network.prefixlen} and at most {width - 2}"
-            yield about(inventory, "0308", name, wrong, _node_mask_fix(inventory, network))
+            yield about(inventory, "E0308", name, wrong, _node_mask_fix(inventory, network))
         elif mask - network.prefixlen > LARGEST_DIFFERENCE:
             wrong = f"is more than 16 bits longer than the pod CIDR's prefix /{network.prefixlen}"
-            yield about(inventory, "0308", name, wrong, _node_mask_fix(inventory, network))
+            yield about(inventory, "E0308", name, wrong, _node_mask_fix(inventory, network))
         elif len(inventory.nodes) > 1 << (mask - network.prefixlen):
             capacity = 1 << (mask - network.prefixlen)
             wrong = f"holds only {capacity} node CIDRs of /{mask}, but there are {len(inventory.nodes)} nodes"
-            yield about(inventory, "0309", POD, wrong, _node_mask_fix(inventory, network), seen=str(network))
+            yield about(inventory, "E0309", POD, wrong, _node_mask_fix(inventory, network), observed=str(network))
 
 
 def _node_mask_fix(inventory: Inventory, network: IPNetwork) -> str:
@@ -179,7 +179,7 @@ def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
         usable = node_mask(inventory, network)
         fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {usable}" if usable else "")
-        yield about(inventory, "0317" if max_pods is None else "0310", name, wrong, fix, seen=f"maxPods {limit}")
+        yield about(inventory, "W0317" if max_pods is None else "E0310", name, wrong, fix, observed=f"maxPods {limit}")
 
 
 def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
@@ -193,7 +193,7 @@ def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
             capacity = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
             if flag.value > capacity:
                 wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
-                yield flag.finding(inventory, "0317", wrong, f"remove it, or lower it to {capacity}")
+                yield flag.finding(inventory, "W0317", wrong, f"remove it, or lower it to {capacity}")
 
 
 def families(inventory: Inventory) -> Iterator[Finding]:
@@ -203,7 +203,7 @@ def families(inventory: Inventory) -> Iterator[Finding]:
         if pods and network.version not in pods:
             wrong = f"is IPv{network.version}, but {POD} has no CIDR of that family"
             fix = f"leave it out, or add an IPv{network.version} CIDR to {POD}"
-            yield about(inventory, "0312", SERVICE, wrong, fix, seen=str(network))
+            yield about(inventory, "E0312", SERVICE, wrong, fix, observed=str(network))
 
 
 def node_families(inventory: Inventory) -> Iterator[Finding]:
@@ -216,7 +216,7 @@ def node_families(inventory: Inventory) -> Iterator[Finding]:
             missing = min(pods)
             wrong = f"has no IPv{missing} address, but {POD} is IPv{missing} only"
             fix = f"set kube_node_ip to its IPv{missing} address"
-            yield Finding("0313", "", "", wrong, fix, host, inventory.origin("kube_node_ip", host))
+            yield Finding("E0313", "", "", wrong, fix, host, inventory.origin("kube_node_ip", host))
 
 
 def dns_address(inventory: Inventory) -> Iterator[Finding]:
@@ -233,7 +233,7 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
         if address is not None and inside is None and address in _UNIQUE_LOCAL:
             wrong = f"is outside {SERVICE}, so only NodeLocal DNSCache can serve it"
             fix = "run that cache on every node, or leave clusterDNS out"
-            yield about(inventory, "0318", name, wrong, fix, seen=f"clusterDNS {text}")
+            yield about(inventory, "W0318", name, wrong, fix, observed=f"clusterDNS {text}")
             continue
         if address is not None and inside is None and services and not address.is_link_local:
             wrong = f"is outside {SERVICE} {', '.join(str(network) for network in services)}"
@@ -242,20 +242,20 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
         else:
             continue
         fix = "leave clusterDNS out: kubeadm sets the tenth address"
-        yield about(inventory, "0314", name, wrong, fix, seen=f"clusterDNS {text}")
+        yield about(inventory, "E0314", name, wrong, fix, observed=f"clusterDNS {text}")
 
 
 RULES = (
-    Rule("0301", syntax),
-    Rule("0315", reserved),
-    Rule("0303", disjoint),
-    Rule("0304", hosts_outside),
-    Rule("0418", sources_outside),
-    Rule("0307", service_size),
-    Rule("0308", node_cidr_size),
-    Rule("0310", pods_per_node),
-    Rule("0317", max_pods_flag),
-    Rule("0312", families),
-    Rule("0313", node_families),
-    Rule("0314", dns_address),
+    Rule("E0301", syntax),
+    Rule("E0315", reserved),
+    Rule("E0303", disjoint),
+    Rule("E0304", hosts_outside),
+    Rule("W0418", sources_outside),
+    Rule("E0307", service_size),
+    Rule("E0308", node_cidr_size),
+    Rule("E0310", pods_per_node),
+    Rule("W0317", max_pods_flag),
+    Rule("E0312", families),
+    Rule("E0313", node_families),
+    Rule("E0314", dns_address),
 )

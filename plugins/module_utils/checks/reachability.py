@@ -15,21 +15,21 @@ from .findings import Finding
 def missing_hosts(context: Context) -> Iterator[Finding]:
     """A run continues without workers. Other hosts must be excluded explicitly, since the cluster depends on them."""
     inventory, exists = context.inventory, bool(context.existing())
-    for host in (host for host in inventory.hosts if host not in context.facts and host not in context.unasked):
+    for host in (host for host in inventory.hosts if host not in context.facts and host not in context.skipped):
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
                 fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
-                yield Finding("1012", "", "returned no facts,", "and it may already run a cluster", fix, host)
+                yield Finding("E1012", "", "returned no facts,", "and it may already run a cluster", fix, host)
         elif host not in context.lost:
             yield Finding(
-                "1011", "", "", "is excluded by --limit and is not changed", "include it in a later run", host
+                "W1011", "", "", "is excluded by --limit and is not changed", "include it in a later run", host
             )
         elif context.maintains or (host in inventory.workers and host not in inventory.load_balancers):
             fix = "run again when it is back, or remove it with remove_node.yml"
-            yield Finding("1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
+            yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
             fix = f"make it reachable, or continue without it: --limit '!{host}'"
-            yield Finding("1015", "", "", f"{context.lost[host]}, and the cluster depends on it", fix, host)
+            yield Finding("E1015", "", "", f"{context.lost[host]}, and the cluster depends on it", fix, host)
 
 
 def cluster_wide_changes(context: Context) -> Iterator[Finding]:
@@ -40,10 +40,10 @@ def cluster_wide_changes(context: Context) -> Iterator[Finding]:
     parts = cluster.stored_changes(context.facts[existing[0]], context.plan["configuration"])
     if parts:
         problem = f"differs from the inventory ({', '.join(parts)}), and --limit excludes all control planes"
-        yield Finding("1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
+        yield Finding("W1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
 
 
 RULES = (
-    Rule("1012", missing_hosts),
-    Rule("1016", cluster_wide_changes),
+    Rule("E1012", missing_hosts),
+    Rule("W1016", cluster_wide_changes),
 )

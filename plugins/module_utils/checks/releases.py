@@ -51,17 +51,17 @@ def kubernetes(inventory: Inventory) -> Iterator[Finding]:
         near = found[0] if found else ""
         near = versions.example(near) if near in versions.SUPPORTED else near
         fix = f"use a version such as '{near if _is_supported(near) else versions.DEFAULT}'"
-        yield about(inventory, "0502", "kube_version", "is not a version of the form X.Y.Z", fix)
+        yield about(inventory, "E0502", "kube_version", "is not a version of the form X.Y.Z", fix)
         return
     release = versions.RELEASES.get(version.line)
     if version.line not in versions.SUPPORTED:
         supported = ", ".join(versions.SUPPORTED)
         wrong = f"is not a minor version that this collection supports ({supported})"
         fix = f"choose one of them, such as '{versions.DEFAULT}'"
-        yield about(inventory, "0503", "kube_version", wrong, fix)
+        yield about(inventory, "E0503", "kube_version", wrong, fix)
     elif release is not None and inventory.today > release.end_of_life:
         wrong = f"reached end of life on {release.end_of_life}"
-        yield about(inventory, "0506", "kube_version", wrong, f"plan an upgrade to {versions.SUPPORTED[-1]}")
+        yield about(inventory, "W0506", "kube_version", wrong, f"plan an upgrade to {versions.SUPPORTED[-1]}")
 
 
 def _is_supported(text: str) -> bool:
@@ -79,7 +79,7 @@ def containerd(inventory: Inventory) -> Iterator[Finding]:
             candidates = (plain, f"{plain}{'*' if plain.count('.') == 2 else '.*'}")
             fix = f"write '{next((one for one in candidates if _is_package_version(one)), default_of(name))}'"
             wrong = "is neither a full apt package version nor a pattern that ends in *"
-            yield about(inventory, "0515", name, wrong, fix, host=host)
+            yield about(inventory, "E0515", name, wrong, fix, host=host)
         else:
             yield from _containerd_line(inventory, host, pattern)
 
@@ -99,14 +99,14 @@ def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[
     if not versions.containerd_accepted(wanted, newest):
         floors = ", ".join(str(floor) for floor in versions.RELEASES[wanted.line].containerd)
         wrong = f"is too old for Kubernetes {wanted}, which needs at least one of {floors} (per release line)"
-        yield about(inventory, "0512", name, wrong, fix, host=host)
+        yield about(inventory, "E0512", name, wrong, fix, host=host)
     elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
         major = versions.CONTAINERD_CONFIG_MAJOR
         wrong = f"cannot read the containerd {major} configuration that this collection writes"
-        yield about(inventory, "0512", name, wrong, fix, host=host)
-    end_of_life = versions.containerd_ended(newest, inventory.today)
+        yield about(inventory, "E0512", name, wrong, fix, host=host)
+    end_of_life = versions.containerd_end_of_life(newest, inventory.today)
     if end_of_life:
-        yield about(inventory, "0514", name, f"reached end of life on {end_of_life}", fix, host=host)
+        yield about(inventory, "W0514", name, f"reached end of life on {end_of_life}", fix, host=host)
 
 
 def repository(inventory: Inventory) -> Iterator[Finding]:
@@ -117,7 +117,7 @@ def repository(inventory: Inventory) -> Iterator[Finding]:
         if wanted and found and found[1] != wanted.line:
             wrong = f"is the repository for Kubernetes {found[1]}, which has no packages for {wanted}"
             fix = f"replace {found[1]} in the URL with {{minor}}, which follows kube_version"
-            yield about(inventory, "0518", name, wrong, fix, host=host, seen="")
+            yield about(inventory, "W0518", name, wrong, fix, host=host, observed="")
 
 
 def flannel(inventory: Inventory) -> Iterator[Finding]:
@@ -131,7 +131,7 @@ def flannel(inventory: Inventory) -> Iterator[Finding]:
     if version and families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
         wrong = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
         fix = f"use a newer flannel, such as '{default_of(name)}'"
-        yield about(inventory, "0806", name, wrong, fix, seen=f"flannel {show(text)}")
+        yield about(inventory, "E0806", name, wrong, fix, observed=f"flannel {show(text)}")
 
 
 def cni_versions(inventory: Inventory) -> Iterator[Finding]:
@@ -141,13 +141,13 @@ def cni_versions(inventory: Inventory) -> Iterator[Finding]:
         text = inventory.text(name)
         if versions.parse(text) is None:
             fix = write(text, lambda one: bool(versions.parse(one)), f"use a version such as '{default_of(name)}'")
-            yield about(inventory, "0515", name, "is not a version of the form X.Y.Z", fix)
+            yield about(inventory, "E0515", name, "is not a version of the form X.Y.Z", fix)
 
 
 RULES = (
-    Rule("0502", kubernetes),
-    Rule("0512", containerd),
-    Rule("0518", repository),
-    Rule("0515", flannel),
-    Rule("0515", cni_versions),
+    Rule("E0502", kubernetes),
+    Rule("E0512", containerd),
+    Rule("W0518", repository),
+    Rule("E0515", flannel),
+    Rule("E0515", cni_versions),
 )

@@ -24,11 +24,11 @@ from . import (
     endpoints,
     etcd,
     etcd_data,
+    existing_cluster,
     firewalls,
     flags,
     groups,
     lists,
-    living_cluster,
     machines,
     name_servers,
     names,
@@ -39,13 +39,13 @@ from . import (
     pod_network,
     ranges,
     reachability,
+    redaction,
     releases,
     scope,
-    secrecy,
     secrets,
     sources,
-    taken_over,
-    unknown,
+    takeover,
+    unknown_facts,
 )
 from . import variables as checks_variables
 from .common import Rule
@@ -89,19 +89,19 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *secrets.HOST_RULES,
     *firewalls.RULES,
     *reachability.RULES,
-    *living_cluster.RULES,
+    *existing_cluster.RULES,
     *containerd_edits.RULES,
     *etcd_data.RULES,
     *pod_network.RULES,
     *addons.HOST_RULES,
     *endpoint_move.RULES,
-    *taken_over.RULES,
-    *unknown.RULES,
+    *takeover.RULES,
+    *unknown_facts.RULES,
 )
 
 Subject = TypeVar("Subject")
 
-_MISREAD = "0919"
+_MISREAD = "E0919"
 
 
 @dataclass(frozen=True)
@@ -145,7 +145,7 @@ class Report:
         return [f"{number(one.code)} {one.place} is allowed by {one.override}" for one in self.allowed]
 
 
-def ask(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
+def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
     """Run the rules and return their findings."""
     found: list[Finding] = []
     for rule in rules:
@@ -158,12 +158,12 @@ def ask(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
 
 def _crashed(code: str, error: Exception) -> Finding:
     wrong = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
-    return Finding("0999", f"check {number(code)}", "", wrong, "report the bug, with your inventory minus its secrets")
+    return Finding("E0999", f"check {number(code)}", "", wrong, "report the bug, with your inventory minus its secrets")
 
 
 def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scope, operation: str) -> Report:
     """Build the report. Errors outside the scope are downgraded to warnings."""
-    hidden = secrecy.hide(findings, inventory)
+    hidden = redaction.hide(findings, inventory)
     allowed = {finding for finding in hidden if finding.override and inventory.flag(finding.override)}
     judged = scope.judge((finding for finding in hidden if finding not in allowed), within, inventory)
     waived = tuple(finding for finding in judged if finding.waived)
@@ -174,9 +174,9 @@ def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scop
 def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
     """Check the inventory for an operation, by default the strictest. An unreadable source hides all other findings."""
     inventory = inventory_of(raw, today)
-    found = ask(SOURCE_RULES, raw)
+    found = run_rules(SOURCE_RULES, raw)
     if not any(part.is_fatal for part in raw.unread):
-        found += ask(RAW_RULES, raw) + ask(RULES, inventory)
+        found += run_rules(RAW_RULES, raw) + run_rules(RULES, inventory)
     # Advice to quote a value is useless if the value is invalid even when quoted.
     invalid = {finding.subject for finding in found if finding.code != _MISREAD and finding.severity == ERROR}
     found = [one for one in found if one.code != _MISREAD or one.subject not in invalid]
@@ -193,7 +193,7 @@ def check_hosts(context: Context) -> Report:
     within = scope.on_hosts(operation, context)
     deferred = scope.judge((Finding(**one) for one in inventory.deferred.get("findings", ())), within, inventory)
     # An invalid variable falls back to its default, so findings about it would be misleading.
-    found = [one for one in ask(HOST_RULES, context) if one.subject not in inventory.invalid]
+    found = [one for one in run_rules(HOST_RULES, context) if one.subject not in inventory.invalid]
     result = report(inventory, [*(one for one in deferred if not one.waived), *found], within, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(

@@ -25,7 +25,7 @@ FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
 
-_NO_VALUE = ("0904", "0905")
+_NO_VALUE = ("E0904", "E0905")
 _EXTERNAL_ETCD = frozenset(
     f"kube_etcd_{name}" for name in ("version", "data_directory", "quota_mib", "compaction_retention", "config")
 )
@@ -68,12 +68,12 @@ def _variables(*groups: str) -> frozenset[str]:
 
 
 # The inventory is unreadable, group membership is ambiguous, or a confirmation is stored in a file.
-_GROUPS = "0101 0116 0118 0119 0120 0124 0916 0915"
+_GROUPS = "E0101 E0116 E0118 E0119 E0120 E0124 E0916 E0915"
 # A host name points to the wrong machine, or a host has two mutually exclusive roles.
-_MACHINES = "0113 0117 0603"
+_MACHINES = "E0113 E0117 E0603"
 # A host belongs to another cluster, or has a different role or node name in the cluster.
-_MEMBERS = "0204 1007 1008 1024 1031"
-_ADDRESSES = "0207 0208 0209 0210 0211 0215"
+_MEMBERS = "E0204 E1007 E1008 E1024 E1031"
+_ADDRESSES = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FOR_FACTS = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE = "etcd_archive_url etcd_archive_checksum"
 _DRAIN = "drain_timeout drain_empty_dir drain_unmanaged node_name"
@@ -81,7 +81,7 @@ _CHECK = "check_accept check_strict check_json check_page check_service"
 
 _RESTORE = Scope(
     RESTORE,
-    _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES, "1032"),
+    _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES, "E1032"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
     | _EXTERNAL_ETCD,
     _variables(_FOR_FACTS, _ARCHIVE, "backup_passphrase"),
@@ -99,16 +99,16 @@ SCOPES: dict[str, Scope] = {
     "check": Scope(MAINTAIN, _codes(_GROUPS), _variables(_CHECK), _variables("version backup_directory")),
     "backup": Scope(
         MAINTAIN,
-        _codes(_GROUPS, "0603 1007 1031"),
+        _codes(_GROUPS, "E0603 E1007 E1031"),
         _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
         _variables(_FOR_FACTS, _ARCHIVE),
         only_servers=True,
     ),
     RESTORE: _RESTORE,
-    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "1012 1013 1014 1015 1080"), only_servers=True),
+    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
     "reset": Scope(
         MAINTAIN,
-        _codes(_GROUPS, _MACHINES, "0615"),  # 0615: it would delete the backups
+        _codes(_GROUPS, _MACHINES, "E0615"),  # E0615: it would delete the backups
         _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages"),
         _variables("api_endpoint api_vip"),
     ),
@@ -170,7 +170,7 @@ def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> li
 
 def _blocks(finding: Finding) -> str:
     """A variable named like another tool's setting may be the user's own, unless it starts with kube_."""
-    if finding.code != "0907" or finding.subject.startswith("kube_"):
+    if finding.code != "E0907" or finding.subject.startswith("kube_"):
         return finding.blocks
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
 

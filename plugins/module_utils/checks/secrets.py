@@ -31,7 +31,7 @@ def exposed(raw: RawInventory) -> Iterator[Finding]:
         for name, mode in found.items():
             wrong = f"(value not shown) is stored in plain text in a world-readable file (mode {mode})"
             file = raw.origins.get(host, {}).get(name, "")
-            yield Finding("0707", name, "", wrong, "use ansible-vault, or chmod 600 the file", host, file)
+            yield Finding("W0707", name, "", wrong, "use ansible-vault, or chmod 600 the file", host, file)
 
 
 def fingerprints(inventory: Inventory) -> Iterator[Finding]:
@@ -42,7 +42,7 @@ def fingerprints(inventory: Inventory) -> Iterator[Finding]:
             if not _FINGERPRINT.fullmatch(text):
                 plain = re.sub(r"^0x|[^0-9A-Za-z]", "", text)
                 fix = f"write '{plain}'" if _FINGERPRINT.fullmatch(plain) else "write the 40 digits without spaces"
-                yield about(inventory, "0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
+                yield about(inventory, "E0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
 
 
 def checksum(inventory: Inventory) -> Iterator[Finding]:
@@ -52,7 +52,7 @@ def checksum(inventory: Inventory) -> Iterator[Finding]:
         if text and not _CHECKSUM.fullmatch(text):
             digits = re.search(r"(?<![0-9A-Fa-f])[0-9A-Fa-f]{64}(?![0-9A-Fa-f])", text)
             fix = f"write sha256:{digits[0]}" if digits else "use sha256: followed by 64 hexadecimal digits"
-            yield about(inventory, "0712", name, "is not a SHA-256 checksum", fix)
+            yield about(inventory, "E0712", name, "is not a SHA-256 checksum", fix)
 
 
 def lifetimes(inventory: Inventory) -> Iterator[Finding]:
@@ -65,12 +65,16 @@ def lifetimes(inventory: Inventory) -> Iterator[Finding]:
     for key in hours:
         lifetime = seconds(configuration.get(key))
         if lifetime == 0:
-            yield about(inventory, "0710", _CONFIGURATION, "must not be zero", "use a value such as 8760h", seen=key)
+            yield about(
+                inventory, "E0710", _CONFIGURATION, "must not be zero", "use a value such as 8760h", observed=key
+            )
         hours[key] = lifetime / 3600 if lifetime else hours[key]
     if hours["certificateValidityPeriod"] > hours["caCertificateValidityPeriod"]:
         wrong = f"is longer than caCertificateValidityPeriod, {hours['caCertificateValidityPeriod']:.0f}h"
-        seen = f"certificateValidityPeriod {hours['certificateValidityPeriod']:.0f}h"
-        yield about(inventory, "0710", _CONFIGURATION, wrong, "shorten it, or extend the CA's validity", seen=seen)
+        observed = f"certificateValidityPeriod {hours['certificateValidityPeriod']:.0f}h"
+        yield about(
+            inventory, "E0710", _CONFIGURATION, wrong, "shorten it, or extend the CA's validity", observed=observed
+        )
 
 
 def passphrase(inventory: Inventory) -> Iterator[Finding]:
@@ -79,7 +83,7 @@ def passphrase(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text(name)
     if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
         wrong = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
-        yield about(inventory, "0713", name, wrong, "choose a longer passphrase without line breaks", seen="")
+        yield about(inventory, "E0713", name, wrong, "choose a longer passphrase without line breaks", observed="")
 
 
 def key_algorithm(context: Context) -> Iterator[Finding]:
@@ -89,7 +93,9 @@ def key_algorithm(context: Context) -> Iterator[Finding]:
         if facts.os and (facts.os["id"], facts.os["version_id"]) in _WITHOUT_ML_DSA:
             wrong = f"needs OpenSSL 3.5, which {facts.os['id']} {facts.os['version_id']} does not have"
             fix = "leave encryptionAlgorithm out, or use Debian 13 or Ubuntu 26.04"
-            yield about(context.inventory, "0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}")
+            yield about(
+                context.inventory, "E0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}"
+            )
 
 
 def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
@@ -100,7 +106,7 @@ def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
             if any(has_password(text) for text in _strings(value)):
-                yield about(inventory, "0711", name, wrong, fix, host=host, seen="")
+                yield about(inventory, "W0711", name, wrong, fix, host=host, observed="")
 
 
 def _strings(value: object) -> Iterator[str]:
@@ -111,12 +117,12 @@ def _strings(value: object) -> Iterator[str]:
             yield from _strings(item)
 
 
-RAW_RULES = (Rule("0707", exposed),)
+RAW_RULES = (Rule("W0707", exposed),)
 RULES = (
-    Rule("0708", fingerprints),
-    Rule("0712", checksum),
-    Rule("0710", lifetimes),
-    Rule("0711", passwords_in_urls),
-    Rule("0713", passphrase),
+    Rule("E0708", fingerprints),
+    Rule("E0712", checksum),
+    Rule("E0710", lifetimes),
+    Rule("W0711", passwords_in_urls),
+    Rule("E0713", passphrase),
 )
-HOST_RULES = (Rule("0714", key_algorithm),)
+HOST_RULES = (Rule("E0714", key_algorithm),)

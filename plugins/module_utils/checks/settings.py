@@ -75,10 +75,10 @@ class Setting(NamedTuple):
             return [str(item) for item in self.value]
         return [item for item in split_list(self.text) if item]
 
-    def finding(self, inventory: Inventory, code: str, wrong: str, fix: str, seen: str = "") -> Finding:
+    def finding(self, inventory: Inventory, code: str, wrong: str, fix: str, observed: str = "") -> Finding:
         """A finding about this setting. By default it shows the name and the value."""
-        seen = seen or f"{self.name} {show(self.value)}"
-        return Finding(code, self.variable, seen, wrong, fix, self.host, inventory.origin(self.variable, self.host))
+        observed = observed or f"{self.name} {show(self.value)}"
+        return Finding(code, self.variable, observed, wrong, fix, self.host, inventory.origin(self.variable, self.host))
 
 
 Settings = Mapping[str, Setting]

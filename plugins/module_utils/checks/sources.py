@@ -18,4 +18,4 @@ def unread(raw: RawInventory) -> Iterator[Finding]:
         yield Finding(part.code, place, "", part.wrong, part.fix, blocks=part.blocks)
 
 
-RULES = (Rule("0118", unread),)
+RULES = (Rule("E0118", unread),)

@@ -12,7 +12,7 @@ from functools import cache
 from ..core.versions import DEFAULT
 from ..inventory import own_variables, role_variables
 from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
-from ..inventory.other_tools import DECISIVE, LASTING, meanings, replacement
+from ..inventory.other_tools import DECISIVE, IMMUTABLE, meanings, replacement
 from ..inventory.reading import own_groups, strings
 from ..inventory.spelling import closest, is_about_kubernetes
 from ..inventory.values import WrongType, misread, not_a_choice, show, typed
@@ -57,7 +57,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
                 fix = f"did you mean {suggestion}? If it is your own, list it in kube_own_variables"
                 # The name may be older than the variable that it resembles.
                 blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
-                yield Finding("0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
+                yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
             else:
                 others.setdefault(file, []).append(name)
         for file, names in others.items():
@@ -65,7 +65,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
             if len(names) > 1:
                 wrong = "are not variables of this collection and have no effect"
             fix = "remove what you do not need, and list the rest in kube_own_variables"
-            yield Finding("0908", ", ".join(names), "", wrong, fix, host, file)
+            yield Finding("W0908", ", ".join(names), "", wrong, fix, host, file)
 
 
 @cache  # the search is slow, and a group variable comes up once for each host
@@ -81,13 +81,13 @@ def misspelt_connections(raw: RawInventory) -> Iterator[Finding]:
             if name not in own:
                 fix = f"did you mean {right}? If it is your own, list it in kube_own_variables"
                 file = raw.origins.get(host, {}).get(name, "")
-                yield Finding("0941", name, "", "is not an Ansible variable", fix, host, file, UNLESS_CLUSTER_EXISTS)
+                yield Finding("E0941", name, "", "is not an Ansible variable", fix, host, file, UNLESS_CLUSTER_EXISTS)
 
 
 def repeated(raw: RawInventory) -> Iterator[Finding]:
     """No variable is defined twice in a file."""
     for name, file in raw.repeated.items():
-        yield Finding("0943", name, "", "is defined twice, and the last definition wins", "remove one", file=file)
+        yield Finding("W0943", name, "", "is defined twice, and the last definition wins", "remove one", file=file)
 
 
 def orphans(raw: RawInventory) -> Iterator[Finding]:
@@ -95,7 +95,7 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
     own, others = own_groups(raw), []
     defined = {name for values in raw.values.values() for name in values}
     for one in raw.orphans:
-        important = {name for name in one.variables if name in LASTING or name == "kube_version"}
+        important = {name for name in one.variables if name in IMMUTABLE or name == "kube_version"}
         important |= {public for name in one.variables for public in meanings(name) if public in DECISIVE}
         if one.owner in own:
             continue
@@ -106,10 +106,10 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
         wrong = f"applies to no host because no group is named {one.owner}, but sets {', '.join(one.variables)}"
         fix = f"add [{one.owner}:children] with kube_control_plane and kube_node, or move it into group_vars/all"
         blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(one.owner) else IF_CLUSTER_IS_NEW
-        yield Finding("0926", one.file, "", wrong, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
+        yield Finding("E0926", one.file, "", wrong, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
     if others:
         fix = "rename or remove them, or add the names to kube_own_groups"
-        yield Finding("0927", ", ".join(others), "", "ignored because no group or host has that name", fix)
+        yield Finding("W0927", ", ".join(others), "", "ignored because no group or host has that name", fix)
 
 
 def broken_values(raw: RawInventory) -> Iterator[Finding]:
@@ -130,7 +130,7 @@ def broken_values(raw: RawInventory) -> Iterator[Finding]:
                 fix = "use groups['kube_node'] or another group, or write a literal value"
             elif re.search("ansible_(?!play)", reason):
                 fix = "write a literal value: this check runs before host facts are gathered"
-            yield Finding("0904", name, "", wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
+            yield Finding("E0904", name, "", wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
 def _needs_facts(name: str, reason: str) -> bool:
@@ -143,16 +143,16 @@ def of_roles(raw: RawInventory) -> Iterator[Finding]:
     for name, file in raw.partly_applied.items():
         public = role_variables.NAMES[name]
         wrong = f"is used for kubeadm's configuration, but other roles use {public}, which differs"
-        yield Finding("0947", name, "", wrong, f"rename it to {public}", file=file)
+        yield Finding("W0947", name, "", wrong, f"rename it to {public}", file=file)
     for host, values in raw.plain.items():
         for name, public in role_variables.NAMES.items():
             file = raw.origins.get(host, {}).get(name, "")
             if _needs_facts(name, raw.broken.get(host, {}).get(name, "")):
                 wrong = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
-                yield Finding("0947", name, "", wrong, "write a value that needs no facts", host, file)
+                yield Finding("W0947", name, "", wrong, "write a value that needs no facts", host, file)
             elif public in VERSIONS and name in values and values[name] != raw.values[host].get(public):
                 wrong = f"is ignored by the playbooks, which install {public}"
-                yield Finding("0947", name, "", wrong, "remove it", host, file)
+                yield Finding("W0947", name, "", wrong, "remove it", host, file)
 
 
 def types(raw: RawInventory) -> Iterator[Finding]:
@@ -161,8 +161,8 @@ def types(raw: RawInventory) -> Iterator[Finding]:
         for name, value in values.items():
             problem = _misread(name, value) or _type_problem(name, value) if name in VARIABLES else None
             if problem:
-                code, seen, wrong, fix = problem
-                yield Finding(code, name, seen, wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
+                code, observed, wrong, fix = problem
+                yield Finding(code, name, observed, wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
 def _misread(name: str, value: object) -> tuple[str, str, str, str] | None:
@@ -171,7 +171,7 @@ def _misread(name: str, value: object) -> tuple[str, str, str, str] | None:
     if found is None or name in VERSIONS or kind == "bool":
         return None
     if VARIABLES[name].secret:
-        return "0919", "", "is not parsed as the literal text that was written", "write it in quotes"
+        return "E0919", "", "is not parsed as the literal text that was written", "write it in quotes"
     key, text = found
     number = int(text) if text.isdigit() else text.read
     if kind == "int" and not isinstance(number, int):
@@ -180,13 +180,13 @@ def _misread(name: str, value: object) -> tuple[str, str, str, str] | None:
     if kind in ("int", "dict") and number is not None:
         fix = f"write {number}" + (f", or '{text}' in quotes for text" if kind == "dict" else "")
     wrong = "is read as a date" if text.read is None else f"is read as the number {text.read}"
-    return "0919", f"{key} {text}".strip(), wrong, fix
+    return "E0919", f"{key} {text}".strip(), wrong, fix
 
 
 def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
     variable = VARIABLES[name]
     if value is None and not variable.required:
-        return "0906", "", "is null", "write a value, or remove the line to get the default"
+        return "E0906", "", "is null", "write a value, or remove the line to get the default"
     if value is None:
         return None
     try:
@@ -199,8 +199,8 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
             example = re.search(r"such as `(\{.+?\})`", variable.description)
             fix = f"write it like {example[1] if example else variable.default}, in a YAML file"
         if name.endswith("_port"):
-            return "0403", show(value), "is not a port: a port must be 1-65535", fix
-        return "0903", "", error.wrong, fix
+            return "E0403", show(value), "is not a port: a port must be 1-65535", fix
+        return "E0903", "", error.wrong, fix
     other = not_a_choice(variable, usable)
     if other is not None:
         suggestion = closest(str(other), variable.choices, likeness=0.6)
@@ -208,8 +208,8 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
         if name == "kube_network_plugin" and not suggestion:
             file = f"['{{{{ inventory_dir }}}}/{other}.yml']"
             fix = f"write manifests, and list the files that install {other} in kube_network_manifests, such as {file}"
-            return "0902", show(other), wrong, fix
-        return "0902", show(other), wrong, f"write '{suggestion}'" if suggestion else "write one of them"
+            return "E0902", show(other), wrong, fix
+        return "E0902", show(other), wrong, f"write '{suggestion}'" if suggestion else "write one of them"
     return None
 
 
@@ -221,7 +221,7 @@ def required(inventory: Inventory) -> Iterator[Finding]:
         if not any(inventory.text(name, host) for host in inventory.nodes):
             file = inventory.origin(name, inventory.nodes[0])
             fix = f"set it in group_vars/all/cluster.yml, such as {name}: {DEFAULT}"
-            yield Finding("0905", name, "", "is required and is empty", fix, file=file)
+            yield Finding("E0905", name, "", "is required and is empty", fix, file=file)
 
 
 def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
@@ -244,7 +244,7 @@ def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
                 break
             if not inventory.has(host, name) and host in hosts[variable.needed_by] and value != variable.default:
                 fix = _ADVICE_IF_DIFFERENT.get(name, "") + "set it in group_vars/all, so that every host has it"
-                yield about(inventory, "0909", name, f"is set on {first} but not on {host}", fix, seen="")
+                yield about(inventory, "E0909", name, f"is set on {first} but not on {host}", fix, observed="")
                 break
 
 
@@ -252,19 +252,19 @@ def _differs(inventory: Inventory, name: str, first: str, host: str) -> Finding:
     one, other = show(inventory.host_value(first, name)), show(inventory.host_value(host, name))
     wrong = f"is {one} on {first} and {other} on {host}"
     fix = _ADVICE_IF_DIFFERENT.get(name, "") + "set it once, in group_vars/all"
-    return Finding("0909", name, "", wrong, fix, "", inventory.origin(name, host))
+    return Finding("E0909", name, "", wrong, fix, "", inventory.origin(name, host))
 
 
 def numbers(inventory: Inventory) -> Iterator[Finding]:
     """Numbers are not too small."""
     for name, variable in VARIABLES.items():
         if (minimum := variable.minimum) is not None and inventory.number(name) < minimum:
-            yield about(inventory, "0912", name, f"must be at least {minimum}", f"write {minimum} or more")
+            yield about(inventory, "E0912", name, f"must be at least {minimum}", f"write {minimum} or more")
     batch = inventory.text("kube_upgrade_batch")
     if not _BATCH.fullmatch(batch):
         wrong = "must be a number of hosts or a percentage of them, at least 1"
         fix = write(batch, lambda text: bool(_BATCH.fullmatch(text)), "write '1' or '25%'")
-        yield about(inventory, "0912", "kube_upgrade_batch", wrong, fix)
+        yield about(inventory, "E0912", "kube_upgrade_batch", wrong, fix)
 
 
 def without_effect(inventory: Inventory) -> Iterator[Finding]:
@@ -279,7 +279,7 @@ def without_effect(inventory: Inventory) -> Iterator[Finding]:
         if not exists and inventory.value(name) != variable.default:
             disk = "; mount a disk for stacked etcd at /var/lib/etcd" if name == "kube_etcd_data_directory" else ""
             fix = for_stacked(inventory, name) or f"remove it{disk}"
-            yield about(inventory, "0940", name, f"has no effect without {component}", fix, seen="")
+            yield about(inventory, "W0940", name, f"has no effect without {component}", fix, observed="")
 
 
 def paths(inventory: Inventory) -> Iterator[Finding]:
@@ -291,7 +291,9 @@ def paths(inventory: Inventory) -> Iterator[Finding]:
             path = text if variable.path_on == "hosts" else posixpath.normpath(text)  # {{ inventory_dir }}/../manifests
             if (text or name != "kube_backup_fetch_directory") and not _is_plain_path(path):
                 wrong = "must be an absolute path without '..' and quotes"
-                yield about(inventory, "0910", name, wrong, f"write '{_absolute(variable, text)}'", seen=show(text))
+                yield about(
+                    inventory, "E0910", name, wrong, f"write '{_absolute(variable, text)}'", observed=show(text)
+                )
 
 
 def _absolute(variable: Variable, text: str) -> str:
@@ -316,23 +318,23 @@ def files(raw: RawInventory) -> Iterator[Finding]:
             if path in raw.missing_files:
                 file = raw.origins.get(host, {}).get("kube_network_manifests", "")
                 fix = "write the path of a file on the controller"
-                yield Finding("0911", "kube_network_manifests", show(path), "does not exist", fix, host, file)
+                yield Finding("E0911", "kube_network_manifests", show(path), "does not exist", fix, host, file)
 
 
 RAW_RULES = (
-    Rule("0901", unknown_names),
-    Rule("0941", misspelt_connections),
-    Rule("0943", repeated),
-    Rule("0927", orphans),
-    Rule("0904", broken_values),
-    Rule("0947", of_roles),
-    Rule("0903", types),
-    Rule("0911", files),
+    Rule("E0901", unknown_names),
+    Rule("E0941", misspelt_connections),
+    Rule("W0943", repeated),
+    Rule("W0927", orphans),
+    Rule("E0904", broken_values),
+    Rule("W0947", of_roles),
+    Rule("E0903", types),
+    Rule("E0911", files),
 )
 RULES = (
-    Rule("0905", required),
-    Rule("0909", same_everywhere),
-    Rule("0912", numbers),
-    Rule("0940", without_effect),
-    Rule("0910", paths),
+    Rule("E0905", required),
+    Rule("E0909", same_everywhere),
+    Rule("E0912", numbers),
+    Rule("W0940", without_effect),
+    Rule("E0910", paths),
 )

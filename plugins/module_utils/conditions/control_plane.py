@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from ..etcd import upkeep
+from ..etcd import monitoring
 from ..etcd.members import MemberStatus
 from ..etcd.quorum import majority
 from ..facts.records import Unknown
@@ -275,7 +275,7 @@ CONDITIONS = (
     Condition(
         "EtcdIsSaved",
         "If all etcd members are lost, the cluster can only be restored from a backup.",
-        f"check journalctl -u {upkeep.UNIT}, or run backup.yml",
+        f"check journalctl -u {monitoring.UNIT}, or run backup.yml",
         lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster)),
         (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "EtcdRuns"),
     ),

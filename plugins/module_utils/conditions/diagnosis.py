@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from ..core import last_words
+from ..core import log_lines
 from . import api, containers, control_plane, machines, network, nodes, settings, unknown
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
@@ -92,7 +92,7 @@ class Problem:
         return self.fault.state != ERROR, min(ORDER.index(one.condition.name) for one in found)
 
 
-def look(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
+def diagnose(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
     """The root causes in the cluster, the worst first. The `accepted` conditions are not evaluated."""
     enabled = [condition for condition in CONDITIONS if condition.name not in accepted]
     found = [Problem(condition, fault) for condition in enabled for fault in _faults(condition, cluster)]
@@ -105,9 +105,9 @@ def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:
     """The faults of a condition. An exception must not hide the results of the other conditions."""
     try:
         for one in condition.faults(cluster):
-            yield replace(one, message=last_words.visible(one.message), detail=last_words.visible(one.detail))
+            yield replace(one, message=log_lines.printable(one.message), detail=log_lines.printable(one.detail))
     except Exception as error:
-        reason = last_words.plain(f"{type(error).__name__}: {error}")
+        reason = log_lines.sanitized(f"{type(error).__name__}: {error}")
         yield Fault(f"could not be evaluated: {reason}", state=WARNING, fix="report this as a bug in the collection")
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from ..core import last_words, versions
+from ..core import log_lines, versions
 from ..facts import predicates
 from ..host import containerd_edits
 from ..inventory.model import Inventory
@@ -21,14 +21,14 @@ MAX_MESSAGE_LENGTH = 1000
 _KEEP_MANUAL_CHANGES = "run cluster.yml --check, which prints how to keep them"
 
 
-def wanted(inventory: Inventory, stored: Configuration) -> Configuration:
+def desired_config(inventory: Inventory, stored: Configuration) -> Configuration:
     """The configuration that the inventory specifies, with the cluster's current endpoint and certificate SANs."""
     if inventory.invalid & {f"kube_{name}" for name in documents.SETTINGS}:
         return stored  # the inventory check has printed the error, and cluster.yml would apply nothing
     external = (stored.cluster.get("etcd") or {}).get("external") or {}
     endpoint, sans = str(stored.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(stored.cluster)
     shared = documents.settings(inventory, endpoint, sans, external.get("endpoints") or ())
-    return drift.of_documents(documents.of_living_cluster(shared))
+    return drift.of_documents(documents.of_existing_cluster(shared))
 
 
 def differences(cluster: Cluster) -> Iterator[Fault]:
@@ -57,7 +57,7 @@ def _nodes(cluster: Cluster) -> Iterator[Fault]:
 def _settings(cluster: Cluster) -> Iterator[Fault]:
     """Settings that differ in the stored configuration, or else in the static pods of a control plane."""
     stored, desired = cluster.stored_config, cluster.desired_config
-    if changes := drift.kept_changes(stored, desired):
+    if changes := drift.stored_changes(stored, desired):
         yield Fault("the cluster's configuration differs from the inventory", (), WARNING, _summary(changes))
         return  # every host would show the same differences
     sans = drift.certificate_names(stored.cluster)
@@ -74,7 +74,7 @@ def _containerd(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.nodes):
         config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
         if names := containerd_edits.names(containerd_edits.dropped(facts.containerd_edits or {}, config)):
-            message = f"containerd's configuration has manual changes: {last_words.plain(', '.join(names))}"
+            message = f"containerd's configuration has manual changes: {log_lines.sanitized(', '.join(names))}"
             yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
 
 
@@ -85,9 +85,11 @@ def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]
         yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
     if moved := manual_changes.moved_data(running, cluster.stored_config):
         message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm is set to {moved.generated}"
-        yield Fault(last_words.plain(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
+        yield Fault(log_lines.sanitized(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
     for name, settings in manual_changes.find(running, cluster.stored_config, cluster.desired_config).items():
-        message = f"the {name} manifest has manual changes: {last_words.plain(', '.join(settings), MAX_MESSAGE_LENGTH)}"
+        message = (
+            f"the {name} manifest has manual changes: {log_lines.sanitized(', '.join(settings), MAX_MESSAGE_LENGTH)}"
+        )
         yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
 
 
@@ -95,7 +97,7 @@ def _summary(changes: Mapping[str, Sequence[str]]) -> str:
     """The first few changes, sanitized because their values come from the cluster."""
     lines = [line for found in changes.values() for line in found]
     more = f" and {len(lines) - MAX_CHANGES_SHOWN} more" if len(lines) > MAX_CHANGES_SHOWN else ""
-    return last_words.plain(", ".join(lines[:MAX_CHANGES_SHOWN])) + more
+    return log_lines.sanitized(", ".join(lines[:MAX_CHANGES_SHOWN])) + more
 
 
 def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:

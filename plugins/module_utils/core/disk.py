@@ -31,7 +31,7 @@ class Disk:
         """Whether the path exists. A broken symbolic link counts."""
         return os.path.lexists(self.path(path))
 
-    def filled(self, path: str) -> bool:
+    def has_content(self, path: str) -> bool:
         """Whether the file exists and is not empty. An interrupted write may leave an empty one."""
         try:
             return os.path.getsize(self.path(path)) > 0
@@ -88,7 +88,7 @@ class Disk:
         parents = {path.rstrip("/"), os.path.realpath(self.path(path))}
         return [point for point in self.mount_points() if any(point.startswith(f"{one}/{prefix}") for one in parents)]
 
-    def is_place(self, path: str) -> bool:
+    def is_mount_or_link(self, path: str) -> bool:
         """Whether a directory is a mount point or a link. Then its content may be removed, but not the directory."""
         real = self.path(path)
         return os.path.isdir(real) and (os.path.islink(real) or path in self.mount_points())
@@ -137,7 +137,7 @@ class Disk:
             self.remove(path)
             return
         self.empty(path)
-        if self.is_place(path):
+        if self.is_mount_or_link(path):
             return
         try:
             os.rmdir(self.path(path))

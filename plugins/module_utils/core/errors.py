@@ -17,12 +17,12 @@ class QuorumError(Exception):
     ``str()`` is one line: ``E2101 kubeadm init failed: port 6443 is in use. Fix: stop what uses it.``
     """
 
-    def __init__(self, code: str, seen: str, fix: str = "") -> None:
+    def __init__(self, code: str, problem: str, fix: str = "") -> None:
         self.code = code
-        self.seen = one_line(seen)
+        self.problem = one_line(problem)
         self.fix = one_line(fix)
         super().__init__(str(self))
 
     def __str__(self) -> str:
-        sentence = self.seen if self.seen.endswith((".", "!", "?")) else self.seen + "."
+        sentence = self.problem if self.problem.endswith((".", "!", "?")) else self.problem + "."
         return f"{self.code} {sentence} Fix: {self.fix}" if self.fix else f"{self.code} {sentence}"

@@ -10,16 +10,16 @@ import time
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from . import last_words
+from . import log_lines
 from .errors import QuorumError
 
 
 class Probed(NamedTuple):
-    """Results by probe name. A failed probe has the result None and its reason in `failed`. `late` lists timeouts."""
+    """Results by probe name. A failed probe has the result None and its reason in `failed`. `timed_out` lists timeouts."""
 
     results: dict[str, Any]
     failed: dict[str, str]
-    late: list[str]
+    timed_out: list[str]
 
 
 def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed:
@@ -49,4 +49,4 @@ def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed
 
 def reason_of(error: Exception) -> str:
     """Why a probe failed, in one line and without secrets."""
-    return last_words.plain(error.seen if isinstance(error, QuorumError) else f"{type(error).__name__}: {error}")
+    return log_lines.sanitized(error.problem if isinstance(error, QuorumError) else f"{type(error).__name__}: {error}")

@@ -121,7 +121,7 @@ ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] fo
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
 # First patch of each minor whose kubeadm restores etcd's data to the right place if an upgrade fails (its CHANGELOG).
-ETCD_PUT_BACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
+ETCD_ROLLBACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
 
 # Oldest patch of each etcd line without GHSA-6vch-q96h-7gc3 (unbounded TLS handshakes).
 ETCD_SECURITY_FLOORS: dict[str, Version] = {
@@ -130,7 +130,7 @@ ETCD_SECURITY_FLOORS: dict[str, Version] = {
     "3.7": _version("3.7.1"),
 }
 
-CONTAINERD_ENDED: dict[str, date] = {
+CONTAINERD_END_OF_LIFE: dict[str, date] = {
     "1.7": date(2026, 9, 30),
     "2.0": date(2027, 3, 31),
     "2.1": date(2026, 7, 3),
@@ -167,7 +167,7 @@ def components(version: Version) -> Components | None:
     return [row for row in release.components if row.since <= version][-1]
 
 
-def wanted_by(version: Version | None) -> Components:
+def components_or_newest(version: Version | None) -> Components:
     """Like `components`, but falls back to the newest kubeadm for a minor that is not in the table."""
     return (components(version) if version else None) or _KUBEADM[-1]
 
@@ -188,9 +188,9 @@ def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
     return release is None or _meets(containerd, release.containerd)
 
 
-def containerd_ended(containerd: Version, today: date) -> date | None:
+def containerd_end_of_life(containerd: Version, today: date) -> date | None:
     """The end of life of this containerd's line, if that day has passed."""
-    ended = CONTAINERD_ENDED.get(containerd.line)
+    ended = CONTAINERD_END_OF_LIFE.get(containerd.line)
     return ended if ended is not None and today > ended else None
 
 
@@ -211,7 +211,7 @@ def upgrade_problem(current: Version, target: Version) -> str | None:
     """
     if target < current:
         return "downgrades are not supported"
-    max_minors = wanted_by(target).upgrade
+    max_minors = components_or_newest(target).upgrade
     if target.major != current.major or target.minor - current.minor > max_minors:
         step = "one minor version" if max_minors == 1 else f"{max_minors} minor versions"
         return f"upgrade {step} at a time; go to {current.major}.{current.minor + max_minors}.x first"
@@ -222,7 +222,7 @@ def kubelet_problem(api_server: Version, kubelet: Version) -> str | None:
     """Why this kubelet must not be used with this API server. None if it may."""
     if kubelet[:2] > api_server[:2]:
         return "the kubelet must not be newer than the API server"
-    skew = wanted_by(api_server).kubelet_skew
+    skew = components_or_newest(api_server).kubelet_skew
     if api_server.major != kubelet.major or api_server.minor - kubelet.minor > skew:
         return f"the kubelet may be at most {skew} minor versions older than the API server"
     return None
@@ -248,9 +248,9 @@ def below_etcd_floor(current: Version, line: str) -> bool:
     return floor is not None and current < floor
 
 
-def puts_etcd_back(target: Version) -> bool:
+def rolls_back_etcd(target: Version) -> bool:
     """Whether kubeadm of this version can roll back a failed etcd upgrade."""
-    return target >= ETCD_PUT_BACK_SINCE.get(target.line, min(ETCD_PUT_BACK_SINCE.values()))
+    return target >= ETCD_ROLLBACK_SINCE.get(target.line, min(ETCD_ROLLBACK_SINCE.values()))
 
 
 def upgrade_path(current: Version, target: Version) -> list[str]:

@@ -83,7 +83,7 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
     own = view.find(own_peer_url) or view.find(own_name)
     if own is None:
         return Start("join")
-    if own.answers and own_peer_url not in own.peer_urls:
+    if own.responds and own_peer_url not in own.peer_urls:
         urls = ", ".join(own.peer_urls)
         raise QuorumError("E2332", f"another etcd member is already named {own_name} ({urls})", "Choose another name.")
     if own.client_urls:

@@ -201,11 +201,11 @@ def read_status(gateway: Gateway, endpoint: str) -> EndpointStatus:
         # A linearizable read, the default: it succeeds only if there is a leader with a majority.
         gateway.call(endpoint, RANGE, {"key": _base64("health"), "count_only": True})
     except QuorumError as error:
-        read_error = error.seen
+        read_error = error.problem
     return parse_status(status, members, read_error)
 
 
-def look(gateway: Gateway, endpoints: Sequence[str]) -> ClusterView:
+def query_cluster(gateway: Gateway, endpoints: Sequence[str]) -> ClusterView:
     """Read the member list from the first endpoint that responds, then query every member for its status.
 
     Unreachable members are in the result, with the error.
@@ -226,7 +226,7 @@ def _first_response(read: Callable[[Gateway, str], Response], gateway: Gateway, 
         try:
             return read(gateway, url)
         except QuorumError as error:
-            last_error = error.seen
+            last_error = error.problem
     return last_error
 
 
@@ -242,9 +242,9 @@ def local_member(gateway: Gateway, endpoint: str) -> Member:
 def describe(endpoints: Sequence[str], credentials: Credentials, timeout: float = 3.0) -> ClusterStatus:
     """The status of the cluster. Never raises, because it gathers facts."""
     try:
-        return look(HttpGateway(credentials, timeout), endpoints).as_dict()
+        return query_cluster(HttpGateway(credentials, timeout), endpoints).as_dict()
     except QuorumError as error:
-        return ClusterView((), error.seen).as_dict()
+        return ClusterView((), error.problem).as_dict()
 
 
 def kubernetes_nodes(gateway: Gateway, endpoint: str, prefix: str = "/registry") -> list[str]:

@@ -30,7 +30,7 @@ from ..host.runtime import CONTAINERD
 from . import kubeadm_copies
 
 MEMBER = "member"
-KEPT = "member.before-"
+OLD_DATA_PREFIX = "member.before-"
 """Prefix of the directories in which a restore or a rejoin keeps the old data."""
 SCRATCH = ".restore-"
 """Prefix of the temporary directories of a restore."""
@@ -38,7 +38,7 @@ ENVIRONMENT = f"{EXTERNAL_ETCD}/etcd.env"
 """The environment file of an external etcd member."""
 
 _DATA_DIRECTORY = re.compile(r'^ETCD_DATA_DIR="(.+)"$', re.MULTILINE)
-_MANAGED_PATTERNS = (MEMBER, f"{KEPT}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
+_MANAGED_PATTERNS = (MEMBER, f"{OLD_DATA_PREFIX}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
 _LOST_AND_FOUND = "lost+found"
 
 # System and Kubernetes directories, including everything below them. The etcd unit's sandbox hides some of them.
@@ -75,21 +75,21 @@ def is_inside(path: str, directory: str) -> bool:
     return inner == outer or inner.startswith(outer.rstrip("/") + "/")
 
 
-def is_others(path: str) -> bool:
+def is_system_directory(path: str) -> bool:
     """Whether this is a system directory, which cannot be a data directory on any host."""
     return normal(path) in _SHARED or any(is_inside(path, tree) for tree in _SYSTEM_TREES)
 
 
-def own(names: Iterable[str]) -> list[str]:
+def managed_entries(names: Iterable[str]) -> list[str]:
     """The names in a data directory that belong to etcd or to this collection."""
     return [name for name in names if any(fnmatch.fnmatchcase(name, pattern) for pattern in _MANAGED_PATTERNS)]
 
 
-def own_part(path: str, directory: str) -> str:
-    """The entry of the data directory that contains this path, if `own` accepts it. Otherwise ""."""
+def managed_entry_of(path: str, directory: str) -> str:
+    """The entry of the data directory that contains this path, if `managed_entries` accepts it. Otherwise ""."""
     root = normal(directory)
     name = posixpath.relpath(normal(path), root).split("/")[0]
-    return posixpath.join(root, name) if own([name]) else ""
+    return posixpath.join(root, name) if managed_entries([name]) else ""
 
 
 def is_owned_by(directory: str, uid: int | None) -> bool:
@@ -116,10 +116,10 @@ def require_dedicated(directory: str) -> None:
     """Raise QuorumError unless this directory can be dedicated to etcd. It need not exist yet."""
     real = os.path.realpath(directory)  # it may be a link
     label = directory if real == normal(directory) else f"{directory}, which is {real},"
-    if is_others(real) or (real in _MOUNT_POINTS and not os.path.ismount(real)):
+    if is_system_directory(real) or (real in _MOUNT_POINTS and not os.path.ismount(real)):
         _refuse(f"{label} is a system directory")
     names = sorted(os.listdir(real)) if os.path.isdir(real) else []
-    unrelated = [name for name in names if name not in (*own(names), _LOST_AND_FOUND)]
+    unrelated = [name for name in names if name not in (*managed_entries(names), _LOST_AND_FOUND)]
     if unrelated:
         _refuse(f"{label} contains non-etcd files: {', '.join(unrelated[:3])}{' ...' if unrelated[3:] else ''}")
 
@@ -145,7 +145,7 @@ def refuse_in_use(directory: str) -> None:
 
 def new_backup_directory(directory: str) -> str:
     """Create a uniquely named, empty directory to which the old data can be renamed."""
-    return tempfile.mkdtemp(prefix=f"{KEPT}{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-", dir=directory)
+    return tempfile.mkdtemp(prefix=f"{OLD_DATA_PREFIX}{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-", dir=directory)
 
 
 def set_aside(disk: Disk, directory: str) -> str:
@@ -159,7 +159,7 @@ def set_aside(disk: Disk, directory: str) -> str:
         return ""
     try:
         copy = new_backup_directory(disk.path(directory))
-        if disk.is_place(member):
+        if disk.is_mount_or_link(member):
             # Move wal first, so that the member counts as having no data even if this is interrupted.
             for name in reversed(disk.names(member)):
                 shutil.move(disk.path(f"{member}/{name}"), copy)
@@ -175,7 +175,7 @@ def facts(disk: Disk) -> DataFacts:
     """Inspect the data directory of this host's member, stacked or external."""
     external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
     directory = normal(external[1]) if external else ETCD_DATA
-    copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(KEPT)]
+    copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(OLD_DATA_PREFIX)]
     return {
         "has_data": disk.size(f"{directory}/{MEMBER}") > 0,
         "copies": {path: disk.size(path) >> 20 for path in copies},

@@ -138,7 +138,7 @@ def parse_members(entries: Sequence[MemberEntry]) -> tuple[Member, ...]:
             peer_urls=tuple(sorted(entry.get("peerURLs", ()))),
             client_urls=tuple(sorted(entry.get("clientURLs", ()))),
             learner=entry.get("isLearner", False),
-            answers=False,
+            responds=False,
         )
         for entry in entries
     ]
@@ -276,7 +276,7 @@ def merge(members: Sequence[Member], responses: Mapping[str, EndpointStatus | st
         own_alarms = tuple(sorted({alarm for member_id, alarm in alarms if member_id == member.member_id}))
         # A learner serves no reads, so its status is enough.
         responds = own is not None and (member.learner or not own.read_error)
-        merged.append(replace(member, view=own, error=error, alarms=own_alarms, answers=responds))
+        merged.append(replace(member, view=own, error=error, alarms=own_alarms, responds=responds))
     return ClusterView(tuple(merged))
 
 
@@ -311,7 +311,7 @@ def _member_problems(member: Member) -> list[str]:
     found = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
         found.append(f"{member.label} was added but has never started")
-    elif not member.answers:
+    elif not member.responds:
         found.append(f"{member.label} is unhealthy: {member.error}")
     if member.learner:
         found.append(f"{member.label} is a learner, not a voting member yet")

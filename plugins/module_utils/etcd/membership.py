@@ -62,10 +62,10 @@ class Membership:
     sleep: Callable[[float], None] = time.sleep
     _known_urls: list[str] = field(default_factory=list)
 
-    def look(self) -> ClusterView:
+    def query(self) -> ClusterView:
         """The status of every member. Tries the given endpoints first, then members that responded earlier."""
-        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known_urls])
-        responding = [url for member in view.members if member.answers for url in member.client_urls]
+        view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
+        responding = [url for member in view.members if member.responds for url in member.client_urls]
         self._known_urls = responding or self._known_urls
         if not view.members:
             raise QuorumError("E2301", view.error, CHECK_LOGS)
@@ -73,7 +73,7 @@ class Membership:
 
     def add_learner(self, name: str, *peer_urls: str) -> Change:
         """Add the member as a learner, unless it is already in the member list."""
-        view = self.look()
+        view = self.query()
         found = view.find(peer_urls[0]) if peer_urls else None
         if found is not None and found.name in ("", name):
             return Change((), view)
@@ -85,7 +85,7 @@ class Membership:
 
     def promote(self, *keys: str) -> Change:
         """Promote a learner to a voting member as soon as it has caught up with the leader."""
-        view = self.look()
+        view = self.query()
         member = _require(view, keys)
         if not member.learner:
             return Change((), view)
@@ -103,7 +103,7 @@ class Membership:
 
     def remove(self, *keys: str) -> Change:
         """Remove every member that has one of these keys, learners first. A leader transfers leadership first."""
-        view, steps = self.look(), []
+        view, steps = self.query(), []
         for member in sorted(_matching(view, keys), key=lambda one: not one.learner):
             self._check_quorum(view, Step("remove", member.member_id))
             steps += self._transfer_leadership(view, member) if member.leads else []
@@ -112,12 +112,12 @@ class Membership:
                 view = ClusterView(tuple(one for one in view.members if one != member))
                 continue
             self._remove(view, member.member_id)
-            view = self.look()
+            view = self.query()
         return Change(tuple(steps), view)
 
     def follow(self, *keys: str) -> Change:
         """Transfer leadership away from the member, unless it is the only voting member."""
-        view = self.look()
+        view = self.query()
         member = _require(view, keys)
         voters = [one for one in view.members if not one.learner]
         if not member.leads or voters == [member]:
@@ -167,24 +167,26 @@ class Membership:
                 view = self._refresh(view)
                 if is_applied(view):
                     return []
-                is_transient = error.code in TRANSIENT_CODES or any(text in error.seen for text in TRANSIENT_MESSAGES)
+                is_transient = error.code in TRANSIENT_CODES or any(
+                    text in error.problem for text in TRANSIENT_MESSAGES
+                )
                 if not is_transient:
                     raise
-                return [error.seen]
+                return [error.problem]
             return []
 
         self._wait(attempt, list)
 
     def _refresh(self, before: ClusterView) -> ClusterView:
         """Query the members again. Return ``before`` if none is reachable now."""
-        view = etcd_client.look(self.gateway, [*self.endpoints, *self._known_urls])
+        view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
         return view if view.members else before
 
     def _wait(self, observe: Callable[[], State], missing: Callable[[State], list[str]]) -> State:
         return wait_until(observe, missing, self.timeout, "E2305", CHECK_LOGS, clock=self.clock, sleep=self.sleep)
 
     def _changed(self, steps: Sequence[str], before: ClusterView) -> Change:
-        return Change(tuple(steps), before if self.dry_run else self.look())
+        return Change(tuple(steps), before if self.dry_run else self.query())
 
 
 def _matching(view: ClusterView, keys: Sequence[str]) -> list[Member]:
@@ -210,7 +212,7 @@ def _require_transferee(view: ClusterView, leader: Member) -> Member:
 
 def _healthy_url(view: ClusterView, subject: str) -> str:
     """The client URL of a healthy voting member, else of one that responds, but never of ``subject`` (an ID)."""
-    fallback = (m for m in view.members if m.answers and not m.learner and m.member_id != subject)
+    fallback = (m for m in view.members if m.responds and not m.learner and m.member_id != subject)
     member = best_transferee(view, subject) or next(fallback, None)
     if member is None:
         raise QuorumError("E2306", "no other voting etcd member responds", "Start or repair another member first.")

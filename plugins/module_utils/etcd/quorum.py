@@ -35,19 +35,19 @@ ACTIONS: tuple[Action, ...] = ("add", "promote", "remove", "restart")
 
 @dataclass(frozen=True)
 class MemberView:
-    """One member. ``answers`` means that it served a linearizable read. Without a name it has never started."""
+    """One member. ``responds`` means that it served a linearizable read. Without a name it has never started."""
 
     member_id: str
     name: str
     peer_urls: tuple[str, ...] = ()
     learner: bool = False
-    answers: bool = True
+    responds: bool = True
     alarms: tuple[str, ...] = ()
 
     @property
     def healthy(self) -> bool:
         """Whether it responds and has no alarm."""
-        return self.answers and not self.alarms
+        return self.responds and not self.alarms
 
     @property
     def label(self) -> str:
@@ -147,7 +147,7 @@ def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision 
     """A majority of the current voting members must commit a membership change."""
     if step.action == "restart":
         return None
-    responding, needed = sum(1 for voter in voters if voter.answers), majority(len(voters))
+    responding, needed = sum(1 for voter in voters if voter.responds), majority(len(voters))
     if responding >= needed:
         return None
     return Decision(
@@ -193,7 +193,7 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
 
 def _unhealthy_labels(members: Sequence[MemberView]) -> str:
     return ", ".join(
-        "{} ({})".format(m.label, ", ".join(m.alarms) if m.alarms and m.answers else "not responding")
+        "{} ({})".format(m.label, ", ".join(m.alarms) if m.alarms and m.responds else "not responding")
         for m in members
         if not m.healthy
     )

@@ -19,7 +19,7 @@ PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
 
 # SHA-256 of the archives on etcd's release page, by version and architecture: the defaults of all supported releases of
 # Kubernetes. Read in November and December 2026.
-KNOWN: dict[tuple[str, str], str] = {
+KNOWN_DIGESTS: dict[tuple[str, str], str] = {
     ("3.6.14", "amd64"): "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
     ("3.6.14", "arm64"): "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
     ("3.7.1", "amd64"): "e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9",
@@ -52,7 +52,7 @@ def architecture(machine: str) -> str:
     return ARCHITECTURES[machine]
 
 
-def address(pattern: str, version: str, arch: str) -> str:
+def archive_url(pattern: str, version: str, arch: str) -> str:
     """The archive's URL: ``{version}`` and ``{arch}`` are filled in."""
     return pattern.replace("{version}", version).replace("{arch}", arch)
 
@@ -64,10 +64,10 @@ def expected_digest(checksum: str, version: str, arch: str) -> str:
         return found.group(1)
     if checksum:
         raise QuorumError("E2311", f"the checksum {checksum!r} is not sha256: followed by 64 hexadecimal digits")
-    if (version, arch) not in KNOWN:
+    if (version, arch) not in KNOWN_DIGESTS:
         fix = "Set kube_etcd_archive_checksum to sha256:HEX from a source that you trust."
         raise QuorumError("E2311", f"there is no known checksum for etcd {version} on {arch}", fix)
-    return KNOWN[version, arch]
+    return KNOWN_DIGESTS[version, arch]
 
 
 def installed_version(runner: Runner, path: str) -> str:

@@ -121,7 +121,7 @@ def choose_member(cluster: ClusterView) -> Member:
 
 def find_member(gateway: Gateway, endpoints: Sequence[str]) -> Member:
     """Query all members and choose the one to take a snapshot of."""
-    cluster = etcd_client.look(gateway, endpoints)
+    cluster = etcd_client.query_cluster(gateway, endpoints)
     if not cluster.members:
         raise QuorumError("E2301", cluster.error, etcd_client.CHECK_LOGS)
     return choose_member(cluster)
@@ -196,7 +196,7 @@ class EtcdUtl:
         try:
             return parse_hash(json.loads(self.run("hashkv", path, "--write-out", "json")))
         except QuorumError as error:
-            if LEASES in error.seen:
+            if LEASES in error.problem:
                 return None
             raise
 
@@ -239,7 +239,7 @@ def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
     try:
         return parse_hash(gateway.call(endpoint, etcd_client.HASHKV, {"revision": str(revision)}))
     except QuorumError as error:
-        if COMPACTED in error.seen:
+        if COMPACTED in error.problem:
             return None
         raise
 

@@ -20,19 +20,19 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.threads import parallel
-from ..etcd import data_directory, lost_data
+from ..etcd import data_directory, data_guard
 from ..host import balancer_files, haproxy, images, network, packet_filter, system
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
     cluster_facts,
     cluster_objects,
     config_facts,
+    derived_config,
     disk_facts,
     host_state,
     kubeconfigs,
     kubelet_certificates,
     kubelet_environment,
-    running_cluster,
     tokens,
 )
 from ..kubeadm.disk_facts import OnDisk
@@ -107,7 +107,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             resolved=probe("resolved", lambda: _resolve(options["resolve"])),
             ports=probe("ports", lambda: network.listening(runner, disk, options["ports"])),
             packet_filter=probe(
-                "packet_filter", lambda: {} if disk.filled(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
+                "packet_filter", lambda: {} if disk.has_content(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
             ),
             disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
@@ -156,9 +156,9 @@ def _load_balancer(disk: Disk) -> LoadBalancer:
 def kubernetes(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:
     """The state of kubeadm on this host and, on a control plane, the facts of the cluster."""
     on_disk = disk_facts.read(disk)
-    current = host_state.classify(on_disk.seen)
+    current = host_state.classify(on_disk.observed)
     cluster = None
-    if on_disk.api and paths.ADMIN_CONF in on_disk.seen.files:
+    if on_disk.api and paths.ADMIN_CONF in on_disk.observed.files:
         may_be_starting = current.state == host_state.COMPLETE and kubelet_runs(runner)
         cluster = query_cluster(runner, disk, on_disk.api, options["api_timeout"] if may_be_starting else 0)
         current = host_state.classify(with_cluster(on_disk, cluster, options["node_name"]))
@@ -167,20 +167,20 @@ def kubernetes(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmSta
 
 def configuration(runner: Runner, disk: Disk) -> Running | None:
     """The settings that this host runs with; None if the kubelet is not configured."""
-    if not disk.filled(paths.KUBELET_CONFIG):
+    if not disk.has_content(paths.KUBELET_CONFIG):
         return None
     return config_facts.running(Kubectl(runner, paths.KUBELET_CONF), disk)
 
 
 def state_now(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> host_state.State:
     """The current state of this host. The cluster is queried only if no file is missing."""
-    current = host_state.classify(on_disk.seen)
+    current = host_state.classify(on_disk.observed)
     if current.state != host_state.COMPLETE and not current.leftovers:
         return current
     if on_disk.api:
         return host_state.classify(with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
     exists = cluster_facts.own_node_exists(runner, on_disk.node_name or node)
-    return host_state.classify(replace(on_disk.seen, node_exists=exists))
+    return host_state.classify(replace(on_disk.observed, node_exists=exists))
 
 
 def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> KubeadmState:
@@ -191,8 +191,8 @@ def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> Kube
         node_name=on_disk.node_name or node,
         server=on_disk.server,
         cri_socket=on_disk.cri_socket,
-        manifests=on_disk.seen.manifests,
-        unknown_manifests=host_state.unknown_manifests(on_disk.seen.manifests),
+        manifests=on_disk.observed.manifests,
+        unknown_manifests=host_state.unknown_manifests(on_disk.observed.manifests),
     )
 
 
@@ -218,7 +218,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
     def with_api() -> ClusterFacts:
         facts = without_api()
         summaries = probe("nodes", lambda: [nodes.summary(node) for node in kubectl.nodes()])
-        stored = probe("configuration", lambda: config_facts.kept(kubectl))
+        stored = probe("configuration", lambda: config_facts.stored(kubectl))
         return replace(
             facts,
             nodes=summaries,
@@ -227,11 +227,11 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             proxy_configuration=stored if isinstance(stored, Unknown) else stored.proxy or None,
             servers=stored if isinstance(stored, Unknown) else stored.servers,
             addons=stored if isinstance(stored, Unknown) else stored.addons,
-            running_configuration=running_cluster.read(disk),
+            running_configuration=derived_config.read(disk),
             missing=probe("objects", lambda: cluster_objects.missing(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
-            tokens=probe("tokens", lambda: tokens.ours(kubectl)),
+            tokens=probe("tokens", lambda: tokens.managed_ids(kubectl)),
         )
 
     # etcd may be starting together with the API server, so it is queried after the wait, if there is one.
@@ -244,16 +244,16 @@ def kubelet_runs(runner: Runner) -> bool:
     return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
 
 
-def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Seen:
+def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Observed:
     """The findings from the disk, completed by what the cluster reports about this host."""
     name = on_disk.node_name or node
     names = {found["name"] for found in cluster.nodes or ()}
     address = on_disk.api[0] if on_disk.api else ""
-    loss = on_disk.seen.data_loss
+    loss = on_disk.observed.data_loss
     return replace(
-        on_disk.seen,
+        on_disk.observed,
         # etcd returns the UID only if this member agrees with the others, which means that its data is current again.
-        data_loss="" if loss == lost_data.OUTDATED and cluster.uid else loss,
+        data_loss="" if loss == data_guard.STALE_DATA and cluster.uid else loss,
         node_exists=name in names if names and name else None,
         member=cluster_facts.own_member(cluster.etcd_members, name, address),
     )

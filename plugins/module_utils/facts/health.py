@@ -17,12 +17,12 @@ from urllib.parse import urlsplit
 
 from ..api import pods, service_path
 from ..api.direct import DirectKubectl
-from ..core import last_words, paths
+from ..core import log_lines, paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
-from ..etcd import upkeep
+from ..etcd import monitoring
 from ..host import (
     apparmor,
     containerd_edits,
@@ -77,7 +77,7 @@ FORWARDING = ("ipv4/ip_forward", "bridge/bridge-nf-call-iptables")
 FORWARDING_IPV6 = "ipv6/conf/all/forwarding"
 EXTERNAL_NAME = "registry.k8s.io"
 #: Any of these results shows that a name server works, including NXDOMAIN.
-DNS_RESPONSES = ("", dns.REFUSALS[3], dns.NO_ADDRESS)
+DNS_RESPONSES = ("", dns.RESPONSE_CODES[3], dns.NO_ADDRESS)
 
 _MANIFEST_ERROR = re.compile(r'"Could not process manifest file" err="(.*)" path=')
 _Fact = TypeVar("_Fact")
@@ -101,10 +101,10 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     config_text = disk.read(paths.KUBELET_CONFIG)
     config = kubelet_config.parse(config_text)
     addresses = lru_cache(partial(own_addresses, runner))
-    is_node = disk.filled(paths.KUBELET_CONFIG)
+    is_node = disk.has_content(paths.KUBELET_CONFIG)
     on_node, on_control_plane = _only_if(is_node, probe), _only_if(on_disk.api, probe)
-    on_etcd = _only_if(disk.filled(f"{paths.ETCD_DATA}/member/snap/db"), probe)
-    in_pod = _only_if(is_node and options.probe and pod_probe.possible(disk), probe)
+    on_etcd = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
+    in_pod = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
     via_endpoint = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
     cluster = cluster_probes(probe, runner, disk, on_disk.api, options) if on_disk.api else None
@@ -115,7 +115,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             epoch=time.time(),
             failed=probe.failed,
             timed_out=probe.timed_out,
-            kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.seen), ""),
+            kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.observed), ""),
             swap_allowed=not config.fail_swap_on,
             disk_limits=disk_limits.configured(config_text),
             machine=probe("machine", lambda: system.machine(disk)),
@@ -125,9 +125,9 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
-            snapshots=probe("saved", lambda: upkeep.saved(runner, disk)),
+            snapshots=probe("saved", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("balancer", lambda: haproxy_servers(disk)),
-            slow_writes=on_etcd("slow_writes", upkeep.slow_writes),
+            slow_writes=on_etcd("slow_writes", monitoring.slow_fsyncs),
             containers=on_node("containers", lambda: containers(runner, disk)),
             forwarding=on_node("forwarding", lambda: forwarding(disk)),
             apparmor=on_node("apparmor", lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))),
@@ -147,7 +147,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             cluster=cluster() if cluster else NOT_REPORTED,
             configuration=on_control_plane("configuration", lambda: gather.configuration(runner, disk)),
             signer=on_control_plane("signer", lambda: signing_key_digest(disk)),
-            backup=on_control_plane("backup", lambda: upkeep.newest_backup(disk, options.backups)),
+            backup=on_control_plane("backup", lambda: monitoring.newest_backup(disk, options.backups)),
         )
 
     return probe.run(build, seconds_left())
@@ -236,7 +236,7 @@ def units(runner: Runner) -> dict[str, Unit]:
     for name, text in zip(UNITS, output.split("\n\n")):
         unit = services.parse_show(text, services.boot_time())
         if unit.exists:
-            last_log = "" if unit.ready or "Result=success" in text else services.last_said(runner, name)
+            last_log = "" if unit.ready or "Result=success" in text else services.log_tail(runner, name)
             found[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
     return found
 
@@ -249,7 +249,7 @@ def certificate_expiry(disk: Disk) -> list[Certificate]:
         names = [name for name in disk.names(pki) if name.endswith(".crt")]
         expiry |= {f"etcd's {name}": x509.not_after(disk.read(f"{pki}/{name}")) for name in names}
     except QuorumError as error:
-        return [Certificate(name="", not_after=0.0, wrong=last_words.plain(error.seen))]
+        return [Certificate(name="", not_after=0.0, wrong=log_lines.sanitized(error.problem))]
     return [Certificate(name=name, not_after=not_after) for name, not_after in expiry.items()]
 
 
@@ -263,14 +263,16 @@ def containers(runner: Runner, disk: Disk) -> crashes.Containers:
     try:
         return crashes.read(runner, disk, time.time())
     except QuorumError as error:
-        return {"wrong": last_words.plain(error.seen), "running": [], "ended": []}
+        return {"wrong": log_lines.sanitized(error.problem), "running": [], "ended": []}
 
 
 def haproxy_servers(disk: Disk) -> dict[str, bool]:
     """Whether HAProxy sends connections to each API server. Empty on a host without HAProxy."""
     if not disk.exists(haproxy.SOCKET):
         return {}
-    return {one.name: one.serves for one in haproxy.parse(haproxy.ask(haproxy.SOCKET)("show servers state kube_api"))}
+    return {
+        one.name: one.serves for one in haproxy.parse(haproxy.connect(haproxy.SOCKET)("show servers state kube_api"))
+    }
 
 
 def forwarding(disk: Disk) -> dict[str, str]:
@@ -284,7 +286,7 @@ def manifest_errors(runner: Runner) -> list[str]:
     """The kubelet's errors about static pod manifests. It rereads them every 20 seconds."""
     argv = ["journalctl", "_SYSTEMD_UNIT=kubelet.service", "--since=-25s", "--output=cat", "--quiet"]
     lines = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout.splitlines()
-    return sorted({last_words.plain(match[1]) for match in map(_MANIFEST_ERROR.search, lines) if match})
+    return sorted({log_lines.sanitized(match[1]) for match in map(_MANIFEST_ERROR.search, lines) if match})
 
 
 def cluster_dns(config: KubeletConfig) -> tuple[str, str]:
@@ -295,13 +297,13 @@ def cluster_dns(config: KubeletConfig) -> tuple[str, str]:
 def cluster_dns_error(config: KubeletConfig) -> str:
     """Why the cluster DNS does not resolve the Service `kubernetes`, "" if it does."""
     server, domain = cluster_dns(config)
-    return dns.unanswered(server, f"kubernetes.default.svc.{domain}") if server else ""
+    return dns.lookup_error(server, f"kubernetes.default.svc.{domain}") if server else ""
 
 
 def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> ExternalDns:
     """Resolve an external name. If the host needs none (`name` is ""), no name server is reported as failing."""
     server, _domain = cluster_dns(config)
-    probes = {one: partial(dns.unanswered, one, name or EXTERNAL_NAME) for one in (server, *resolvers) if one}
+    probes = {one: partial(dns.lookup_error, one, name or EXTERNAL_NAME) for one in (server, *resolvers) if one}
     errors = {one: result for one, result in probe_peers(probes).items() if result not in DNS_RESPONSES}
     cluster_error = errors.pop(server, "")
     return ExternalDns(cluster_error, sorted(errors) if name else [], len(resolvers) - len(errors))
@@ -313,9 +315,9 @@ def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
     def delivers(peer: str) -> str:
         if not overlay.reaches(runner, peer):
             return "nothing"
-        return "all" if overlay.takes_large(runner, peer, state["mtu"]) else "small"
+        return "all" if overlay.passes_full_mtu(runner, peer, state["mtu"]) else "small"
 
-    peers = overlay.chosen(state["routes"], [state["own"]])
+    peers = overlay.peers_to_probe(state["routes"], [state["own"]])
     results = probe_peers({peer: partial(delivers, peer) for peer in peers}, "nothing")
     return {
         **state,
@@ -326,7 +328,7 @@ def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
 
 def probe_from_pod(runner: Runner, disk: Disk, config: KubeletConfig, state: overlay.State) -> PodProbe:
     """Probe the cluster DNS and three other nodes from a temporary pod network namespace."""
-    peers = overlay.chosen(state["routes"], [state["own"]])
+    peers = overlay.peers_to_probe(state["routes"], [state["own"]])
 
     def probe() -> PodProbe:
         return PodProbe("", cluster_dns_error(config), [peer for peer in peers if not overlay.reaches(runner, peer)])
@@ -348,7 +350,7 @@ def static_pods(disk: Disk) -> Mapping[str, StaticPod]:
     """The static pods that the kubelet has loaded, by container name."""
     return {
         pod["spec"]["containers"][0]["name"]: StaticPod(
-            last_words.plain(pods.reason(pod.get("status") or {})), drift.pod_settings(pod)
+            log_lines.sanitized(pods.reason(pod.get("status") or {})), drift.pod_settings(pod)
         )
-        for pod in filter(kubelet.from_file, kubelet.pods(disk))
+        for pod in filter(kubelet.is_static, kubelet.pods(disk))
     }

@@ -23,7 +23,7 @@ from ..api.schema import (
     condition,
     of_kind,
 )
-from ..core import last_words, versions
+from ..core import log_lines, versions
 from ..core.errors import QuorumError
 from ..core.threads import parallel
 from ..host import tcp
@@ -71,7 +71,7 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
     webhooks = of_kind(items, WebhookConfiguration, "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
     return ApiObjects(
         nodes=summaries,
-        created=min((pods.moment(node["metadata"]["creationTimestamp"]) for node in all_nodes), default=now),
+        created=min((pods.parse_time(node["metadata"]["creationTimestamp"]) for node in all_nodes), default=now),
         needs_upgrade=needs_upgrade,
         removed_apis=removed_apis(metrics, desired) if desired else [],
         coredns_problems=health.coredns_missing(of_kind(items, Workload, "Deployment")),
@@ -122,7 +122,7 @@ def stale_leases(leases: Sequence[Lease], now: float) -> list[StaleLease]:
     found = []
     for lease in leases:
         name, renewed = lease["metadata"]["name"], (lease.get("spec") or {}).get("renewTime")
-        if name in LEADER_ELECTED and renewed and (age := now - pods.moment(renewed)) > STALE_LEASE_SECONDS:
+        if name in LEADER_ELECTED and renewed and (age := now - pods.parse_time(renewed)) > STALE_LEASE_SECONDS:
             found.append(StaleLease(name, int(age)))
     return found
 
@@ -132,17 +132,17 @@ def stuck_namespaces(namespaces: Sequence[ObjectWithConditions], now: float) -> 
     found = []
     for namespace in namespaces:
         deleted = namespace["metadata"].get("deletionTimestamp")
-        if deleted and now - pods.moment(deleted) > TERMINATING_SECONDS:
+        if deleted and now - pods.parse_time(deleted) > TERMINATING_SECONDS:
             conditions = (namespace.get("status") or {}).get("conditions") or []
             message = "; ".join(str(one.get("message")) for one in conditions if one.get("status") == "True")
-            found.append(FailingObject(namespace["metadata"]["name"], last_words.plain(message)))
+            found.append(FailingObject(namespace["metadata"]["name"], log_lines.sanitized(message)))
     return found
 
 
 def unavailable_apis(services: Sequence[ObjectWithConditions]) -> list[FailingObject]:
     """Aggregated APIs whose APIService is not Available."""
     return [
-        FailingObject(one["metadata"]["name"], last_words.plain(state.get("message") or state.get("reason") or ""))
+        FailingObject(one["metadata"]["name"], log_lines.sanitized(state.get("message") or state.get("reason") or ""))
         for one in services
         if (state := condition(one.get("status"), "Available")) and state.get("status") != "True"
     ]
@@ -174,7 +174,7 @@ def blocking_webhook(kubectl: Kubectl) -> FailingObject | None:
     # A denial by a quota or policy shows that admission works. A request that never reached admission shows nothing.
     if not match and (is_connection_error(result) or "(Unauthorized)" in result.stderr):
         raise kubectl_error(arguments, result)
-    return FailingObject(match[1], last_words.plain(match[2])) if match else None
+    return FailingObject(match[1], log_lines.sanitized(match[2])) if match else None
 
 
 def unreachable_kubelets(all_nodes: Sequence[Node]) -> list[str]:

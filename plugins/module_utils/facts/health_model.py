@@ -16,7 +16,7 @@ from ..api.nodes import NodeSummary
 from ..api.pods import PodProblem
 from ..api.service_path import Diagnosis
 from ..etcd.members import ClusterStatus
-from ..etcd.upkeep import BackupStatus
+from ..etcd.monitoring import BackupStatus
 from ..host import overlay
 from ..host.apparmor import Exposure
 from ..host.system import DiskSpace, Machine

@@ -220,7 +220,7 @@ class HostFacts(KubeadmState):
         kubeadm = {one.name: host.pop(one.name) for one in fields(KubeadmState)}
         return {**host, **(self.machine or {}), "kubeadm": kubeadm}
 
-    # The properties below treat unknown facts as empty. checks/unknown.py reports every failed probe and query.
+    # The properties below treat unknown facts as empty. checks/unknown_facts.py reports every failed probe and query.
 
     @property
     def managed(self) -> bool:

@@ -71,7 +71,7 @@ class Installed(NamedTuple):
     version: str
 
     @property
-    def whole(self) -> bool:
+    def complete(self) -> bool:
         """Whether it is fully installed."""
         return self.status[1:].strip() == "i"
 

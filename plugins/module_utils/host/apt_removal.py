@@ -116,7 +116,7 @@ class Removal:
             self._stop(f"{service}.service")
         self._purge(plan.packages, apt_get)
         for path in plan.leaves:
-            (self._disk.empty if self._disk.is_place(path) else self._disk.clear)(path)
+            (self._disk.empty if self._disk.is_mount_or_link(path) else self._disk.clear)(path)
         for path in plan.files:
             self._disk.remove(path)
         for path in plan.entries:
@@ -135,7 +135,7 @@ class Removal:
 
     def _is_managed(self, package: Unwanted) -> bool:
         proof = self._disk.read(package.proof)
-        if package.theirs and host_files.serves_others(proof, package.theirs):
+        if package.theirs and host_files.has_unmanaged_config(proof, package.theirs):
             return False
         return package.proof_line in map(str.strip, proof.splitlines()) and package.name not in apt.preinstalled(proof)
 
@@ -149,7 +149,7 @@ class Removal:
         if not package.service or (installed is not None and installed.unpacked):
             return False
         # A masked unit does not count: dpkg masks the units of a package that was removed but not purged.
-        return any(self._disk.filled(f"{directory}/{package.service}.service") for directory in UNIT_DIRECTORIES)
+        return any(self._disk.has_content(f"{directory}/{package.service}.service") for directory in UNIT_DIRECTORIES)
 
     def _check_dependants(self, names: Sequence[str]) -> None:
         """Query dpkg, because apt would remove the dependent packages too."""
@@ -182,7 +182,7 @@ class Removal:
         return [path for path in (key, sources) if managed and self._disk.exists(path)]
 
     def _has_leftovers(self, path: str) -> bool:
-        return self._disk.exists(path) and (not self._disk.is_place(path) or bool(self._disk.names(path)))
+        return self._disk.exists(path) and (not self._disk.is_mount_or_link(path) or bool(self._disk.names(path)))
 
     def _check_unmounted(self, paths: Sequence[str]) -> None:
         """Fail if a container's file system is mounted below these paths. They may be mount points themselves."""

@@ -17,11 +17,11 @@ from ..core.errors import QuorumError
 from ..core.paths import HOST_CHECKPOINT
 from ..core.runner import Runner
 from . import apt, files
+from .apt_manager import Apt
 from .configuration import HostConfig
-from .files import SeenFile, WantedFile
+from .files import CurrentFile, DesiredFile
 from .kernel import KernelView, sysctl_path
-from .packages import Apt
-from .services import WantedService
+from .services import DesiredService
 
 
 @dataclass(frozen=True)
@@ -31,11 +31,11 @@ class Checkpoint:
     `probes` passed before the change. They have to pass again, however many runs that takes.
     """
 
-    files: Sequence[SeenFile] = ()
+    files: Sequence[CurrentFile] = ()
     sysctls: dict[str, str] = field(default_factory=dict)
     modules: Sequence[str] = ()
     packages: dict[str, str] = field(default_factory=dict)
-    services: Sequence[WantedService] = ()
+    services: Sequence[DesiredService] = ()
     probes: Sequence[str] = ()
 
 
@@ -46,7 +46,7 @@ def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iter
         [files.read(path) for path in planned.touched_paths],
         {name: kernel.sysctl(name) for name in planned.touched_sysctls if kernel.disk.exists(sysctl_path(name))},
         planned.touched_modules,
-        {name: package.version for name, package in installed.items() if package.whole},
+        {name: package.version for name, package in installed.items() if package.complete},
         planned.known_services,
     )
 
@@ -64,11 +64,11 @@ def load(disk: Disk) -> Checkpoint | None:
     try:
         stored = json.loads(disk.read(HOST_CHECKPOINT))
         return Checkpoint(
-            [SeenFile(**entry) for entry in stored["files"]],
+            [CurrentFile(**entry) for entry in stored["files"]],
             stored["sysctls"],
             stored["modules"],
             stored["packages"],
-            [WantedService(**entry) for entry in stored["services"]],
+            [DesiredService(**entry) for entry in stored["services"]],
             stored["probes"],
         )
     except (ValueError, KeyError, TypeError) as error:
@@ -88,14 +88,14 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
     versions = [apt.Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
     errors: list[QuorumError] = []
     for step in (
-        lambda: host.write_files([WantedFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in old]),
+        lambda: host.write_files([DesiredFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in old]),
         lambda: host.remove_files([one.path for one in checkpoint.files if one.content is None]),
         lambda: host.set_sysctls(dict(reversed(checkpoint.sysctls.items()))),
         lambda: _unload(runner, checkpoint.modules),
         lambda: packages.settle([], versions, _held(runner, checkpoint)),
         # systemd refuses to start a unit that has failed several times in a row.
         lambda: [runner.run(["systemctl", "reset-failed", one.name], timeout=30) for one in checkpoint.services],
-        lambda: host.settle_services(list(checkpoint.services)),
+        lambda: host.apply_services(list(checkpoint.services)),
     ):
         try:
             step()

@@ -14,10 +14,10 @@ from ..core.paths import KUBELET_CONFIG
 from ..core.runner import RC_NOT_FOUND, Runner, run_checked
 from . import files as host_files
 from . import services
-from .files import SeenFile, WantedFile
+from .files import CurrentFile, DesiredFile
 from .kernel import NO_SWAP, NO_SWAP_TEXT, KernelView, same_value, swap_devices, with_swap, without_swap
 from .options import ConfigurationOptions
-from .services import SeenService, WantedService
+from .services import DesiredService, ServiceStatus
 
 SERVICE_TIMEOUT = 180.0
 """Seconds that a service may take to start, restart or reload."""
@@ -41,7 +41,7 @@ class HostConfig:
         self.touched_paths: list[str] = []
         self.touched_sysctls: list[str] = []
         self.touched_modules: list[str] = []
-        self.known_services: list[WantedService] = []
+        self.known_services: list[DesiredService] = []
         self._changed_paths: set[str] = set()
 
     def load_modules(self, names: list[str]) -> None:
@@ -55,7 +55,7 @@ class HostConfig:
                 fix = f"install the kernel modules package, or a kernel that includes {name}"
                 run_checked(self._runner, ["modprobe", name], "E2403", fix, timeout=30)
 
-    def write_files(self, wanted: list[WantedFile]) -> None:
+    def write_files(self, wanted: list[DesiredFile]) -> None:
         """Validate all files that differ, then write them."""
         pairs = [(file, host_files.read(file.path)) for file in wanted]
         differing = [pair for pair in pairs if host_files.differs(*pair)]
@@ -64,7 +64,7 @@ class HostConfig:
         for file, current in differing:
             self._write(file, current)
 
-    def _write(self, file: WantedFile, current: SeenFile) -> None:
+    def _write(self, file: DesiredFile, current: CurrentFile) -> None:
         verb = "write" if file.content != current.content else "set the owner and mode of"
         self.changes.append(f"{verb} {file.path}")
         self.diff.append(host_files.diff_of(file, current))
@@ -74,12 +74,14 @@ class HostConfig:
         if not self._check_mode:
             host_files.put(file, current)
 
-    def _validate(self, file: WantedFile) -> None:
+    def _validate(self, file: DesiredFile) -> None:
         if not (file.validate and self._validates):
             return
         with tempfile.TemporaryDirectory() as directory:
             candidate = os.path.join(directory, os.path.basename(file.path))
-            host_files.put(WantedFile(candidate, file.content, file.mode, file.owner, file.group), SeenFile(candidate))
+            host_files.put(
+                DesiredFile(candidate, file.content, file.mode, file.owner, file.group), CurrentFile(candidate)
+            )
             result = self._runner.run([word.replace("%s", candidate) for word in file.validate], timeout=60)
         if result.rc == RC_NOT_FOUND and self._check_mode:
             return
@@ -119,8 +121,8 @@ class HostConfig:
         self._rewrite_fstab(without_swap)
         devices = swap_devices(disk.read("/proc/swaps"))
         # Always on a new node, because swap that is off now may return at boot. Existing nodes without swap stay as is.
-        if devices or not disk.filled(KUBELET_CONFIG):
-            self.write_files([WantedFile(disk.path(NO_SWAP), NO_SWAP_TEXT)])
+        if devices or not disk.has_content(KUBELET_CONFIG):
+            self.write_files([DesiredFile(disk.path(NO_SWAP), NO_SWAP_TEXT)])
         if devices:
             self.changes.append(f"turn off swap on {', '.join(devices)}")
             if not self._check_mode:
@@ -130,7 +132,7 @@ class HostConfig:
         """Stop turning swap off when the kubelet starts."""
         self.remove_files([self._kernel.disk.path(NO_SWAP)])
 
-    def give_swap_back(self) -> None:
+    def restore_swap(self) -> None:
         """Undo `turn_swap_off`, and activate the swap that the host would have after a boot."""
         before = len(self.changes)
         self._rewrite_fstab(with_swap)
@@ -147,7 +149,7 @@ class HostConfig:
         if change(text) != text:
             self._write(current.edited(change(text)), current)
 
-    def settle_services(self, wanted: list[WantedService]) -> None:
+    def apply_services(self, wanted: list[DesiredService]) -> None:
         """Start, stop, restart, reload, enable and disable services where needed."""
         self.known_services += wanted
         current = {service.name: self._show(service.name) for service in wanted}
@@ -158,7 +160,7 @@ class HostConfig:
         for service in wanted:
             self._apply_service(service, current[service.name])
 
-    def _apply_service(self, service: WantedService, current: SeenService) -> None:
+    def _apply_service(self, service: DesiredService, current: ServiceStatus) -> None:
         if not current.exists and service.state == "stopped":
             return
         verbs = services.actions(service, current, self._changed_paths, services.file_times(service))
@@ -172,7 +174,7 @@ class HostConfig:
             fix = f"read its log: journalctl -u {service.name}"
             run_checked(self._runner, ["systemctl", verb, service.name], "E2407", fix, timeout=SERVICE_TIMEOUT)
 
-    def _show(self, name: str) -> SeenService:
+    def _show(self, name: str) -> ServiceStatus:
         fix = "make sure that systemd is running on this host"
         text = run_checked(self._runner, ["systemctl", *services.SHOW, name], "E2407", fix, timeout=30).stdout
         return services.parse_show(text, services.boot_time())
@@ -182,7 +184,7 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
     """Apply a task's options. The order matters: sysctls need their kernel modules, and services need their files."""
     files = [_wanted_file(**entry) for entry in options["files"]]
     for entry in options["theirs"]:
-        if host_files.serves_others(host_files.read(entry["path"]).content or "", entry["pattern"]):
+        if host_files.has_unmanaged_config(host_files.read(entry["path"]).content or "", entry["pattern"]):
             if not files:
                 return
             fix = "use another host, or move that file away if it is unused"
@@ -197,11 +199,11 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
     host.set_sysctls({name: str(value) for name, value in options["sysctls"].items()})
     if options["swap_off"] is not None:
         (host.turn_swap_off if options["swap_off"] else host.allow_swap)()
-    host.settle_services([WantedService(**entry) for entry in options["services"]])
+    host.apply_services([DesiredService(**entry) for entry in options["services"]])
 
 
-def _wanted_file(path: str, content: str, mode: str, owner: str, group: str, validate: list[str]) -> WantedFile:
+def _wanted_file(path: str, content: str, mode: str, owner: str, group: str, validate: list[str]) -> DesiredFile:
     try:
-        return WantedFile(path, content, int(mode, 8), owner, group, validate)
+        return DesiredFile(path, content, int(mode, 8), owner, group, validate)
     except ValueError as error:
         raise QuorumError("E2408", f"mode {mode!r} of {path} is not octal") from error

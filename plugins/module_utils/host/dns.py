@@ -14,7 +14,7 @@ IPV4, IPV6, INTERNET = 1, 28, 1
 NO_ADDRESS = "no address"
 RECURSION_DESIRED = 0x0100
 # Response codes (RFC 1035, 4.1.1).
-REFUSALS = {1: "format error", 2: "server failure", 3: "no such name", 4: "not implemented", 5: "refused"}
+RESPONSE_CODES = {1: "format error", 2: "server failure", 3: "no such name", 4: "not implemented", 5: "refused"}
 
 
 def query(name: str, query_id: int, kind: int = IPV4) -> bytes:
@@ -30,10 +30,10 @@ def response_error(answer: bytes, query_id: int) -> str:
         return "a response to another query"
     flags, _questions, answers = struct.unpack("!3H", answer[2:8])
     code = flags & 0xF
-    return REFUSALS.get(code, f"error {code}") if code else "" if answers else NO_ADDRESS
+    return RESPONSE_CODES.get(code, f"error {code}") if code else "" if answers else NO_ADDRESS
 
 
-def unanswered(server: str, name: str, timeout: float = 2.0, tries: int = 2, port: int = 53) -> str:
+def lookup_error(server: str, name: str, timeout: float = 2.0, tries: int = 2, port: int = 53) -> str:
     """Why the server does not resolve the name, or "" if it does. Retries, because UDP packets can be lost."""
     family = socket.AF_INET6 if ":" in server else socket.AF_INET
     query_id = int.from_bytes(os.urandom(2), "big")

@@ -32,7 +32,7 @@ _CREDENTIAL = re.compile(
 
 
 @dataclass(frozen=True)
-class WantedFile:
+class DesiredFile:
     """The desired state of a text file. `validate` is a command that checks it, with ``%s`` for its path."""
 
     path: str
@@ -44,7 +44,7 @@ class WantedFile:
 
 
 @dataclass(frozen=True)
-class SeenFile:
+class CurrentFile:
     """The current state of a file. `content` is None if it does not exist."""
 
     path: str
@@ -53,9 +53,9 @@ class SeenFile:
     owner: str = ""
     group: str = ""
 
-    def edited(self, content: str) -> WantedFile:
+    def edited(self, content: str) -> DesiredFile:
         """This file with new content, keeping its owner and mode."""
-        return WantedFile(self.path, content, self.mode, self.owner, self.group)
+        return DesiredFile(self.path, content, self.mode, self.owner, self.group)
 
 
 def redact(text: str) -> str:
@@ -63,12 +63,12 @@ def redact(text: str) -> str:
     return _CREDENTIAL.sub(r"\1********", _LOGIN.sub("********", text))
 
 
-def differs(wanted: WantedFile, current: SeenFile) -> bool:
+def differs(wanted: DesiredFile, current: CurrentFile) -> bool:
     """Whether the content, owner, group or mode has to change."""
-    return current != SeenFile(current.path, wanted.content, wanted.mode, wanted.owner, wanted.group)
+    return current != CurrentFile(current.path, wanted.content, wanted.mode, wanted.owner, wanted.group)
 
 
-def diff_of(wanted: WantedFile, current: SeenFile) -> dict[str, str]:
+def diff_of(wanted: DesiredFile, current: CurrentFile) -> dict[str, str]:
     """Ansible's diff for a file that changes. It is redacted, because no_log does not know the old credentials."""
     before, after = redact(current.content or ""), redact(wanted.content)
     if wanted.content == current.content:
@@ -77,21 +77,21 @@ def diff_of(wanted: WantedFile, current: SeenFile) -> dict[str, str]:
     return {"before_header": current.path, "after_header": wanted.path, "before": before, "after": after}
 
 
-def read(path: str) -> SeenFile:
+def read(path: str) -> CurrentFile:
     """The file at `path`. Raises QuorumError if it is not a regular file."""
     try:
         info = os.stat(path)
     except (FileNotFoundError, NotADirectoryError):
-        return SeenFile(path)
+        return CurrentFile(path)
     if not stat.S_ISREG(info.st_mode):
         raise QuorumError("E2401", f"{path} is not a regular file", "move or remove it, then run again")
     with open(path, encoding="utf-8", errors="replace") as stream:
         content = stream.read()
     mode = stat.S_IMODE(info.st_mode)
-    return SeenFile(path, content, mode, _name(pwd.getpwuid, info.st_uid), _name(grp.getgrgid, info.st_gid))
+    return CurrentFile(path, content, mode, _name(pwd.getpwuid, info.st_uid), _name(grp.getgrgid, info.st_gid))
 
 
-def serves_others(content: str, pattern: str) -> bool:
+def has_unmanaged_config(content: str, pattern: str) -> bool:
     """Whether a line begins with `pattern`, a regular expression for lines that this collection never writes."""
     return bool(re.search(f"^(?:{pattern})", content, re.MULTILINE))
 
@@ -102,7 +102,7 @@ def leftovers(pattern: str, first_line: str, wanted: Collection[str]) -> list[st
     return [path for path in found if (read(path).content or "").splitlines()[:1] == [first_line]]
 
 
-def put(wanted: WantedFile, current: SeenFile) -> None:
+def put(wanted: DesiredFile, current: CurrentFile) -> None:
     """Bring the file to its desired state."""
     if wanted.content != current.content:
         replace(wanted.path, wanted.content.encode(), lambda new: _set_attributes(new, wanted))
@@ -139,7 +139,7 @@ def replace(path: str, content: bytes, set_attributes: Callable[[str], None]) ->
         raise
 
 
-def _set_attributes(path: str, wanted: WantedFile) -> None:
+def _set_attributes(path: str, wanted: DesiredFile) -> None:
     try:
         shutil.chown(path, wanted.owner, wanted.group)
     except LookupError as error:

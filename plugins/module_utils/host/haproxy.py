@@ -33,7 +33,7 @@ Socket = Callable[[str], str]
 """Sends one command to haproxy and returns the response, which is empty if a change succeeded."""
 
 
-def ask(path: str) -> Socket:
+def connect(path: str) -> Socket:
     """Connect to the socket at this path. Each call raises QuorumError if haproxy does not respond."""
 
     def send(command: str) -> str:
@@ -88,7 +88,7 @@ def parse(response: str) -> list[State]:
 def drained(path: str) -> list[str]:
     """The drained API servers. [] if haproxy does not respond: it starts with no server drained."""
     try:
-        return [state.name for state in parse(ask(path)(f"show servers state {BACKEND}")) if state.admin & DRAINED]
+        return [state.name for state in parse(connect(path)(f"show servers state {BACKEND}")) if state.admin & DRAINED]
     except QuorumError:
         return []
 

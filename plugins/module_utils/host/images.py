@@ -25,7 +25,7 @@ class Image(NamedTuple):
         return f"{self.registry}/{self.path}{'@' if ':' in self.tag else ':'}{self.tag}"
 
 
-def image_of(name: str) -> Image:
+def parse_reference(name: str) -> Image:
     """Parse a reference as containerd does: a digest overrides the tag, and short names refer to Docker Hub."""
     repository, _at, digest = name.partition("@")
     path, _colon, tag = (
@@ -61,5 +61,5 @@ def parse_images(text: str) -> list[str]:
 
 def missing_images(wanted: Iterable[str], present: Iterable[str]) -> list[str]:
     """The wanted references that are missing, without duplicates, in order."""
-    local = set(map(image_of, present))
-    return [reference for reference in dict.fromkeys(wanted) if image_of(reference) not in local]
+    local = set(map(parse_reference, present))
+    return [reference for reference in dict.fromkeys(wanted) if parse_reference(reference) not in local]

@@ -53,7 +53,7 @@ def neighbours(disk: Disk) -> list[str]:
     return sorted(socket.inet_ntoa(struct.pack("=L", int(gateway, 16))) for gateway in gateways)
 
 
-def chosen(others: list[str], own: list[str]) -> list[str]:
+def peers_to_probe(others: list[str], own: list[str]) -> list[str]:
     """The peers to probe: the next three in address order, so that every node is probed by some other node."""
     after = [address for address in others if address > min(own, default="")]
     return [*after, *(address for address in others if address not in after)][:MAX_PEERS]
@@ -70,7 +70,7 @@ def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: floa
         return runner.run(["ping", "-c", "1", "-W", "1", address], timeout=5).ok
 
 
-def takes_large(runner: Runner, address: str, mtu: int) -> bool:
+def passes_full_mtu(runner: Runner, address: str, mtu: int) -> bool:
     """Whether a packet of the full MTU arrives. Also true if the peer does not respond to ping at all."""
 
     def ping(size: int) -> bool:

@@ -33,12 +33,12 @@ class Package(NamedTuple):
 
 
 class InstalledPackage(Protocol):
-    """A package in the host's database. It is `whole` if its installation has finished."""
+    """A package in the host's database. It is `complete` if its installation has finished."""
 
     @property
     def version(self) -> str: ...
     @property
-    def whole(self) -> bool: ...
+    def complete(self) -> bool: ...
     @property
     def held(self) -> bool: ...
 
@@ -61,7 +61,7 @@ class PackageManager(Protocol):
 
 def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage]) -> list[Package]:
     """The packages that are not fully installed in the desired version."""
-    versions = {name: package.version for name, package in installed.items() if package.whole}
+    versions = {name: package.version for name, package in installed.items() if package.complete}
     return [
         package
         for package in desired

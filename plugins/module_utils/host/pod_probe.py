@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import TypedDict, TypeVar
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.disk import Disk
 from ..core.runner import Runner
 
@@ -52,7 +52,7 @@ def configuration(disk: Disk) -> Network:
     return found if "plugins" in found or not found else {**found, "plugins": [found]}
 
 
-def possible(disk: Disk) -> bool:
+def is_supported(disk: Disk) -> bool:
     """Whether this node's CNI accepts a pod that does not exist in the API."""
     return bool({plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(PLAIN))
 
@@ -109,7 +109,7 @@ def _call(runner: Runner, config: Network, command: str, path: str) -> None:
 def _error_message(plugin: str, text: str) -> str:
     """The error message in the output of a plugin."""
     try:
-        return last_words.plain(f"CNI plugin {plugin} failed: {json.loads(text)['msg']}")
+        return log_lines.sanitized(f"CNI plugin {plugin} failed: {json.loads(text)['msg']}")
     except (ValueError, KeyError, TypeError):
         return ""
 

@@ -16,7 +16,7 @@ from datetime import datetime, timezone
 from functools import partial
 from typing import NamedTuple, TypedDict
 
-from ..core import last_words, paths
+from ..core import log_lines, paths
 from ..core.addresses import join_host_port
 from ..core.disk import Disk
 from ..core.runner import Runner
@@ -74,7 +74,7 @@ def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]
     if rollout["cri_socket"]:
         crictl = images.crictl(rollout["cri_socket"])
         found.append(_timeless("container runtime", partial(runtime, runner, crictl), vital=True))
-        found.append(_timeless("pod sandbox", partial(sandbox, runner, crictl, pod_probe.possible(disk))))
+        found.append(_timeless("pod sandbox", partial(sandbox, runner, crictl, pod_probe.is_supported(disk))))
         if rollout["image"] and any(path.startswith("/etc/containerd/") for path in changed):
             found.append(_timeless("image pull", partial(pull, runner, crictl, rollout["image"])))
         if rollout["node_name"]:
@@ -106,8 +106,10 @@ def runtime(runner: Runner, crictl: Sequence[str]) -> str:
     since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()
     # Plugins that depend on the broken one fail after it.
     cause = next((line for line in since_start if "failed to load plugin" in line and ".cri" in line), "")
-    logged = cause.partition('error="')[2].rpartition('" id=')[0].replace("\\", "") or last_words.of(since_start)
-    return f"the CRI does not respond: {last_words.plain(logged or result.reason())}"
+    logged = cause.partition('error="')[2].rpartition('" id=')[0].replace("\\", "") or log_lines.exit_reason(
+        since_start
+    )
+    return f"the CRI does not respond: {log_lines.sanitized(logged or result.reason())}"
 
 
 def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
@@ -124,7 +126,7 @@ def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
     # The kubelet removes sandboxes that it does not know, so none stays if this process is killed.
     if started.ok:
         runner.run([*crictl, "rmp", "--force", started.stdout.strip()], timeout=30)
-    return "" if started.ok else last_words.plain(started.reason())
+    return "" if started.ok else log_lines.sanitized(started.reason())
 
 
 def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
@@ -142,12 +144,12 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
     """Mirrors, proxy and credentials work. The image is present, so only its manifest is fetched."""
     pulled = runner.run([*crictl, "pull", image], timeout=20)
-    return "" if pulled.ok else last_words.plain(pulled.reason())
+    return "" if pulled.ok else log_lines.sanitized(pulled.reason())
 
 
 def service(runner: Runner, disk: Disk, address: str) -> str:
     """A Service accepts connections from a pod's network, or from the host where the CNI only serves real pods."""
-    if not pod_probe.possible(disk):
+    if not pod_probe.is_supported(disk):
         return _connect(address)
     try:
         with pod_probe.network(runner, disk) as namespace:
@@ -200,7 +202,7 @@ def keepalived(runner: Runner) -> str:
     """keepalived still runs after it has read its configuration: a reload only sends it a signal."""
     time.sleep(RELOAD_SECONDS)
     is_active = runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok
-    return "" if is_active else f"it is not running: {services.last_said(runner, 'keepalived')}"
+    return "" if is_active else f"it is not running: {services.log_tail(runner, 'keepalived')}"
 
 
 def api_ready(address: str) -> str:

@@ -55,6 +55,6 @@ def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> lis
         raise QuorumError("E2421", f"crictl cannot list the images at {options['cri_socket']}", fix)
     missing = host_images.missing_images(options["images"], present or [])
     if missing and not check_mode:
-        with writeback.in_portions(runner, Disk(), CONTAINERD.data_directory):
+        with writeback.batched_sync(runner, Disk(), CONTAINERD.data_directory):
             pull_all(runner, missing, options)
     return missing

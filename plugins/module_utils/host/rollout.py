@@ -96,7 +96,7 @@ class Rollout:
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"this host has the last healthy {name}, so it was not changed. The others still fail {error.seen}",
+                    f"this host has the last healthy {name}, so it was not changed. The others still fail {error.problem}",
                     "repair another one, or remove it from the inventory, and run again",
                 ) from error
 
@@ -115,7 +115,7 @@ class Rollout:
                 self._wait(partial(probe.run, since), timeout + probe.patience)
             except QuorumError as error:
                 fix = "correct the setting and run again; on a slow host, raise host_rollout_timeout"
-                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.seen}", fix) from error
+                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.problem}", fix) from error
 
     def _wait(self, check: Callable[[], str], timeout: float) -> None:
         wait_until(
@@ -123,7 +123,7 @@ class Rollout:
         )
 
     def _roll_back(self, change: Change, required: Sequence[Probe], cause: QuorumError) -> QuorumError:
-        seen = cause.seen.rstrip(".")
+        observed = cause.problem.rstrip(".")
         try:
             change.roll_back()
             # Nothing is gained by giving up early now.
@@ -131,17 +131,17 @@ class Rollout:
         except QuorumError as error:
             return QuorumError(
                 "E2442",
-                f"the change failed ({cause.code} {seen}), and so did its rollback: {error.seen}",
+                f"the change failed ({cause.code} {observed}), and so did its rollback: {error.problem}",
                 "repair this host; the next run begins with its rollback",
             )
         change.commit()
         fix = cause.fix or "correct the setting and run again"
-        return QuorumError(cause.code, f"{seen}. The change was rolled back, and the host works as before", fix)
+        return QuorumError(cause.code, f"{observed}. The change was rolled back, and the host works as before", fix)
 
     def await_recovery(self, probes: Sequence[Probe]) -> list[str]:
         """Give a repaired host the time to come back, since the next host may need it. Returns warnings."""
         try:
             self._verify(probes, self.timeout)
         except QuorumError as error:
-            return [f"This host was unhealthy before its change, and {error.seen}"]
+            return [f"This host was unhealthy before its change, and {error.problem}"]
         return []

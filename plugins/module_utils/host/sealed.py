@@ -38,7 +38,7 @@ PREFIX = "sealed-"
 STALE_SECONDS = 600.0  # an older directory is left from a killed run: openssl times out after 120 s
 
 
-def refuse_weak(passphrase: str) -> None:
+def validate_passphrase(passphrase: str) -> None:
     """Raise QuorumError if the passphrase is too short or contains a line break."""
     if len(passphrase) < MINIMUM_LENGTH or "\n" in passphrase:
         raise QuorumError(
@@ -114,7 +114,7 @@ def _write(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None
 
 def seal(runner: Runner, content: bytes, passphrase: str) -> str:
     """Encrypt and authenticate; returns JSON text."""
-    refuse_weak(passphrase)
+    validate_passphrase(passphrase)
     data = _openssl(runner, content, passphrase, "-salt")
     salt = secrets.token_bytes(16)
     sealed = {"format": FORMAT, "salt": _b64(salt), "mac": _b64(_mac(passphrase, salt, data)), "data": _b64(data)}
@@ -123,7 +123,7 @@ def seal(runner: Runner, content: bytes, passphrase: str) -> str:
 
 def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
     """Verify and decrypt. Raises QuorumError if the passphrase is wrong or the text was modified."""
-    refuse_weak(passphrase)
+    validate_passphrase(passphrase)
     try:
         sealed = json.loads(text)
         salt, mac, data = (base64.b64decode(sealed[name], validate=True) for name in ("salt", "mac", "data"))

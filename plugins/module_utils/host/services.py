@@ -14,7 +14,7 @@ import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.disk import Disk
 from ..core.runner import Runner
 
@@ -29,7 +29,7 @@ _RUNNING = ("active", "activating", "reloading")
 
 
 @dataclass(frozen=True)
-class WantedService:
+class DesiredService:
     """The desired state of a service. `state` is started or stopped. None leaves `state` or `enabled` unchanged."""
 
     name: str
@@ -40,7 +40,7 @@ class WantedService:
 
 
 @dataclass(frozen=True)
-class SeenService:
+class ServiceStatus:
     """The current state of a service. Times are Unix timestamps, or 0 if it never started.
 
     While it is activating, it is `running` but not `ready`. `settled_at` is its last state change, such as a reload.
@@ -61,18 +61,18 @@ def boot_time() -> float:
     return time.time() - time.clock_gettime(time.CLOCK_MONOTONIC)
 
 
-def last_said(runner: Runner, unit: str) -> str:
+def log_tail(runner: Runner, unit: str) -> str:
     """The last log lines of a service, without systemd's own messages about it, which `--unit` would include."""
     argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]
-    return last_words.of(runner.run(argv, timeout=10).stdout.splitlines())
+    return log_lines.exit_reason(runner.run(argv, timeout=10).stdout.splitlines())
 
 
-def file_times(service: WantedService) -> dict[str, float]:
+def file_times(service: DesiredService) -> dict[str, float]:
     """The modification time of each file in `restart_on` and `reload_on`; 0 for a missing file."""
     return {path: Disk().modified(path) for path in (*service.restart_on, *service.reload_on)}
 
 
-def parse_show(text: str, booted: float) -> SeenService:
+def parse_show(text: str, booted: float) -> ServiceStatus:
     """Parse the output of ``systemctl show``. `booted` is the result of `boot_time`."""
     values = dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
 
@@ -80,7 +80,7 @@ def parse_show(text: str, booted: float) -> SeenService:
         microseconds = int(values.get(name) or 0)
         return booted + microseconds / 1e6 if microseconds else 0.0
 
-    return SeenService(
+    return ServiceStatus(
         exists=values.get("LoadState") == "loaded",
         running=values.get("ActiveState") in _RUNNING,
         enabled=values.get("UnitFileState", "").startswith("enabled"),
@@ -92,7 +92,9 @@ def parse_show(text: str, booted: float) -> SeenService:
     )
 
 
-def actions(wanted: WantedService, current: SeenService, changed: Iterable[str], mtimes: dict[str, float]) -> list[str]:
+def actions(
+    wanted: DesiredService, current: ServiceStatus, changed: Iterable[str], mtimes: dict[str, float]
+) -> list[str]:
     """The systemctl verbs that bring a service to its desired state, in order.
 
     `changed` are the paths that this run changes, and `mtimes` is the result of `file_times`.

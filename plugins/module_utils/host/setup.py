@@ -13,11 +13,11 @@ from typing import TypedDict
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from . import checkpoint, probes, rollout
+from .apt_manager import Apt
 from .configuration import HostConfig, configure
 from .kernel import KernelView
 from .options import ConfigurationOptions, ImageOptions, PackageOptions
 from .package_manager import Package, PackageManager, install, missing
-from .packages import Apt
 from .pulls import pull_missing
 
 BROKEN, HEALTHY = "broken", "healthy"

@@ -28,12 +28,12 @@ _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
 
 
 @contextlib.contextmanager
-def in_portions(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]:
+def batched_sync(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]:
     """While the block runs, sync the file systems of these directories whenever a batch of dirty pages builds up.
 
     A host that is not a node yet writes at full speed.
     """
-    if not disk.filled(KUBELET_CONFIG):
+    if not disk.has_content(KUBELET_CONFIG):
         yield
         return
     done = threading.Event()

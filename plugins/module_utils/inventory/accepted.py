@@ -75,7 +75,7 @@ def replay(changes: Mapping[str, Mapping[str, str]], line: str) -> dict[str, dic
     return {section: names for section, names in found.items() if names}
 
 
-def gone_since(section: str, name: str) -> str:
+def removed_in(section: str, name: str) -> str:
     """The minor release that removed a name, "" if none did."""
     from .kubernetes import CHANGES  # as above
 

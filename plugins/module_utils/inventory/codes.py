@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
-from typing import NamedTuple
 
 from ansible.module_utils.common.yaml import yaml_load
 
@@ -45,22 +44,22 @@ _OVERRIDE_OF = {code: name for name, (codes, _description) in OVERRIDABLE.items(
 
 def severity(code: str) -> str:
     """ERROR or WARNING."""
-    return _full(code)[0]
+    return code[0]
 
 
 def number(code: str) -> str:
     """The code without its letter. An error that does not stop a playbook is printed with W instead of E."""
-    return code[-4:]
+    return code[1:]
 
 
 def override(code: str) -> str:
     """The variable that overrides this check, or ""."""
-    return _OVERRIDE_OF.get(_full(code), "")
+    return _OVERRIDE_OF.get(code, "")
 
 
 def title(code: str) -> str:
     """The title of a check."""
-    return check_titles()[_full(code)]
+    return check_titles()[code]
 
 
 @cache
@@ -69,25 +68,3 @@ def check_titles() -> dict[str, str]:
     sections = yaml_load((Path(__file__).parents[3] / "meta" / "errors.yml").read_text(encoding="utf-8"))
     entries = (entry for section in sections.values() for entry in section.items())
     return {code: entry["title"] for code, entry in entries if number(code) < "2000"}
-
-
-# Transitional: rules that write their code without its letter.
-def _full(code: str) -> str:
-    return code if len(code) == 5 else WARNING + code if WARNING + code in check_titles() else ERROR + code
-
-
-class Entry(NamedTuple):
-    severity: str
-    meaning: str
-    override: str = ""
-
-
-class _Catalogue(dict[str, Entry]):
-    def __missing__(self, code: str) -> Entry:
-        return Entry(severity(code), title(code), override(code))
-
-
-# These three are raised by the removal of a node, not by a rule. Managed hosts do not have the file.
-CATALOGUE = _Catalogue()
-if (Path(__file__).parents[3] / "meta" / "errors.yml").is_file():
-    CATALOGUE.update({number(one): CATALOGUE[one] for one in check_titles() if one not in ("E1001", "E1002", "E1003")})

@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import NamedTuple, TypedDict, Union
 
 from ..core.module import Json
-from .codes import CATALOGUE, ERROR
+from .codes import ERROR, severity
 from .variables import HOST, VARIABLES, default_of
 
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
@@ -72,13 +72,13 @@ class Unread(NamedTuple):
     line: int
     wrong: str
     fix: str
-    code: str = "0118"
+    code: str = "E0118"
     blocks: str = ALWAYS
 
     @property
     def is_fatal(self) -> bool:
         """Whether hosts or required variables may be missing, so that nothing else can be checked."""
-        return self.blocks == ALWAYS and CATALOGUE[self.code].severity == ERROR
+        return self.blocks == ALWAYS and severity(self.code) == ERROR
 
 
 class Orphan(NamedTuple):

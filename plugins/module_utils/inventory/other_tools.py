@@ -184,7 +184,7 @@ DECISIVE = frozenset(
 
 _EMBEDDABLE = DECISIVE | {"kube_http_proxy", "kube_https_proxy", "kube_no_proxy"}
 
-LASTING = DECISIVE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
+IMMUTABLE = DECISIVE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
 """All settings that are immutable in an existing cluster."""
 
 DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")

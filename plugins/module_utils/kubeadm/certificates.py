@@ -84,7 +84,7 @@ def read(disk: Disk) -> list[Certificate]:
             not_after = x509.not_after(_pem(text) if path.endswith(".conf") else text)
         except QuorumError as error:
             fix = "restore the file from a backup, or regenerate it with kubeadm"
-            raise QuorumError("E2540", f"{path}: {error.seen}", fix) from error
+            raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
         certificates.append(Certificate(name, path, holder, not_after, disk.modified(path)))
     return certificates
 

@@ -25,9 +25,9 @@ from ..core.errors import QuorumError
 from ..core.long_command import LongCommand, failure
 from ..core.runner import Runner, run_checked
 from ..etcd import client as etcd_client
-from ..etcd import data_directory, lost_data
-from ..host import firewall as host_firewall
-from ..host import network, pod_networks
+from ..etcd import data_directory, data_guard
+from ..host import cni_leftovers, network
+from ..host import firewall_leftovers as host_firewall_leftovers
 from ..host.runtime import CONTAINERD
 from . import cluster_facts, disk_facts, host_state
 from .static_pods import CRICTL
@@ -56,9 +56,9 @@ FILES = (
     core_paths.SUPER_ADMIN_CONF,
     core_paths.KUBELET_CONF,
     core_paths.BOOTSTRAP_CONF,
-    lost_data.PATCH,
-    lost_data.LINK,
-    lost_data.DISK_FIRST,
+    data_guard.PATCH,
+    data_guard.LINK,
+    data_guard.KUBELET_DROP_IN,
     charts.STORE,
     core_paths.HOST_CHECKPOINT,
     SAVED_PKI,
@@ -124,7 +124,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
     ipvs: list[list[str]] = []
     if IPVS_INTERFACE in interfaces:
         services = runner.run(["ipvsadm", "--save", "--numeric"], timeout=30).stdout
-        ipvs = host_firewall.own_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
+        ipvs = host_firewall_leftovers.own_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
     return Leftovers(
         etcd=tuple(_etcd(disk)),
         directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (others and path == CNI_STATE)),
@@ -133,14 +133,20 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
         cgroups=tuple(_cgroups(disk)),
         interfaces=tuple(interfaces),
         chains=tuple(
-            f"{program} {chain}" for program, text in saved.items() for chain in host_firewall.own_chains(text)
+            f"{program} {chain}"
+            for program, text in saved.items()
+            for chain in host_firewall_leftovers.own_chains(text)
         ),
         firewall=tuple(
-            (program, host_firewall.removal(text)) for program, text in saved.items() if host_firewall.removal(text)
+            (program, host_firewall_leftovers.removal(text))
+            for program, text in saved.items()
+            if host_firewall_leftovers.removal(text)
         ),
-        nft_tables=tuple(host_firewall.own_nft_tables(runner.run(["nft", "list", "tables"], timeout=30).stdout)),
+        nft_tables=tuple(
+            host_firewall_leftovers.own_nft_tables(runner.run(["nft", "list", "tables"], timeout=30).stdout)
+        ),
         ipvs=tuple(tuple(service) for service in ipvs),
-        kernel=tuple(pod_networks.removals(runner)),
+        kernel=tuple(cni_leftovers.removals(runner)),
     )
 
 
@@ -152,7 +158,7 @@ def refuse_voting_member(disk: Disk) -> None:
     manifest = disk.read(core_paths.API_SERVER_MANIFEST)
     on_disk = disk_facts.read(disk)
     connection = etcd_client.api_server_connection(manifest)
-    if not (on_disk.seen.local_etcd and on_disk.seen.etcd_data and connection and on_disk.api):
+    if not (on_disk.observed.local_etcd and on_disk.observed.etcd_data and connection and on_disk.api):
         return
     members = etcd_client.describe(*connection, timeout=3.0)["members"]
     membership = cluster_facts.own_member(members, on_disk.node_name, on_disk.api[0])
@@ -239,7 +245,7 @@ def reset(
         disk.empty(path)
     for path in leftovers.files:
         disk.clear(path)
-    for path in (lost_data.PATCHES, lost_data.KUBELET_SETTINGS, "/sys/fs/bpf/tc/globals", "/sys/fs/bpf/tc"):
+    for path in (data_guard.PATCHES, data_guard.KUBELET_DROP_IN_DIRECTORY, "/sys/fs/bpf/tc/globals", "/sys/fs/bpf/tc"):
         disk.remove_if_empty(path)
     _remove_cgroups([disk.path(path) for path in leftovers.cgroups])
     _remove_network(runner, leftovers)
@@ -321,22 +327,22 @@ def _remove_network(runner: Runner, leftovers: Leftovers) -> None:
 def _etcd(disk: Disk) -> list[str]:
     """The data of the stacked etcd member. Data of an etcd that runs as a systemd unit is not included."""
     names = [] if any(map(disk.exists, disk_facts.ETCD_UNITS)) else disk.names(core_paths.ETCD_DATA)
-    return [f"{core_paths.ETCD_DATA}/{name}" for name in data_directory.own(names)]
+    return [f"{core_paths.ETCD_DATA}/{name}" for name in data_directory.managed_entries(names)]
 
 
 def _files(disk: Disk) -> list[str]:
     cni = [f"{CNI_DIRECTORY}/{name}" for name in disk.names(CNI_DIRECTORY) if _is_pod_network(name)]
-    return [*(path for path in FILES if disk.exists(path)), *pod_networks.paths(disk), *cni]
+    return [*(path for path in FILES if disk.exists(path)), *cni_leftovers.paths(disk), *cni]
 
 
 def _is_pod_network(name: str) -> bool:
     """Whether a file in CNI_DIRECTORY belongs to a Kubernetes pod network rather than to podman or CRI-O."""
-    return bool(pod_networks.matching([name], "cni_files"))
+    return bool(cni_leftovers.matching([name], "cni_files"))
 
 
 def _mounts(disk: Disk) -> list[str]:
     """The mounts of pods and of the pod network."""
-    roots = [core_paths.KUBELET, *(path for path in pod_networks.paths(disk) if not path.startswith("/sys/"))]
+    roots = [core_paths.KUBELET, *(path for path in cni_leftovers.paths(disk) if not path.startswith("/sys/"))]
     return [point for root in roots for point in disk.mounted_below(root)]
 
 
@@ -369,7 +375,7 @@ def _interfaces(runner: Runner) -> list[str]:
     links = _parse_links(runner.run(["ip", "-json", "link", "show"], timeout=10).stdout)
     ports = [link["ifname"] for link in links if link.get("master") == BRIDGE]
     names = [str(link.get("ifname")) for link in links]
-    pod_interfaces = {BRIDGE, IPVS_INTERFACE, *pod_networks.matching(names, "interfaces")}
+    pod_interfaces = {BRIDGE, IPVS_INTERFACE, *cni_leftovers.matching(names, "interfaces")}
     return ports + [name for name in names if name in pod_interfaces]
 
 

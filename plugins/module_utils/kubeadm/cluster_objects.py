@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from ..api.kubectl import Kubectl
-from .drift import KEPT, KUBEADM_MAP, KUBELET_MAP
+from .drift import CONFIG_MAP_KEYS, KUBEADM_MAP, KUBELET_MAP
 
 #: The phases of kubeadm init that create them.
 KUBEADM_CONFIG, KUBELET_CONFIG = "upload-config kubeadm", "upload-config kubelet"
@@ -105,7 +105,7 @@ def missing(kubectl: Kubectl) -> list[str]:
         if one.is_workload and item and _MANAGED_BY in (item["metadata"].get("labels") or {})
     }
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
-        if not ((present[one] or {}).get("data") or {}).get(KEPT[one.name]):
+        if not ((present[one] or {}).get("data") or {}).get(CONFIG_MAP_KEYS[one.name]):
             present[one] = None
     return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged]
 

@@ -18,11 +18,11 @@ from ..core import paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..host import x509
 from . import host_state, kubeconfigs, pod_manifest
 from .drift import (
-    KEPT,
+    CONFIG_MAP_KEYS,
     KUBEADM_MAP,
     KUBELET_MAP,
     PROXY_MAP,
@@ -45,11 +45,13 @@ _PATCH_TYPES = (".yaml", ".json")
 _COMMENT = re.compile(r"(?:^|\s)#.*")
 
 
-def kept(kubectl: Kubectl) -> Configuration:
+def stored(kubectl: Kubectl) -> Configuration:
     """The configuration in the cluster's ConfigMaps; QuorumError if the query fails."""
-    maps = cast("dict[str, ConfigMap]", kubectl.get_each("configmap", [*KEPT, addons.RECORD], "kube-system"))
+    maps = cast("dict[str, ConfigMap]", kubectl.get_each("configmap", [*CONFIG_MAP_KEYS, addons.RECORD], "kube-system"))
     texts = {
-        name: maps[name]["data"][key] for name, key in KEPT.items() if (maps.get(name, {}).get("data") or {}).get(key)
+        name: maps[name]["data"][key]
+        for name, key in CONFIG_MAP_KEYS.items()
+        if (maps.get(name, {}).get("data") or {}).get(key)
     }
     parsed = dict(zip(texts, kubectl.yaml_to_json(list(texts.values()))))
     info = kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}
@@ -69,12 +71,12 @@ def kept(kubectl: Kubectl) -> Configuration:
 def texts(maps: Sequence[ConfigMap]) -> dict[str, str]:
     """The YAML text of each of kubeadm's ConfigMaps, by name."""
     found = {one["metadata"]["name"]: one.get("data") or {} for one in maps}
-    return {name: found.get(name, {}).get(key, "") for name, key in KEPT.items()}
+    return {name: found.get(name, {}).get(key, "") for name, key in CONFIG_MAP_KEYS.items()}
 
 
 def running(kubectl: Kubectl, disk: Disk) -> Running:
     """The settings that this host runs with, from its files only; QuorumError if they cannot be read."""
-    pods = host_state.static_pods(disk.filled)
+    pods = host_state.static_pods(disk.has_content)
     texts = [disk.read(paths.manifest(name)) for name in pods]
     found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
@@ -104,8 +106,8 @@ def shutdown_limit(disk: Disk) -> dict[str, int]:
 
 def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
     """The settings that occur in a patch for this component. kubeadm applies its patches to every new manifest."""
-    names = [one for one in disk.names(lost_data.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
-    text = _COMMENT.sub("", "\n".join(disk.read(f"{lost_data.PATCHES}/{name}") for name in names))
+    names = [one for one in disk.names(data_guard.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
+    text = _COMMENT.sub("", "\n".join(disk.read(f"{data_guard.PATCHES}/{name}") for name in names))
 
     def is_named(setting: str) -> bool:
         mount = parse_mount(setting)
@@ -125,7 +127,7 @@ def _servers(disk: Disk) -> dict[str, str]:
     return {name: url for name, url in found.items() if url}
 
 
-def names_not_shown(api: tuple[str, str], desired: Configuration) -> list[str]:
+def missing_sans(api: tuple[str, str], desired: Configuration) -> list[str]:
     """The desired SANs that the certificate of this API server lacks; all of them if it is unreachable."""
     try:
         served = x509.alternative_names(_served_certificate(*api))

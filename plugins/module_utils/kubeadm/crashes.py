@@ -9,7 +9,7 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
-from ..core import last_words
+from ..core import log_lines
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import RC_TIMEOUT, Runner, run_checked
@@ -124,11 +124,11 @@ def _inspect(runner: Runner, ids: Sequence[str]) -> list[_Status]:
 
 def _last_log(disk: Disk, status: _Status) -> str:
     """The last log lines, prefixed with the termination reason if that is specific, such as OOMKilled."""
-    log = last_words.of(log_lines(disk.tail(status.get("logPath") or "")))
+    log = log_lines.exit_reason(parse_log(disk.tail(status.get("logPath") or "")))
     reason = status.get("reason") or ""
     return log if reason in ("", "Error", "Completed") else f"{reason} {log}".strip()
 
 
-def log_lines(text: str) -> list[str]:
+def parse_log(text: str) -> list[str]:
     """The lines of a CRI log file without their prefix of timestamp, stream and tag."""
     return [line.split(" ", 3)[3] for line in text.splitlines() if line.count(" ") >= 3]

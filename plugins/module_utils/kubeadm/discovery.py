@@ -21,4 +21,4 @@ def with_endpoint_advice(error: QuorumError, log: str) -> QuorumError:
         f"the API endpoint {found[1]} is unreachable from this host: check the load balancer, routes and firewalls. "
         f"kube_api_vip relies on ARP, which most clouds do not support; use kube_api_endpoint there. Then {error.fix}"
     )
-    return QuorumError(error.code, error.seen, fix)
+    return QuorumError(error.code, error.problem, fix)

@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..host import x509
 from . import kubeconfigs, kubelet_config, pod_manifest
-from .host_state import Seen
+from .host_state import Observed
 
 ETCD_UNITS = tuple(f"{directory}/systemd/system/etcd.service" for directory in ("/etc", "/usr/lib", "/lib"))
 
@@ -29,7 +29,7 @@ class OnDisk:
     `server` is the API endpoint that the kubelet uses, and `api` the host and port of the local API server.
     """
 
-    seen: Seen
+    observed: Observed
     ca_sha256: str | None = None
     node_name: str = ""
     server: str = ""
@@ -44,22 +44,22 @@ def read(disk: Disk) -> OnDisk:
     etcd = disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}")
     # The path of the rotated client certificate depends on the kubelet's --cert-dir.
     certificate = kubeconfigs.certificate_path(kubelet_conf) or paths.KUBELET_CERTIFICATE
-    files = {path for path in paths.ALL_FILES if disk.filled(path)}
+    files = {path for path in paths.ALL_FILES if disk.has_content(path)}
     files.discard(paths.KUBELET_CERTIFICATE)
-    if disk.filled(certificate):
+    if disk.has_content(certificate):
         files.add(paths.KUBELET_CERTIFICATE)
-    seen = Seen(
+    observed = Observed(
         files=frozenset(files),
         manifests=tuple(disk.names(paths.MANIFESTS)),
         kubelet_conf_embedded=bool(kubeconfigs.certificate_data(kubelet_conf)),
         rotates_certificates=kubelet_config.read(disk).rotate_certificates,
         local_etcd=bool(_LOCAL_ETCD.search(api_server)) if "--etcd-servers=" in api_server else True,
         # If etcd runs as a systemd unit, the data is that unit's, unless kubeadm runs a member here too.
-        etcd_data=lost_data.is_there(disk, etcd) and (bool(etcd) or not any(map(disk.exists, ETCD_UNITS))),
-        data_loss=lost_data.loss(disk, etcd) if etcd else "",
+        etcd_data=data_guard.has_data(disk, etcd) and (bool(etcd) or not any(map(disk.exists, ETCD_UNITS))),
+        data_loss=data_guard.data_problem(disk, etcd) if etcd else "",
     )
     return OnDisk(
-        seen=seen,
+        observed=observed,
         ca_sha256=ca_hash(disk.read(paths.CA_CERTIFICATE)),
         node_name=node_name(kubelet_conf, disk.read(certificate)),
         server=kubeconfigs.server(kubelet_conf),

@@ -29,7 +29,7 @@ from ..api.schema import Pod
 from ..core.addresses import canonical
 from ..core.module import Json
 from ..core.paths import API_SERVER
-from ..etcd import lost_data
+from ..etcd import data_guard
 from . import defaults, kubeconfigs
 from .documents import Document, find, merge, seconds
 
@@ -52,7 +52,7 @@ SANS = "certSANs"
 
 # kubeadm's ConfigMaps in kube-system, and the key of the configuration in each.
 KUBEADM_MAP, KUBELET_MAP, PROXY_MAP = "kubeadm-config", "kubelet-config", "kube-proxy"
-KEPT = {KUBEADM_MAP: "ClusterConfiguration", KUBELET_MAP: "kubelet", PROXY_MAP: "config.conf"}
+CONFIG_MAP_KEYS = {KUBEADM_MAP: "ClusterConfiguration", KUBELET_MAP: "kubelet", PROXY_MAP: "config.conf"}
 
 # Kubelet flags that are set when a node joins and never change.
 JOIN_FLAGS = (
@@ -160,11 +160,11 @@ def _etcd_settings(before: list[str], after: list[str], running: Sequence[str]) 
 
     --initial-cluster-state is ignored. It only matters at the first start, so it never justifies a restart.
     """
-    before, after = ([one for one in each if not one.startswith(lost_data.STATE)] for each in (before, after))
-    return before, after if lost_data.is_protected(running) else [*after, lost_data.MOUNT]
+    before, after = ([one for one in each if not one.startswith(data_guard.STATE)] for each in (before, after))
+    return before, after if data_guard.is_protected(running) else [*after, data_guard.MOUNT]
 
 
-def kept_changes(stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
+def stored_changes(stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
     """The settings to add and to remove in each ConfigMap; empty if the stored configuration is unknown."""
     if not (stored.cluster and stored.kubelet):
         return {}
@@ -295,14 +295,14 @@ def _cluster_lines(cluster: Mapping[str, object]) -> list[str]:
 
 def _differences(settings: Iterable[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
     """Diff lines: remove the settings of `before` that are still present, and add the missing ones of `after`."""
-    present, desired = ({meaning(one): one for one in each} for each in (settings, after))
+    present, desired = ({normalized(one): one for one in each} for each in (settings, after))
     names = {one.partition("=")[0] for one in present.values()}
-    removed = [f"- {one}" for one in before if meaning(one) in present and meaning(one) not in desired]
+    removed = [f"- {one}" for one in before if normalized(one) in present and normalized(one) not in desired]
     added = [one for key, one in desired.items() if key not in present]
     return [*removed, *(f"+ {one}" for one in added if one.partition("=")[0] in names or not one.endswith(_DEFAULTS))]
 
 
-def meaning(setting: str) -> str:
+def normalized(setting: str) -> str:
     """Normalize a setting, so that `2h` equals `2h0m0s` and the order of a list flag does not matter."""
     name, equals, value = setting.partition("=")
     if flag_name(setting):

@@ -32,13 +32,13 @@ MEMBER_VOTER = "voter"
 MAX_LISTED_FILES = 4
 
 
-def static_pods(filled: Callable[[str], bool]) -> list[str]:
-    """The kubeadm static pods that have a manifest. `filled` tests whether a file exists and is not empty."""
-    return [name.rpartition(".")[0] for name in paths.KUBEADM_MANIFESTS if filled(f"{paths.MANIFESTS}/{name}")]
+def static_pods(has_content: Callable[[str], bool]) -> list[str]:
+    """The kubeadm static pods that have a manifest. `has_content` tests whether a file exists and is not empty."""
+    return [name.rpartition(".")[0] for name in paths.KUBEADM_MANIFESTS if has_content(f"{paths.MANIFESTS}/{name}")]
 
 
 @dataclass(frozen=True)
-class Seen:
+class Observed:
     """The observations from which a host's state is derived.
 
     - `files`: the entries of ALL_FILES that exist and are not empty
@@ -78,7 +78,7 @@ class State:
     data_loss: str = ""
 
 
-def classify(observed: Seen) -> State:
+def classify(observed: Observed) -> State:
     """Derive the state of one host."""
     if not (observed.files or observed.etcd_data or known_manifests(observed.manifests)):
         return State(NONE)
@@ -112,7 +112,7 @@ def unknown_manifests(manifests: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in manifests if name not in paths.KUBEADM_MANIFESTS and not name.startswith("."))
 
 
-def _role(observed: Seen) -> str | None:
+def _role(observed: Observed) -> str | None:
     control_plane = {
         *paths.CONTROL_PLANE_CONFS,
         f"{paths.PKI}/ca.key",
@@ -125,7 +125,7 @@ def _role(observed: Seen) -> str | None:
     return WORKER if observed.files & worker else None
 
 
-def _missing(observed: Seen, role: str | None) -> list[str]:
+def _missing(observed: Observed, role: str | None) -> list[str]:
     required = list(paths.CONTROL_PLANE_FILES if role == CONTROL_PLANE else paths.WORKER_FILES)
     manifests = list(paths.COMPONENT_MANIFESTS if role == CONTROL_PLANE else ())
     if role == CONTROL_PLANE and observed.local_etcd:
@@ -143,14 +143,14 @@ def _missing(observed: Seen, role: str | None) -> list[str]:
     return [f"missing: {listed}{more}"]
 
 
-def _unfinished(observed: Seen) -> list[str]:
+def _unfinished(observed: Observed) -> list[str]:
     """The last phase of kubeadm init (see kubeadm_init) replaces the embedded certificate with a path."""
     if observed.kubelet_conf_embedded and observed.rotates_certificates:
         return [f"{paths.KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
     return []
 
 
-def _not_in_cluster(observed: Seen, role: str | None) -> list[str]:
+def _not_in_cluster(observed: Observed, role: str | None) -> list[str]:
     reasons = []
     if observed.node_exists is False:
         reasons.append("the cluster has no Node object for this host")

@@ -17,11 +17,11 @@ from dataclasses import dataclass
 from ..core import paths
 from ..core.addresses import ETCD_PORTS
 from ..core.errors import QuorumError
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..host.network import Listener
 from . import host_state
 from .command import ignore_flag
-from .host_state import Seen, State
+from .host_state import Observed, State
 
 # kubelet-finalize runs last, as a separate command, so that its change to kubelet.conf marks init as complete.
 LAST_PHASE = "kubelet-finalize"
@@ -47,7 +47,7 @@ class InitPlan:
     ignore: tuple[str, ...] = ()
 
 
-def plan(observed: Seen, current: State, ports: Mapping[str, Listener], local_etcd: bool, clean: bool) -> InitPlan:
+def plan(observed: Observed, current: State, ports: Mapping[str, Listener], local_etcd: bool, clean: bool) -> InitPlan:
     """Plan the init of a host in this state.
 
     `ports` maps each port to its listening process. `clean` permits resuming an interrupted init. Raises QuorumError if
@@ -56,7 +56,7 @@ def plan(observed: Seen, current: State, ports: Mapping[str, Listener], local_et
     if current.state == host_state.COMPLETE:
         return InitPlan(run=False)
     # The data directory is created in advance (see lost_data), which this preflight check would reject.
-    data_check = (lost_data.PREFLIGHT_CHECK,) if local_etcd else ()
+    data_check = (data_guard.PREFLIGHT_CHECK,) if local_etcd else ()
     if current.state == host_state.NONE:
         return InitPlan(run=True, ignore=data_check)
     if current.data_loss:
@@ -77,7 +77,7 @@ def plan(observed: Seen, current: State, ports: Mapping[str, Listener], local_et
     return InitPlan(True, _derived(local_etcd, missing), (*data_check, *_checks(observed, ports)))
 
 
-def missing_ca_files(observed: Seen, local_etcd: bool) -> list[str]:
+def missing_ca_files(observed: Observed, local_etcd: bool) -> list[str]:
     """Missing keys and certificates of the CAs. Without them no certificate can be signed."""
     return [name for pair in _authorities(local_etcd) for name in pair if f"{paths.PKI}/{name}" not in observed.files]
 
@@ -100,7 +100,7 @@ def _derived(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
     return tuple(derived)
 
 
-def _checks(observed: Seen, ports: Mapping[str, Listener]) -> tuple[str, ...]:
+def _checks(observed: Observed, ports: Mapping[str, Listener]) -> tuple[str, ...]:
     """The preflight checks that would fail on the remains of the interrupted init."""
     manifests = [
         f"FileAvailable--etc-kubernetes-manifests-{name}" for name in host_state.known_manifests(observed.manifests)

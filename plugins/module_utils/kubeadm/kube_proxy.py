@@ -72,10 +72,10 @@ class KubeProxy:
             try:
                 self.roll_back()
             except QuorumError as second:
-                message = f"{error.seen}; the rollback failed too: {second.seen}"
+                message = f"{error.problem}; the rollback failed too: {second.problem}"
                 raise QuorumError("E2579", message, "run cluster.yml again, which repeats the rollback") from error
             fix = "the previous configuration was restored and kube-proxy runs again; correct the setting and run again"
-            raise QuorumError(error.code, error.seen, fix) from error
+            raise QuorumError(error.code, error.problem, fix) from error
         self._finish()
 
     def roll_back(self) -> None:

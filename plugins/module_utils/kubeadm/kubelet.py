@@ -27,7 +27,6 @@ from ..core.disk import Disk
 from ..core.runner import Runner
 from . import cluster_facts, drift, kubelet_config, pod_manifest, static_pods
 
-
 CLIENT = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
 
@@ -89,13 +88,13 @@ class FirstStart:
         self._runner = runner
         self._disk = disk
 
-    def look(self) -> None:
+    def poll(self) -> None:
         """Restart the kubelet as soon as this host's API server is ready; kubeadm waits for both."""
         api = None if self.restarted else pod_manifest.api_address(self._disk.read(paths.API_SERVER_MANIFEST))
         if api and not cluster_facts.readyz(*api, self._disk.path(paths.CA_CERTIFICATE)):
-            self.tell()
+            self.restart_once()
 
-    def tell(self) -> None:
+    def restart_once(self) -> None:
         """Restart the kubelet, unless it was restarted after its API server became ready."""
         if not self.restarted:
             restart(self._runner)
@@ -107,16 +106,16 @@ def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str])
 
     The restart count in a pod's status is no evidence: a restored manifest keeps its old one.
     """
-    pod = next((one for one in kubelet_pods if from_file(one) and name in _containers(one)), None)
+    pod = next((one for one in kubelet_pods if is_static(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
         return [f"the kubelet has not read the manifest of {name} yet"]
     status = _status(pod, name)
-    if status.get("ready") or ("running" in (status.get("state") or {}) and answers(pod, name)):
+    if status.get("ready") or ("running" in (status.get("state") or {}) and passes_probe(pod, name)):
         return []
     return [f"{name} is not ready with its new settings"]
 
 
-def answers(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = REQUEST_SECONDS) -> bool:
+def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = REQUEST_SECONDS) -> bool:
     """Whether a container passes its own probe. The kubelet may run it only 10 to 20 s later."""
     container = next((one for one in pod["spec"]["containers"] if one.get("name") == name), Container())
     probe = (container.get("readinessProbe") or container.get("livenessProbe") or {}).get("httpGet") or {}
@@ -144,7 +143,7 @@ def unsettled(
     host. A kubelet that has just started may not have read them yet.
     """
     running = {(_label(one, "uid"), _name(one)) for one in containers}
-    static = [(pod["metadata"].get("uid"), name) for pod in kubelet_pods if from_file(pod) for name in _containers(pod)]
+    static = [(pod["metadata"].get("uid"), name) for pod in kubelet_pods if is_static(pod) for name in _containers(pod)]
     known = {name for _uid, name in static}
     pending = [f"the kubelet has not read the manifest of {name} yet" for name in manifests if name not in known]
     pending += [f"the kubelet is restarting {name}" for uid, name in static if (uid, name) not in running]
@@ -156,26 +155,26 @@ def replaced(
 ) -> list[static_pods.CriContainer]:
     """The running containers whose static pod now has a different UID. Arguments as for `unsettled`."""
     pods = {
-        (pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in kubelet_pods if from_file(pod)
+        (pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in kubelet_pods if is_static(pod)
     }
     found = [(one, pods.get((_label(one, "namespace"), _label(one, "name")))) for one in containers]
     return [one for one, pod in found if pod and pod["metadata"].get("uid") != _label(one, "uid")]
 
 
-def paused(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
+def in_backoff(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
     """The UIDs of the pods in CrashLoopBackOff although their API server is ready again.
 
     A leading scheduler or controller manager exits when the local API server is down for ten seconds. From the second
     exit on, the kubelet's back-off grows to minutes. Arguments as for `unsettled`.
     """
     pods = {
-        name: pod for pod in kubelet_pods if from_file(pod) for name in _containers(pod) if name in paths.COMPONENTS
+        name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod) if name in paths.COMPONENTS
     }
     api_server = pods.pop(paths.API_SERVER, None)
     running = {_label(one, "uid") for one in containers}  # newer than the kubelet's status
     exited = [pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)]
     waiting = [uid for uid in exited if uid not in running]
-    return waiting if waiting and api_server and answers(api_server, paths.API_SERVER) else []
+    return waiting if waiting and api_server and passes_probe(api_server, paths.API_SERVER) else []
 
 
 def _has_exited(pod: Pod, name: str) -> bool:
@@ -197,7 +196,7 @@ def _name(container: static_pods.CriContainer) -> str | None:
     return (container.get("metadata") or {}).get("name")
 
 
-def from_file(pod: Pod) -> bool:
+def is_static(pod: Pod) -> bool:
     """Whether a pod is static."""
     return (pod["metadata"].get("annotations") or {}).get("kubernetes.io/config.source") == "file"
 

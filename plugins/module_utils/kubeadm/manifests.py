@@ -112,4 +112,4 @@ def _rewrite(path: str, text: str) -> None:
     with contextlib.suppress(OSError, QuorumError):
         current = files.read(path)
         if current.content:
-            files.put(files.WantedFile(path, text, current.mode, current.owner, current.group), current)
+            files.put(files.DesiredFile(path, text, current.mode, current.owner, current.group), current)

@@ -23,7 +23,7 @@ from ..core import paths
 from ..core.addresses import ETCD_CLIENT_PORT, etcd_client_url, etcd_peer_url
 from ..core.errors import QuorumError
 from ..core.module import Json
-from ..etcd import lost_data
+from ..etcd import data_guard
 from . import drift
 from .documents import ETCD_CLIENT_PKI, Document, Settings, merge
 from .drift import ETCD, Configuration, Running
@@ -110,11 +110,11 @@ def find(running: Running, stored: Configuration, desired: Configuration | None 
             *running.applied.get(name, ()),
             *running.patched.get(name, ()),
         ]
-        explained = {drift.meaning(one) for one in (*known, *defaults)}
+        explained = {drift.normalized(one) for one in (*known, *defaults)}
         manual[name] = [
             one
             for one in dict.fromkeys(settings)
-            if drift.meaning(one) not in explained and drift.flag_name(one) not in host_specific
+            if drift.normalized(one) not in explained and drift.flag_name(one) not in host_specific
         ]
     return {name: settings for name, settings in manual.items() if settings}
 
@@ -149,7 +149,7 @@ def refuse_moved_data(moved: MovedData | None) -> None:
     """Raise QuorumError if the data was moved, because etcd would start with stale data or none."""
     if moved:
         problem = f"etcd's data is in {moved.actual}, but kubeadm's new manifest would use {moved.generated}"
-        fix = f"preserve the volume with a kubeadm patch in {lost_data.PATCHES}, or move the data"
+        fix = f"preserve the volume with a kubeadm patch in {data_guard.PATCHES}, or move the data"
         raise QuorumError("E2576", problem, fix)
 
 
@@ -162,8 +162,8 @@ def etcd_directories(settings: Sequence[str]) -> tuple[str, str]:
     """The host directories of the data and of the write-ahead log of an etcd member with these settings."""
     mounts = {one.path: one.host_path for one in map(drift.parse_mount, settings) if one and one.host_path}
     data = drift.flag_value(settings, "data-dir") or paths.ETCD_DATA
-    wal = drift.flag_value(settings, "wal-dir") or f"{data}/{lost_data.WAL}"
-    return lost_data.on_host(data, mounts), lost_data.on_host(wal, mounts)
+    wal = drift.flag_value(settings, "wal-dir") or f"{data}/{data_guard.WAL}"
+    return data_guard.on_host(data, mounts), data_guard.on_host(wal, mounts)
 
 
 def is_default_flag(setting: str) -> bool:
@@ -188,7 +188,7 @@ def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], li
     directories = _MOUNTS[name].format(**values).split()
     writable = [one for one in directories if name == ETCD or one == values["flex_volumes"]]
     mounts = [drift.mount(one, one, one not in writable) for one in directories]
-    return [*(f"--{one}" for one in flags if "=" in one), *mounts, lost_data.MOUNT], any_value
+    return [*(f"--{one}" for one in flags if "=" in one), *mounts, data_guard.MOUNT], any_value
 
 
 def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:

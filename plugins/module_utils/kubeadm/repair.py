@@ -11,14 +11,14 @@ from collections.abc import Sequence
 from functools import partial
 
 from ..api.kubectl import Kubectl
-from ..core import last_words, paths
+from ..core import log_lines, paths
 from ..core.addresses import server_url
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.long_command import RUN_DIRECTORY, masked
 from ..core.runner import Runner
-from ..etcd import lost_data
-from . import cluster_facts, cluster_objects, config_facts, disk_facts, documents, drift, running_cluster
+from ..etcd import data_guard
+from . import cluster_facts, cluster_objects, config_facts, derived_config, disk_facts, documents, drift
 from .cluster_objects import ADDONS, ADMIN_BINDING, ADMINS, BOOTSTRAP_TOKEN, CLUSTER_INFO, ClusterObject
 from .command import private_file
 from .documents import Document
@@ -60,7 +60,7 @@ class Repair:
         """Create the ClusterRoleBinding for admin.conf. Only the host that ran kubeadm init has super-admin.conf."""
         create = ["create", "clusterrolebinding", ADMINS, "--clusterrole=cluster-admin", f"--group={ADMINS}"]
         result = Kubectl(self._runner, paths.SUPER_ADMIN_CONF, self._server).run_once(create)
-        if not result.ok and "already exists" not in result.stderr and self._disk.filled(f"{paths.PKI}/ca.key"):
+        if not result.ok and "already exists" not in result.stderr and self._disk.has_content(f"{paths.PKI}/ca.key"):
             user = ["kubeconfig", "user", "--client-name=quorum-repair", f"--org={SUPERUSERS}", "--validity-period=10m"]
             with self._private_file(self._kubeadm(user, [self._running_cluster()])) as kubeconfig:
                 result = Kubectl(self._runner, kubeconfig, self._server).run_once(create)
@@ -91,7 +91,7 @@ class Repair:
 
     def _configuration(self) -> Configuration:
         """The stored configuration, or else the running one. Changed settings are rolled out later, host by host."""
-        stored = config_facts.kept(self._kubectl)
+        stored = config_facts.stored(self._kubectl)
         kubelet = stored.kubelet
         if not kubelet:
             (running,) = self._kubectl.yaml_to_json([self._disk.read(paths.KUBELET_CONFIG)])
@@ -101,7 +101,7 @@ class Repair:
 
     def _running_cluster(self) -> Document:
         """The inventory's ClusterConfiguration, with the running values of fields that a repair must not change."""
-        running = running_cluster.read(self._disk)
+        running = derived_config.read(self._disk)
         running.pop("controllerManager", None)  # has only some of the flags
         merged = documents.merge(self._desired.cluster, running)
         if "external" in running.get("etcd", {}):
@@ -135,7 +135,7 @@ class Repair:
 
     def _phase(self, phase: str, configuration: Configuration, *options: str) -> str:
         config = [self._init, *filter(None, (configuration.cluster, configuration.kubelet, configuration.proxy))]
-        patched = lost_data.with_patches(config) if self._disk.exists(lost_data.PATCHES) else config
+        patched = data_guard.with_patches(config) if self._disk.exists(data_guard.PATCHES) else config
         return self._kubeadm(["init", "phase", *phase.split(), *options], patched)
 
     def _kubeadm(self, arguments: Sequence[str], config: Sequence[Document]) -> str:
@@ -143,6 +143,8 @@ class Repair:
             result = self._runner.run(["kubeadm", *arguments, f"--config={path}"], timeout=KUBEADM_SECONDS)
         if not result.ok:
             lines = [line for line in masked(result.stderr).splitlines() if not line.startswith("To see the stack")]
-            problem = f"kubeadm {' '.join(arguments)} failed: {last_words.of(lines) or f'exit status {result.rc}'}"
+            problem = (
+                f"kubeadm {' '.join(arguments)} failed: {log_lines.exit_reason(lines) or f'exit status {result.rc}'}"
+            )
             raise QuorumError("E2214", problem, "fix the reported error, and run again")
         return result.stdout

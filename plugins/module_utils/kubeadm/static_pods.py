@@ -97,14 +97,14 @@ class Containers:
     def stop(self, names: Sequence[str], grace: int) -> None:
         """Stop the containers of these components in order. Each is killed after `grace` seconds."""
         for ids in [self._ids(name) for name in names]:
-            self.end(ids, grace)
+            self.stop_by_id(ids, grace)
 
-    def end(self, container_ids: Sequence[str], grace: int) -> None:
+    def stop_by_id(self, container_ids: Sequence[str], grace: int) -> None:
         """Stop containers by ID. Each is killed after `grace` seconds."""
         for container_id in container_ids:
             self._runner.run([*CRICTL, "stop", "--timeout", str(grace), container_id], timeout=grace + 60.0)
 
-    def hurry(self, pod_uids: Sequence[str]) -> None:
+    def reset_backoff(self, pod_uids: Sequence[str]) -> None:
         """Cut CrashLoopBackOff short by removing the sandboxes of these pods, once per pod. Log files remain."""
         for uid in set(pod_uids) - self._reset_pods:
             self._reset_pods.add(uid)

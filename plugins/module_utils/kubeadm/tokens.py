@@ -84,7 +84,7 @@ def create(kubectl: Kubectl, token: Document) -> None:
     kubectl.checked(["apply", *SERVER_SIDE], stdin=json.dumps(token))
 
 
-def ours(kubectl: Kubectl) -> list[str]:
+def managed_ids(kubectl: Kubectl) -> list[str]:
     """The IDs of this collection's tokens, and of those that kubeadm created for uploaded certificates.
 
     Only names and descriptions are read, no secrets.

@@ -91,7 +91,7 @@ def steps(
         changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
         if Cordon.of(by_name[name]).purpose == RUN:
             changes += ("uncordon",)  # left cordoned by an interrupted run
-        can_drain = any(nodes.takes_pods(uncordoned(node)) for other, node in by_name.items() if other != name)
+        can_drain = any(nodes.is_schedulable(uncordoned(node)) for other, node in by_name.items() if other != name)
         planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
     planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
     started = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)

@@ -15,14 +15,13 @@ from typing import cast
 from ..api import heartbeats, nodes
 from ..api.kubectl import Kubectl
 from ..api.schema import Pod
-from ..core import last_words, paths
+from ..core import log_lines, paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.waiter import wait_until
 from ..host import probes, services
 from . import crashes, disk_facts, drift, kubelet, static_pods
-
 
 KUBELET_UNIT = "kubelet.service"
 # A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
@@ -70,7 +69,7 @@ class Verifier:
             logged = self._exit(container)[1] if container else ""
             if not logged:
                 raise
-            raise QuorumError("E2572", f"{error.seen}; the component logged: {logged}", FIX) from error
+            raise QuorumError("E2572", f"{error.problem}; the component logged: {logged}", FIX) from error
 
     def node_is_ready(self) -> bool:
         """Whether the API reports this node as Ready."""
@@ -98,7 +97,7 @@ class Verifier:
             return kubelet.not_serving(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
         except (OSError, ValueError, http.client.HTTPException) as error:
             # The kubelet needs the API server to authorize the request.
-            serves = state == "CONTAINER_RUNNING" and kubelet.answers(manifest, name)
+            serves = state == "CONTAINER_RUNNING" and kubelet.passes_probe(manifest, name)
             return [] if serves else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
 
     def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
@@ -115,13 +114,13 @@ class Verifier:
             status = json.loads(shown.stdout)["status"]
         except (ValueError, KeyError):
             return 0, ""  # the kubelet has removed it
-        logged = last_words.of(crashes.log_lines(self._disk.tail(str(status.get("logPath") or ""))))
-        return int(status.get("exitCode") or 0), logged or last_words.plain(str(status.get("message") or ""))
+        logged = log_lines.exit_reason(crashes.parse_log(self._disk.tail(str(status.get("logPath") or ""))))
+        return int(status.get("exitCode") or 0), logged or log_lines.sanitized(str(status.get("message") or ""))
 
     def _kubelet_pending(self, ready: bool) -> list[str]:
         shown = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
         if {"SubState=auto-restart", "SubState=failed"}.intersection(shown.split()):
-            raise QuorumError("E2574", f"the kubelet crashed: {services.last_said(self._runner, 'kubelet')}", FIX)
+            raise QuorumError("E2574", f"the kubelet crashed: {services.log_tail(self._runner, 'kubelet')}", FIX)
         reason = kubelet.unhealthy(self._disk)
         if reason:
             return [f"the kubelet is not healthy: {reason}"]
@@ -129,7 +128,7 @@ class Verifier:
         try:
             lease = self._kubectl.get("lease", disk_facts.read(self._disk).node_name, heartbeats.NAMESPACE)
         except QuorumError as error:
-            return [f"the node's Lease cannot be read: {error.seen}"]
+            return [f"the node's Lease cannot be read: {error.problem}"]
         if not started_at or probes.parse_renew_time((lease or {}).get("spec", {}).get("renewTime", "")) <= started_at:
             return ["the kubelet has not renewed the node's Lease since it started"]
         return ["the node is NotReady"] if ready and not self.node_is_ready() else []

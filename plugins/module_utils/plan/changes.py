@@ -19,7 +19,7 @@ from ..kubeadm.host_state import COMPLETE
 UNVERIFIED = "unverified"
 
 
-def has_others_etcd(inventory: Inventory, kept: Mapping[str, object]) -> bool:
+def has_unmanaged_etcd(inventory: Inventory, kept: Mapping[str, object]) -> bool:
     """Whether the cluster uses external etcd of somebody else, which stays as it is.
 
     `kept` is the stored ClusterConfiguration. etcd of this collection has its certificates in a place of its own.
@@ -34,7 +34,7 @@ def etcd_servers(inventory: Inventory, members: Sequence[Mapping[str, str]], kep
     If the address of a member is not known, or etcd is somebody else's, the URLs in the stored ClusterConfiguration
     stay.
     """
-    if all(member["address"] for member in members) and not has_others_etcd(inventory, kept):
+    if all(member["address"] for member in members) and not has_unmanaged_etcd(inventory, kept):
         return [member["client_url"] for member in members]
     return list(_external_etcd(kept).get("endpoints") or ())
 
@@ -64,7 +64,7 @@ def hosts(
         for part in manual_changes.host_changes(own, kept, _for_host(inventory, host, asked), overwrite):
             changing.setdefault(host, []).append(part)
     # The first control plane updates the stored configuration, even if nothing else changes there.
-    if drift.kept_changes(kept, asked):
+    if drift.stored_changes(kept, asked):
         changing.setdefault(first, [])
     return changing
 

@@ -148,7 +148,7 @@ def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]
     return [host for host in joining if _has_member(first, inventory.node_name(host), facts[host])]
 
 
-def begun_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+def incomplete_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Control planes on which kubeadm init or join did not complete."""
     return [
         host
@@ -163,7 +163,7 @@ def first_control_plane(inventory: Inventory, facts: Mapping[str, HostFacts]) ->
     In order of preference: an existing one, one with an incomplete cluster (its data must not be lost), the first one.
     """
     existing = existing_control_planes(inventory, facts)
-    candidates = existing or begun_control_planes(inventory, facts) or list(inventory.control_planes)
+    candidates = existing or incomplete_control_planes(inventory, facts) or list(inventory.control_planes)
     return candidates[0] if candidates else ""
 
 
@@ -180,7 +180,7 @@ def _etcd(
         EtcdMember(host=host, name=host, address=ip, client_url=etcd_client_url(ip), peer_url=etcd_peer_url(ip))
         for host, ip in ((host, addresses[host]) for host in inventory.etcd_hosts)
     ]
-    is_unmanaged = plan_changes.has_others_etcd(inventory, stored)
+    is_unmanaged = plan_changes.has_unmanaged_etcd(inventory, stored)
     urls = [member["client_url"] for member in members]
     return {
         "external": is_unmanaged or bool(members),
@@ -200,7 +200,7 @@ def older_kubelet(inventory: Inventory, own: HostFacts | None) -> str:
 
 def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]]) -> list[str]:
     """The kubeadm ConfigMaps that differ from the inventory."""
-    return list(drift.kept_changes(first.stored_config, drift.of_documents(configuration)))
+    return list(drift.stored_changes(first.stored_config, drift.of_documents(configuration)))
 
 
 def make(
@@ -243,7 +243,7 @@ class _Planner:
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
         etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
         self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers)
-        self.configuration = plan_documents.of_living_cluster(self.settings)
+        self.configuration = plan_documents.of_existing_cluster(self.settings)
         self.changes = plan_changes.hosts(inventory, facts, first if initialized else "", self.configuration)
         # Workers read the kubelet configuration from the cluster, and only a control plane can store it there.
         cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], self.configuration)

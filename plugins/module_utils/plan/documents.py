@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..inventory import role_variables
 from ..inventory.model import Inventory
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
@@ -33,9 +33,9 @@ def settings(
     }
 
 
-def of_living_cluster(shared: Mapping[str, object]) -> list[Document]:
+def of_existing_cluster(shared: Mapping[str, object]) -> list[Document]:
     """The configuration of an existing cluster, in which etcd members join and never bootstrap a new cluster."""
-    return lost_data.of_living_cluster(cluster_documents(shared))
+    return data_guard.for_existing_cluster(cluster_documents(shared))
 
 
 def of_host(

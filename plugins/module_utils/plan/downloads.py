@@ -11,7 +11,7 @@ from typing import Callable, NamedTuple, cast
 from ..api import charts
 from ..core.errors import QuorumError
 from ..etcd import release
-from ..host.images import Image, image_of
+from ..host.images import Image, parse_reference
 from ..inventory.model import Inventory
 from . import addons, cluster
 from . import images as plan_images
@@ -34,7 +34,7 @@ def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
         *(name for text in manifests for name in _IMAGE.findall(text)),
         *(str(name) for addon in addons.chosen(inventory).values() for name in cast("list[object]", addon["images"])),
     ]
-    return list(dict.fromkeys(map(image_of, found)))
+    return list(dict.fromkeys(map(parse_reference, found)))
 
 
 def files(inventory: Inventory) -> list[File]:
@@ -58,9 +58,9 @@ def files(inventory: Inventory) -> list[File]:
 
 def _etcd(inventory: Inventory) -> list[File]:
     version = cluster.etcd_version(inventory)
-    url = release.address(inventory.text("kube_etcd_archive_url"), version, "{arch}")
+    url = release.archive_url(inventory.text("kube_etcd_archive_url"), version, "{arch}")
     checksum = inventory.text("kube_etcd_archive_checksum")
-    return _archives(url, checksum, lambda arch: release.KNOWN.get((version, arch), ""))
+    return _archives(url, checksum, lambda arch: release.KNOWN_DIGESTS.get((version, arch), ""))
 
 
 def _archives(url: str, checksum: str, known: Callable[[str], str]) -> list[File]:

@@ -115,7 +115,7 @@ def still_resolved(inventory: Inventory, facts: Mapping[str, HostFacts], desired
     return [join_host_port(address, desired.port) for address in sorted(targets & dropped)]
 
 
-def unseen_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+def uninspected_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Nodes whose kubeconfigs this run has not read: unreachable, excluded by --limit, or not in the inventory."""
     known = {inventory.node_name(host) for host in inventory.nodes} | {own.node_name for own in facts.values()}
     in_cluster = {node["name"] for own in facts.values() for node in own.cluster_nodes}
@@ -124,7 +124,7 @@ def unseen_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[s
 
 def keeps_old(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> bool:
     """Whether this run leaves old addresses and ports on the load balancers, because clients may still use them."""
-    return bool(still_resolved(inventory, facts, desired) or unseen_nodes(inventory, facts))
+    return bool(still_resolved(inventory, facts, desired) or uninspected_nodes(inventory, facts))
 
 
 def unneeded(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, list[str]]:

@@ -34,7 +34,7 @@ def listeners(own: HostFacts | None) -> Listeners:
     return {"binds": current["binds"] if current else [], "addresses": current["addresses"] if current else []}
 
 
-def of_others(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> dict[str, list[str]]:
+def unmanaged_sections(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> dict[str, list[str]]:
     """The haproxy and keepalived sections on this host that serve something other than the Kubernetes API."""
     if host not in facts or host not in hosts(inventory, endpoint.kind_of(inventory)):
         return {}

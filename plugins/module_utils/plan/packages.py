@@ -56,17 +56,17 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: 
     """
     if inventory.has(host, CONTAINERD_VARIABLE):
         return ""
-    own = kept_containerd(inventory, facts, host)
+    own = retained_containerd(inventory, facts, host)
     if own:
         return f"{own.line}.*"
     for other in (*inventory.control_planes, *inventory.workers):  # workers: after the loss of all control planes
-        found = kept_containerd(inventory, facts, other)
-        if found and facts[other].state == COMPLETE and not versions.containerd_ended(found, inventory.today):
+        found = retained_containerd(inventory, facts, other)
+        if found and facts[other].state == COMPLETE and not versions.containerd_end_of_life(found, inventory.today):
             return f"{found.line}.*"
     return ""
 
 
-def kept_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> versions.Version | None:
+def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> versions.Version | None:
     """The installed containerd.io, if the inventory pins no version and the desired Kubernetes supports it."""
     own, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
     found = installed(own, CONTAINERD)

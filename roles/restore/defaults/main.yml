@@ -17,4 +17,5 @@ restore_owner: root
 restore_etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) }}"
 restore_etcd_archive_url: "{{ kube_etcd_archive_url }}"
 restore_etcd_archive_checksum: "{{ kube_etcd_archive_checksum }}"
+restore_network_plugin: "{{ kube_network_plugin }}"
 restore_timeout: 600

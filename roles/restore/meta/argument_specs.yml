@@ -70,6 +70,9 @@ argument_specs:
       restore_etcd_archive_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
+      restore_network_plugin:
+        type: str
+        description: The cluster's CNI plugin. With C(none), the role does not wait for nodes to become Ready.
       restore_timeout:
         type: int
         default: 600

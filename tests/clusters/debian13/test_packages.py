@@ -36,7 +36,10 @@ def test_packages_that_others_need_keep_the_whole_cluster(
     finally:
         on_all([worker], REMOVE)
     assert outcome.rc != 0
-    assert "E2417 other packages depend on the packages to be removed: docker-ce depends on containerd.io" in site.last_log()
+    assert (
+        "E2417 other packages depend on the packages to be removed: docker-ce depends on containerd.io"
+        in site.last_log()
+    )
     assert outcome.changed == {}
     site.wait_whole()
     figure(f"a host with a package that needs containerd.io refused after {outcome.seconds:.0f} s")

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import summary, takes_pods
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import is_schedulable, summary
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_node_changes import TAINT, node
 
 
@@ -28,8 +28,8 @@ def test_a_summary() -> None:
 
 
 def test_which_nodes_take_pods() -> None:
-    assert takes_pods(node())
-    assert takes_pods(node(taints=[{"key": "k", "effect": "PreferNoSchedule"}]))
-    assert not takes_pods(node(taints=[TAINT]))
-    assert not takes_pods(node(unschedulable=True))
-    assert not takes_pods({"metadata": {"name": "n"}, "spec": {}, "status": {}})
+    assert is_schedulable(node())
+    assert is_schedulable(node(taints=[{"key": "k", "effect": "PreferNoSchedule"}]))
+    assert not is_schedulable(node(taints=[TAINT]))
+    assert not is_schedulable(node(unschedulable=True))
+    assert not is_schedulable({"metadata": {"name": "n"}, "spec": {}, "status": {}})

@@ -45,7 +45,7 @@ def examine(
     monkeypatch.setattr(
         service_path.tcp, "connect", lambda address, port: said if f"{address}:{port}" == closed else ""
     )
-    monkeypatch.setattr(service_path.dns, "unanswered", lambda _server, _name: dns)
+    monkeypatch.setattr(service_path.dns, "lookup_error", lambda _server, _name: dns)
     runner = runner or FakeRunner()
     runner.on(f"kubectl get {service_path.KINDS}", Result(0, json.dumps({"items": objects})))
     runner.on("kubectl get events --field-selector=type=Warning", Result(0, '{"items": []}'))

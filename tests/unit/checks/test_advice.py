@@ -61,12 +61,12 @@ def ways(finding: Finding, made: World) -> Iterator[Change]:
     """Yield what the message itself says to write, rename, remove or add, each as a change."""
     subject = finding.subject if finding.subject in (*VARIABLES, "ansible_host") else ""
     whole = made.inventory.value(subject) if subject in VARIABLES else None
-    seen = finding.seen.split(" ")[0]  # of a dict it is the key
+    observed = finding.observed.split(" ")[0]  # of a dict it is the key
     written: list[list[Change]] = []  # what "and" joins is one change
     for match in (match for pattern in WRITE for match in pattern.finditer(finding.fix)):
         groups = match.groupdict()
         name, text = groups.get("name") or subject, match["value"].replace("{{ inventory_dir }}", "/site")
-        key = groups.get("key") or (seen if isinstance(whole, dict) and name == subject else "")
+        key = groups.get("key") or (observed if isinstance(whole, dict) and name == subject else "")
         if name and "{{" not in text and (not key or key in made.inventory.mapping(name) or groups.get("key")):
             value = yaml.safe_load(text)  # it is read as it would be in a file
             change = partial(write, finding=finding, name=name, key=key, value=value)

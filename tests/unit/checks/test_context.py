@@ -45,5 +45,5 @@ def test_a_check_of_kubeadms_is_ignored_by_its_name_in_any_case(ignored: list[st
 def test_hosts_that_a_playbook_has_no_question_to_are_not_silent() -> None:
     made = living()
     del made.facts["w1"], made.facts["w2"]
-    found = report.check_hosts(replace(made.context, unasked=frozenset(["w1"]))).findings
-    assert [finding.host for finding in found if finding.code == "1011"] == ["w2"]
+    found = report.check_hosts(replace(made.context, skipped=frozenset(["w1"]))).findings
+    assert [finding.host for finding in found if finding.code == "W1011"] == ["w2"]

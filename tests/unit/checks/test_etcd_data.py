@@ -26,15 +26,15 @@ partial = both(*(fact(host, "kubeadm", "state", "partial") for host in ("cp2", "
 @pytest.mark.parametrize(
     ("change", "codes"),
     [
-        pytest.param(both(cp1_alone, partial), {"1037", "1038"}, id="manifests were moved away"),
-        pytest.param(both(cp1_alone, fact("cp3", "etcd_data", None)), {"1037", "1038"}, id="data is unknown"),
-        pytest.param(both(cp1_alone, value("kube_confirm_rejoin", "cp3, cp2")), {"1037"}, id="confirmed"),
-        pytest.param(both(cp1_alone, grouped(etcd_data.RESTORED, *ALL)), {"1037"}, id="after restore.yml"),
-        pytest.param(both(cp1_alone, fact("cp3", "etcd_data", "has_data", False)), {"1037"}, id="one has no data"),
-        pytest.param(both(etcd_of("cp1", members=ALL), stopped("cp2", "cp3"), partial), {"1037"}, id="killed joins"),
+        pytest.param(both(cp1_alone, partial), {"W1037", "E1038"}, id="manifests were moved away"),
+        pytest.param(both(cp1_alone, fact("cp3", "etcd_data", None)), {"W1037", "E1038"}, id="data is unknown"),
+        pytest.param(both(cp1_alone, value("kube_confirm_rejoin", "cp3, cp2")), {"W1037"}, id="confirmed"),
+        pytest.param(both(cp1_alone, grouped(etcd_data.RESTORED, *ALL)), {"W1037"}, id="after restore.yml"),
+        pytest.param(both(cp1_alone, fact("cp3", "etcd_data", "has_data", False)), {"W1037"}, id="one has no data"),
+        pytest.param(both(etcd_of("cp1", members=ALL), stopped("cp2", "cp3"), partial), {"W1037"}, id="killed joins"),
         pytest.param(both(cp1_alone, purpose("restore")), set(), id="restore.yml"),
         pytest.param(both(cp1_alone, purpose("maintain")), set(), id="backup.yml"),
-        pytest.param(both(two_halves, purpose("restore")), {"1040"}, id="restore.yml with two halves"),
+        pytest.param(both(two_halves, purpose("restore")), {"W1040"}, id="restore.yml with two halves"),
     ],
 )
 def test_findings(change: Change, codes: set[str]) -> None:

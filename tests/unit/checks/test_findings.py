@@ -25,8 +25,8 @@ def test_hosts_that_share_a_fate_are_named() -> None:
 
 
 def test_errors_come_before_warnings_and_say_what_allows_them() -> None:
-    warning = Finding("0104", "inventory", "", "has no host", "add one")
-    error = Finding("0407", "kube_api_endpoint", "10.0.0.11:6443", "is\n  cp1 itself", "use another", "w1", "all.yml")
+    warning = Finding("W0104", "inventory", "", "has no host", "add one")
+    error = Finding("E0407", "kube_api_endpoint", "10.0.0.11:6443", "is\n  cp1 itself", "use another", "w1", "all.yml")
     assert [str(finding) for finding in in_order([warning, error])] == [
         "E0407 w1 kube_api_endpoint (all.yml): 10.0.0.11:6443 is cp1 itself. "
         "Fix: use another, or set kube_allow_single_endpoint: true.",

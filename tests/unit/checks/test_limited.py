@@ -9,14 +9,14 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, clusters, living, world
 
 
-def unasked(made: World, host: str) -> World:
+def skipped(made: World, host: str) -> World:
     """The host is known by a name only and was not asked."""
     del made.facts[host]
     return made.set("ansible_host", f"{host}.example.com", host)
 
 
 def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
-    names = [node["name"] for node in unasked(living(), "w2").plan()["nodes"]]
+    names = [node["name"] for node in skipped(living(), "w2").plan()["nodes"]]
     assert names == ["cp1", "cp2", "cp3", "w1"]
 
 
@@ -24,7 +24,7 @@ def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
     ("made", "host"), [(living(), "lb2"), (living(), "cp3"), (living(external_etcd()), "etcd1")], ids=lambda value: ""
 )
 def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: str) -> None:
-    lines = [line for line in unasked(made, host).check().lines if line.startswith("E")]
+    lines = [line for line in skipped(made, host).check().lines if line.startswith("E")]
     assert lines == [
         f"E0210 {host} node address: cannot be determined: its facts were not gathered. "
         "Fix: set kube_node_ip to the address at which other nodes reach it."
@@ -32,11 +32,11 @@ def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: 
 
 
 def test_nobody_is_told_about_a_worker() -> None:
-    assert not [line for line in unasked(living(), "w2").check().lines if line.startswith("E")]
+    assert not [line for line in skipped(living(), "w2").check().lines if line.startswith("E")]
 
 
 def test_a_control_plane_that_is_dead_may_be_removed_though_its_address_is_not_known() -> None:
-    made = unasked(living(), "cp3")
+    made = skipped(living(), "cp3")
     made.purpose = MAINTAIN
     assert not [line for line in made.check().lines if line.startswith("E")]
 
@@ -57,7 +57,7 @@ def test_a_load_balancer_with_a_declared_address_need_not_be_asked() -> None:
     assert not [line for line in made.check().lines if line.startswith("E")]
 
 
-@pytest.mark.parametrize(("kubelet", "errors"), [("1.36.4", []), ("1.33.4", ["0513"])])
+@pytest.mark.parametrize(("kubelet", "errors"), [("1.36.4", []), ("1.33.4", ["E0513"])])
 def test_an_upgrade_goes_on_without_a_dead_worker_if_the_version_skew_allows_it(kubelet, errors):
     made = upgrading()
     unreachable("w2")(made)
@@ -69,7 +69,7 @@ def test_a_backup_goes_on_without_a_dead_control_plane():
     made = living()
     unreachable("cp3")(made)
     made.purpose = MAINTAIN
-    assert [finding.code for finding in made.check().findings] == ["1011"]
+    assert [finding.code for finding in made.check().findings] == ["W1011"]
 
 
 def test_limit_relabels_and_waits_for_its_own_nodes_only():

@@ -25,7 +25,7 @@ OVERWRITE = "kube_overwrite_manual_changes"
 
 def codes(made: World) -> list[str]:
     """The findings about manifests."""
-    return [one.severity + one.code for one in made.check().findings if one.code.startswith("107")]
+    return [one.severity + one.code[1:] for one in made.check().findings if one.code[1:].startswith("107")]
 
 
 def upgrading(made: World) -> World:
@@ -40,7 +40,7 @@ def test_the_printed_lines_let_the_run_go_on(world) -> None:
     for host in ("cp1", "cp2", "cp3"):
         edited(host, "kube-apiserver", *ENCRYPTION)(made)
     (error,) = made.check().errors
-    assert (error.code, error.host) == ("1070", "cp1, cp2, cp3")
+    assert (error.code, error.host) == ("E1070", "cp1, cp2, cp3")
     for name, value in yaml.safe_load("\n".join(re.findall("`(.*?)`", str(error)))).items():
         made.set(name, value)
     assert (made.check().errors, codes(made)) == ((), [])

@@ -75,7 +75,7 @@ INVENTORIES = st.builds(
 
 def internal(report: checks_report.Report) -> list[str]:
     """Findings that a check broke off."""
-    return [str(finding) for finding in report.findings if finding.code == "0999"]
+    return [str(finding) for finding in report.findings if finding.code == "E0999"]
 
 
 @settings(max_examples=100, deadline=None)
@@ -183,9 +183,9 @@ def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, fa
     pods, services = data.draw(family), data.draw(family)
     node = data.draw(edges(pods) | edges(services))
     found = codes(kube_pod_subnet=str(pods), kube_service_subnet=str(services), kube_node_ip=str(node))
-    assert ("0303" in found) == bool(netaddr.IPSet(pods) & netaddr.IPSet(services))
-    assert ("0304" in found) == (node in netaddr.IPSet([pods, services]))
-    assert ("0307" in found) == (not 10 <= services.size <= 2**20)
+    assert ("E0303" in found) == bool(netaddr.IPSet(pods) & netaddr.IPSet(services))
+    assert ("E0304" in found) == (node in netaddr.IPSet([pods, services]))
+    assert ("E0307" in found) == (not 10 <= services.size <= 2**20)
 
 
 @seed(3)
@@ -195,8 +195,8 @@ def test_room_for_nodes_and_pods_is_what_netaddr_counts(pods: Any, bits: int, ma
     mask = pods.prefixlen + bits
     parts = list(pods.subnet(mask))
     found = codes(kube_pod_subnet=str(pods), kube_node_cidr_mask=mask, kube_kubelet_config={"maxPods": max_pods})
-    assert ("0309" in found) == (len(parts) < 5)
-    assert ("0310" in found) == (len(list(parts[0].iter_hosts())) < max_pods)
+    assert ("E0309" in found) == (len(parts) < 5)
+    assert ("E0310" in found) == (len(list(parts[0].iter_hosts())) < max_pods)
 
 
 @seed(4)
@@ -207,4 +207,4 @@ def test_an_address_range_for_services_collides_where_netaddr_says_so(data: st.D
     found = codes(
         kube_pod_subnet=str(pods), kube_addons=["load-balancer"], kube_load_balancer_addresses=[f"{first}-{last}"]
     )
-    assert ("0465" in found) == bool(netaddr.IPSet(netaddr.IPRange(first, last)) & netaddr.IPSet(pods))
+    assert ("E0465" in found) == bool(netaddr.IPSet(netaddr.IPRange(first, last)) & netaddr.IPSet(pods))

@@ -69,7 +69,7 @@ def test_a_value_is_read_as_it_was_meant_or_written_so_by_the_advice(name: str, 
     [("https://[fd00::1]:6443/x", "fd00::1"), ("Node.", "node"), ("a b", ""), ("10.0.0.011/24", "10.0.0.11")],
 )
 def test_what_does_not_belong_to_a_text_is_left_out(text: str, meant: str) -> None:
-    assert proposals.meant(text, lambda plain: plain in ("fd00::1", "node", "10.0.0.11")) == meant
+    assert proposals.corrected(text, lambda plain: plain in ("fd00::1", "node", "10.0.0.11")) == meant
     assert proposals.write(text, lambda plain: False, "write another") == "write another"
 
 

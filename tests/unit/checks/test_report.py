@@ -20,10 +20,10 @@ def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
 
     made = living()
     made.set("kube_cluster_name", "other")
-    found = checks_report.ask((Rule("0303", broken), *checks_report.HOST_RULES), made.context)
-    assert [finding.code for finding in found] == ["0999", "1023"]
+    found = checks_report.run_rules((Rule("E0303", broken), *checks_report.HOST_RULES), made.context)
+    assert [finding.code for finding in found] == ["E0999", "E1023"]
     assert "check 0303: raised KeyError" in str(found[0])
-    assert severity("0999") == "E"
+    assert severity("E0999") == "E"
 
 
 def test_what_is_allowed_is_listed() -> None:

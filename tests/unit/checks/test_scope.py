@@ -82,7 +82,9 @@ def test_who_is_stopped_besides_cluster_yml(change: Change, others: str) -> None
 
 
 def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    rule: Rule[Any] = Rule("0000", lambda _subject: [Finding("0000", "kube_containerd_config", "", "is wrong", "fix")])
+    rule: Rule[Any] = Rule(
+        "E0000", lambda _subject: [Finding("E0000", "kube_containerd_config", "", "is wrong", "fix")]
+    )
     for kind in ("RULES", "HOST_RULES"):
         with monkeypatch.context() as patch:
             patch.setattr(report, kind, (rule,))
@@ -101,7 +103,7 @@ def can_go_on(made: World) -> None:
         plan(made)
     if not errors(made, "check") and "cp1" in made.facts:
         stored = made.context.facts["cp1"].stored_config
-        drift.kept_changes(stored, settings_condition.wanted(made.inventory, stored))
+        drift.stored_changes(stored, settings_condition.desired_config(made.inventory, stored))
 
 
 def test_no_wrong_inventory_breaks_the_plan() -> None:
@@ -140,7 +142,7 @@ def test_a_restore_that_rebuilds_the_control_planes_needs_the_settings_that_it_a
         made.facts[host]["addresses"] = made.facts[host]["addresses"][:1]
     assert errors(made, "restore") == []
     WRONG_FLAG(made)
-    assert errors(made, "restore") == ["0816"]
+    assert errors(made, "restore") == ["E0816"]
 
 
 @pytest.mark.parametrize(
@@ -164,27 +166,31 @@ def test_a_restore_fails_if_a_wrong_setting_keeps_a_node_from_joining() -> None:
     made = living()
     WRONG_FLAG(made)
     reset("w2")(made)
-    assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == ([], ["0816"])
+    assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == ([], ["E0816"])
 
 
 def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:
     made = living()
     WRONG_FLAG(made)
     assert errors(made, "check") == []
-    assert [one.code for one in report.check_hosts(replace(made.context, purpose="upgrade")).errors] == ["0816"]
+    assert [one.code for one in report.check_hosts(replace(made.context, purpose="upgrade")).errors] == ["E0816"]
 
 
 @pytest.mark.parametrize(
     ("change", "code", "alone"),
     [
-        (value("dns_domain", "example.com"), "0907", False),
-        (value("ip", "10.9.0.11", "cp1"), "0907", False),
-        (value("service_subnet", "10.9.0.0/16"), "0907", False),
-        (value("pod_network_cidr", "10.9.0.0/16"), "0907", True),
-        (value("kube_cilium_value", {}), "0901", False),
-        (lambda made: made.raw.misspelt.update(w1={"ansible_users": "ansible_user"}), "0941", True),
-        (lambda made: made.group("kube_node").group("agents", "Other_1"), "0116", False),
-        (lambda made: setattr(made.raw, "orphans", [Orphan("group_vars/b", "b", ("kube_pod_subnet",))]), "0926", False),
+        (value("dns_domain", "example.com"), "E0907", False),
+        (value("ip", "10.9.0.11", "cp1"), "E0907", False),
+        (value("service_subnet", "10.9.0.0/16"), "E0907", False),
+        (value("pod_network_cidr", "10.9.0.0/16"), "E0907", True),
+        (value("kube_cilium_value", {}), "E0901", False),
+        (lambda made: made.raw.misspelt.update(w1={"ansible_users": "ansible_user"}), "E0941", True),
+        (lambda made: made.group("kube_node").group("agents", "Other_1"), "E0116", False),
+        (
+            lambda made: setattr(made.raw, "orphans", [Orphan("group_vars/b", "b", ("kube_pod_subnet",))]),
+            "E0926",
+            False,
+        ),
     ],
 )
 def test_what_a_cluster_already_runs_with_is_an_error_only_before_the_first_build(

@@ -45,7 +45,7 @@ def test_one_mistake_gives_one_kind_of_error(case: Case) -> None:
 
 
 def test_every_code_has_a_case() -> None:
-    covered = {codes.number(case.code) for case in CASES} | {codes.number("0999")}
+    covered = {codes.number(case.code) for case in CASES} | {codes.number("E0999")}
     raised_by_modules = {"E1001", "E1002", "E1003"}
     assert {code for code in codes.check_titles() if codes.number(code) not in covered} <= raised_by_modules
 

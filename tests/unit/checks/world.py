@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, Context
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory, RawInventory
@@ -268,7 +268,7 @@ def running(written: drift.Configuration, role: str, address: str) -> dict[str, 
     names = drift.COMPONENTS if role == "control_plane" else ()
     components = {name: drift.component_settings(written.cluster, name) for name in names}
     if "etcd" in components:
-        components["etcd"].append(lost_data.MOUNT)
+        components["etcd"].append(data_guard.MOUNT)
     if "kube-apiserver" in components:
         components["kube-apiserver"].extend([f"--advertise-address={address}", "--secure-port=6443"])
     return {

@@ -13,8 +13,8 @@ def test_the_cluster_of_an_inventory_agrees_with_it(site: object) -> None:
     made = world.living(site) if site else world.living()
     found = next(iter(world.clusters(made)))
     kept = drift.Configuration(*(found[f"{part}_configuration"] for part in ("cluster", "kubelet", "proxy")))
-    assert drift.kept_changes(kept, settings.wanted(made.inventory, kept)) == {}
+    assert drift.stored_changes(kept, settings.desired_config(made.inventory, kept)) == {}
     made.set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
-    assert drift.kept_changes(kept, settings.wanted(made.inventory, kept)) == {
+    assert drift.stored_changes(kept, settings.desired_config(made.inventory, kept)) == {
         "kubeadm-config": ["+ kube-scheduler --v=3"]
     }

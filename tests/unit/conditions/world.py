@@ -161,7 +161,7 @@ class World:
 
     def look(self, *accepted: str) -> list[Problem]:
         """What is wrong."""
-        return diagnosis.look(self.cluster, accepted)
+        return diagnosis.diagnose(self.cluster, accepted)
 
 
 class Case(NamedTuple):

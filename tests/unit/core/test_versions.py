@@ -46,8 +46,8 @@ def test_what_is_not_in_the_table_is_not_guessed() -> None:
 
 def test_the_newest_known_kubeadm_speaks_for_unknown_ones() -> None:
     newest = versions.RELEASES[versions.SUPPORTED[-1]].components[-1]
-    assert versions.wanted_by(v("1.99.0")) == versions.wanted_by(None) == newest
-    assert versions.wanted_by(v("1.36.4")).etcd == "3.6.8-0"
+    assert versions.components_or_newest(v("1.99.0")) == versions.components_or_newest(None) == newest
+    assert versions.components_or_newest(v("1.36.4")).etcd == "3.6.8-0"
 
 
 @pytest.mark.parametrize(
@@ -141,7 +141,9 @@ def test_floors_of_etcd() -> None:
         "3.7": "3.7.1",
     }
     assert versions.ETCD_LINES == ("3.5", "3.6", "3.7")
-    assert {str(versions.wanted_by(v(f"{line}.0")).external_etcd) for line in versions.SUPPORTED} == {"3.5.24"}
+    assert {str(versions.components_or_newest(v(f"{line}.0")).external_etcd) for line in versions.SUPPORTED} == {
+        "3.5.24"
+    }
 
 
 @pytest.mark.parametrize("text", ["1.x", "1.37", "1.37.1.2", "", "1.37.01", "1.37.-1", "1.37.1 ", "one", "1,37,1"])

@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import bootstrap as etcd_bootstrap
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.bootstrap import Start
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import look
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import query_cluster
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import ClusterView
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 
@@ -16,7 +16,7 @@ C = "https://10.0.0.3:2380"
 
 
 def decide(etcd: FakeEtcd) -> Start:
-    return etcd_bootstrap.decide("c", C, False, look(etcd, etcd.endpoints))
+    return etcd_bootstrap.decide("c", C, False, query_cluster(etcd, etcd.endpoints))
 
 
 def test_a_cluster_is_formed_only_while_nobody_has_data() -> None:
@@ -62,7 +62,7 @@ def test_a_new_address_under_an_old_name_replaces_only_a_dead_member() -> None:
 
 def test_a_joining_member_lists_all_members_under_their_names() -> None:
     etcd = FakeEtcd("a", "b", "")
-    view = look(etcd, etcd.endpoints)
+    view = query_cluster(etcd, etcd.endpoints)
     assert etcd_bootstrap.existing_cluster(view, "c", C) == f"c={C},a=https://10.0.0.1:2380,b=https://10.0.0.2:2380"
 
 

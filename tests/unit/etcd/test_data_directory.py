@@ -29,7 +29,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
     ],
 )
 def test_what_etcd_and_this_collection_make_is_told_from_what_others_have(path: str, part: str) -> None:
-    assert data_directory.own_part(path, "/data/") == part
+    assert data_directory.managed_entry_of(path, "/data/") == part
 
 
 def test_a_link_counts_as_the_directory_that_it_leads_to(tmp_path: Path) -> None:
@@ -47,7 +47,7 @@ def test_a_place_for_disks_is_etcds_when_a_disk_is_mounted_there(monkeypatch: py
 
 
 def test_files_of_others_are_named_but_not_all_of_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(data_directory, "is_others", lambda _path: False)  # as temporary directories are
+    monkeypatch.setattr(data_directory, "is_system_directory", lambda _path: False)  # as temporary directories are
     for name in ("member", "lost+found", "d", "c", "b"):
         (tmp_path / name).mkdir()
     with pytest.raises(QuorumError, match=r"E2317 .*: b, c, d\. Fix"):

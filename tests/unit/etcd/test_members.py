@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import MEMBER_LIST, STATUS, look
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import MEMBER_LIST, STATUS, query_cluster
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import (
     MAX_LAG,
     ClusterView,
@@ -26,7 +26,7 @@ def etcd() -> FakeEtcd:
 
 
 def seen(etcd: FakeEtcd) -> ClusterView:
-    return look(etcd, etcd.endpoints)
+    return query_cluster(etcd, etcd.endpoints)
 
 
 # The numbers are those of a real etcd 3.7.0: the gateway prints decimal, etcdctl hexadecimal.
@@ -118,14 +118,14 @@ def test_a_client_url_that_leads_to_another_member_is_noticed(etcd: FakeEtcd) ->
 
 
 def test_the_first_endpoint_that_answers_is_enough(etcd: FakeEtcd) -> None:
-    view = look(etcd, ["https://10.9.9.9:2379", "https://10.0.0.2:2379"])
+    view = query_cluster(etcd, ["https://10.9.9.9:2379", "https://10.0.0.2:2379"])
     assert [member.name for member in view.members] == ["cp1", "cp2", "cp3"]
 
 
 def test_silence_of_all_is_an_answer_with_the_reason(etcd: FakeEtcd) -> None:
-    view = look(etcd, ["https://10.9.9.9:2379"])
+    view = query_cluster(etcd, ["https://10.9.9.9:2379"])
     assert view.as_dict()["reasons"] == ["etcd at https://10.9.9.9:2379 does not answer: Connection refused"]
-    assert look(etcd, []).as_dict()["reasons"] == ["no etcd endpoint was given"]
+    assert query_cluster(etcd, []).as_dict()["reasons"] == ["no etcd endpoint was given"]
 
 
 def test_members_that_are_missing_are_named(etcd: FakeEtcd) -> None:

@@ -30,7 +30,7 @@ def test_the_version_is_read_from_what_the_programs_print(output: str, version: 
 def test_the_digest_is_the_given_one_or_a_known_one() -> None:
     given = "sha256:" + "A" * 64
     assert release.expected_digest(given, "9.9.9", "amd64") == "a" * 64
-    assert release.expected_digest("", "3.7.1", "amd64") == release.KNOWN["3.7.1", "amd64"]
+    assert release.expected_digest("", "3.7.1", "amd64") == release.KNOWN_DIGESTS["3.7.1", "amd64"]
     with pytest.raises(QuorumError, match=r"E2311 .* 3\.7\.0 .* amd64"):
         release.expected_digest("", "3.7.0", "amd64")
     with pytest.raises(QuorumError, match="E2311 the checksum 'md5:1' is not"):

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import snapshots
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import look
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import query_cluster
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshots import EtcdUtl, Hash, Status
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -28,12 +28,12 @@ def test_a_healthy_follower_is_asked_rather_than_the_leader() -> None:
     etcd = FakeEtcd("a", "b", "c")
     etcd.members.append(FakeMember(4, "d", learner=True))
     etcd.member("c").alarm = "NOSPACE"
-    assert snapshots.choose_member(look(etcd, etcd.endpoints)).name == "b"
+    assert snapshots.choose_member(query_cluster(etcd, etcd.endpoints)).name == "b"
     etcd.member("b").alarm = "CORRUPT"
-    assert snapshots.choose_member(look(etcd, etcd.endpoints)).name == "a"
+    assert snapshots.choose_member(query_cluster(etcd, etcd.endpoints)).name == "a"
     etcd.member("a").alarm = "NOSPACE"
     with pytest.raises(QuorumError, match="E2340"):
-        snapshots.choose_member(look(etcd, etcd.endpoints))
+        snapshots.choose_member(query_cluster(etcd, etcd.endpoints))
 
 
 def test_etcds_answers_are_read() -> None:

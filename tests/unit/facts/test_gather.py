@@ -17,7 +17,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import RC_TIMEOUT, Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import gather
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import ClusterFacts, HostFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import Unknown, from_json, to_json
@@ -140,12 +140,12 @@ def test_a_systemd_that_does_not_answer_in_time_may_still_run_it(tmp_path: Path)
 def test_a_member_that_serves_is_not_outdated_any_more(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
     for loss, uid, left in (
-        (lost_data.OUTDATED, "", lost_data.OUTDATED),
-        (lost_data.OUTDATED, "6f", ""),
+        (data_guard.STALE_DATA, "", data_guard.STALE_DATA),
+        (data_guard.STALE_DATA, "6f", ""),
         ("has no data", "6f", "has no data"),
     ):
-        seen = replace(on_disk, seen=replace(on_disk.seen, data_loss=loss))
-        assert gather.with_cluster(seen, ClusterFacts(uid=uid), "cp1").data_loss == left
+        observed = replace(on_disk, observed=replace(on_disk.observed, data_loss=loss))
+        assert gather.with_cluster(observed, ClusterFacts(uid=uid), "cp1").data_loss == left
 
 
 def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:

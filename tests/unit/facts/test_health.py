@@ -143,7 +143,7 @@ def test_the_start_of_a_slow_program_takes_from_the_time_for_questions(monkeypat
 
 
 def test_the_clusters_dns_is_asked_as_the_kubelet_tells_pods(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(health.dns, "unanswered", lambda server, name: f"{server} {name}")
+    monkeypatch.setattr(health.dns, "lookup_error", lambda server, name: f"{server} {name}")
     configuration = 'clusterDNS:\n- 10.96.0.10\nclusterDomain: "cluster.local"\n'
     assert (
         health.cluster_dns_error(kubelet_config.parse(configuration))
@@ -173,7 +173,7 @@ def test_what_the_kubelet_says_about_a_manifest_that_it_cannot_read() -> None:
 
 def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch) -> None:
     said = {"10.96.0.10": "server failure", "10.0.0.1": "no such name", "10.0.0.2": "no answer"}
-    monkeypatch.setattr(health.dns, "unanswered", lambda server, _name: said[server])
+    monkeypatch.setattr(health.dns, "lookup_error", lambda server, _name: said[server])
     configuration = "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n"
     found = health.external_dns(kubelet_config.parse(configuration), ["10.0.0.1", "10.0.0.2"], "a.b")
     assert found == ExternalDns("server failure", ["10.0.0.2"], 1)
@@ -187,7 +187,7 @@ def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch
 def test_a_node_tells_whom_it_does_not_reach_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
     state = {"own": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
     monkeypatch.setattr(health.overlay, "reaches", lambda _runner, address: address != "10.244.1.0")
-    monkeypatch.setattr(health.overlay, "takes_large", lambda _runner, address, _mtu: address != "10.244.2.0")
+    monkeypatch.setattr(health.overlay, "passes_full_mtu", lambda _runner, address, _mtu: address != "10.244.2.0")
     found = health.probe_overlay(FakeRunner(), state)
     assert (found["unreached"], found["only_small"]) == (["10.244.1.0"], ["10.244.2.0"])
 

@@ -79,7 +79,7 @@ def test_a_repository_with_components_in_deb822_form() -> None:
 def test_a_failure_says_what_to_do(output: str, advice: str) -> None:
     error = apt.apt_error("apt-get install", Result(100, "", output))
     assert error.code == "E2416"
-    assert one_line(output) in error.seen
+    assert one_line(output) in error.problem
     assert advice in error.fix
 
 
@@ -92,7 +92,9 @@ def test_a_version_that_is_missing_because_of_the_network_is_not_called_wrong() 
     )
     install = Result(100, "", "E: Version '1.37.1-*' for 'kubeadm' was not found\n")
     error = apt.apt_error("apt-get install", install, apt.unfetched(update))
-    assert "Temporary failure resolving 'example.com' | E: Version '1.37.1-*' for 'kubeadm' was not found" in error.seen
+    assert (
+        "Temporary failure resolving 'example.com' | E: Version '1.37.1-*' for 'kubeadm' was not found" in error.problem
+    )
     assert "network" in error.fix
 
 

@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt, apt_sources
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal import (
     Plan,
     Removal,
@@ -22,7 +23,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal
     simulated_removals,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Repository
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.packages import Apt
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 

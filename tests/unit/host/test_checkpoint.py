@@ -7,24 +7,24 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import HOST_CHECKPOINT
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import checkpoint, packages
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_manager, checkpoint
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.configuration import HostConfig
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import WantedService
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import DesiredService
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE, mine
 
 
 @pytest.fixture(autouse=True)
 def nobody_holds_apt(monkeypatch, tmp_path):
-    monkeypatch.setattr(packages, "wait_for_locks", lambda _seconds: None)
-    monkeypatch.setattr(packages, "JOURNAL", str(tmp_path / "none"))
+    monkeypatch.setattr(apt_manager, "wait_for_locks", lambda _seconds: None)
+    monkeypatch.setattr(apt_manager, "JOURNAL", str(tmp_path / "none"))
 
 
 def restore(root, runner):
     saved = checkpoint.load(Disk(str(root)))
     checkpoint.restore(
-        runner, HostConfig(runner, KernelView(str(root)), False), packages.Apt(runner, False, 1, 0), saved
+        runner, HostConfig(runner, KernelView(str(root)), False), apt_manager.Apt(runner, False, 1, 0), saved
     )
 
 
@@ -40,7 +40,7 @@ def test_changed_new_and_removed_files_and_sysctls_are_restored(tmp_path):
         host.write_files([mine(changed, "2"), mine(new, "2")])
         host.remove_files([str(removed)])
         host.set_sysctls({"net.forward": "0"})
-        host.settle_services([WantedService("containerd", restart_on=[str(changed)])])
+        host.apply_services([DesiredService("containerd", restart_on=[str(changed)])])
         return host
 
     checkpoint.save(kernel.disk, checkpoint.take(runner, kernel, change(HostConfig(runner, kernel, True)), []))
@@ -55,7 +55,7 @@ def test_changed_new_and_removed_files_and_sysctls_are_restored(tmp_path):
 
 
 def test_a_package_is_downgraded_and_the_service_restarts_even_if_that_fails(tmp_path):
-    service = WantedService("containerd", state="started")
+    service = DesiredService("containerd", state="started")
     checkpoint.save(
         Disk(str(tmp_path)), checkpoint.Checkpoint(packages={"containerd.io": "2.3.7-1"}, services=[service])
     )

@@ -15,9 +15,9 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.configuration import HostConfig
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import DesiredFile
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import NO_SWAP, KernelView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import WantedService
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import DesiredService
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -31,9 +31,9 @@ def config(root: Path, runner: FakeRunner | None = None) -> HostConfig:
     return HostConfig(runner or FakeRunner(), KernelView(str(root)), False)
 
 
-def mine(path: Path, content: str, *validate: str) -> WantedFile:
+def mine(path: Path, content: str, *validate: str) -> DesiredFile:
     """A file of whoever runs the tests."""
-    return WantedFile(str(path), content, 0o640, OWNER, GROUP, validate)
+    return DesiredFile(str(path), content, 0o640, OWNER, GROUP, validate)
 
 
 def test_a_file_is_written_once_with_its_owner_and_mode(tmp_path: Path) -> None:
@@ -95,8 +95,8 @@ def test_swap_is_off_now_and_at_each_start_of_the_kubelet_and_comes_back_in_the_
     host.write("/proc/swaps", "Filename Type\n")
     assert swap_turned_off(host, runner) == []
     assert runner.lines() == ["swapoff -a"]
-    config(tmp_path, runner).give_swap_back()
-    config(tmp_path, runner).give_swap_back()
+    config(tmp_path, runner).restore_swap()
+    config(tmp_path, runner).restore_swap()
     assert (host.disk.read("/etc/fstab"), host.disk.exists("/etc/systemd/system/kubelet.service.d")) == (fstab, False)
     assert runner.lines()[1:] == ["systemctl daemon-reload", "systemctl start swap.target"]
 
@@ -124,11 +124,11 @@ def test_a_sysctl_the_kernel_does_not_have_is_an_error(tmp_path: Path) -> None:
         config(tmp_path).set_sysctls({"net.nonsense": "1"})
 
 
-def settled(root: Path, runner: FakeRunner, *files: WantedFile, **service: Any) -> HostConfig:
+def settled(root: Path, runner: FakeRunner, *files: DesiredFile, **service: Any) -> HostConfig:
     """The host after these files were written and its service x was settled."""
     host = config(root, runner)
     host.write_files(list(files))
-    host.settle_services([WantedService("x", **{"state": "started", "enabled": True, **service})])
+    host.apply_services([DesiredService("x", **{"state": "started", "enabled": True, **service})])
     return host
 
 

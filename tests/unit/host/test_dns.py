@@ -33,7 +33,7 @@ def answering(reply: Callable[[bytes], bytes], tries: int = 1) -> str:
         thread = threading.Thread(target=serve)
         thread.start()
         try:
-            return dns.unanswered("127.0.0.1", NAME, timeout=0.5, tries=tries, port=server.getsockname()[1])
+            return dns.lookup_error("127.0.0.1", NAME, timeout=0.5, tries=tries, port=server.getsockname()[1])
         finally:
             thread.join()
 

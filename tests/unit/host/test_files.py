@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import SeenFile, WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import CurrentFile, DesiredFile
 
 UNKNOWN = "nobody-of-this-name"
 
@@ -30,7 +30,7 @@ def test_others_may_enter_new_folders_on_a_hardened_host_too(tmp_path: Path) -> 
 def test_an_unknown_owner_is_named(tmp_path: Path, given: dict[str, str]) -> None:
     path = str(tmp_path / "x")
     with pytest.raises(QuorumError, match=r"E2402 .* does not exist on this host: .*nobody-of-this-name"):
-        host_files.put(WantedFile(path, "a", **given), host_files.read(path))
+        host_files.put(DesiredFile(path, "a", **given), host_files.read(path))
     assert list(tmp_path.iterdir()) == []
 
 
@@ -60,7 +60,7 @@ def test_the_old_content_stays_where_the_new_one_cannot_be_settled(tmp_path: Pat
     ],
 )
 def test_what_serves_others_is_known_by_how_a_line_begins(content: str, others: bool) -> None:
-    assert host_files.serves_others(content, "frontend|backend (?!kube_api)") is others
+    assert host_files.has_unmanaged_config(content, "frontend|backend (?!kube_api)") is others
 
 
 @pytest.mark.parametrize(
@@ -74,6 +74,6 @@ def test_what_serves_others_is_known_by_how_a_line_begins(content: str, others: 
 )
 def test_credentials_of_a_registry_are_not_in_a_diff(setting):
     diff = host_files.diff_of(
-        WantedFile("/config.toml", "root = 1\n"), SeenFile("/config.toml", f"{setting}\nroot = 2\n")
+        DesiredFile("/config.toml", "root = 1\n"), CurrentFile("/config.toml", f"{setting}\nroot = 2\n")
     )
     assert ("hunter2" in diff["before"], "root = 2" in diff["before"]) == (False, True)

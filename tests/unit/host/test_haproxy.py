@@ -106,4 +106,4 @@ def test_a_refusal_is_told() -> None:
 
 def test_a_socket_nobody_listens_on_is_said() -> None:
     with pytest.raises(QuorumError, match="E2530"):
-        haproxy.ask("/nonexistent/admin.sock")("show servers state")
+        haproxy.connect("/nonexistent/admin.sock")("show servers state")

@@ -9,9 +9,9 @@ import inspect
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import options
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import WantedFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import DesiredFile
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import WantedService
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import DesiredService
 
 
 @pytest.mark.parametrize(
@@ -20,8 +20,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services im
         (options.PACKAGES["repositories"], Repository),
         (options.PACKAGES["packages"], Package),
         (options.PACKAGES["fetch"], Package),
-        (options.CONFIGURATION["files"], WantedFile),
-        (options.CONFIGURATION["services"], WantedService),
+        (options.CONFIGURATION["files"], DesiredFile),
+        (options.CONFIGURATION["services"], DesiredService),
     ],
 )
 def test_options_have_the_names_of_what_takes_them(option, taken_by):

@@ -28,7 +28,7 @@ def test_the_routes_name_the_other_nodes(tmp_path: Path) -> None:
 
 def test_each_node_is_asked_by_others() -> None:
     nodes = [f"10.244.{number}.0" for number in range(6)]
-    asked = [overlay.chosen([other for other in nodes if other != node], [node]) for node in nodes]
+    asked = [overlay.peers_to_probe([other for other in nodes if other != node], [node]) for node in nodes]
     assert asked[0] == nodes[1:4]
     assert asked[4] == [nodes[5], *nodes[:2]]
     assert all(sum(node in found for found in asked) == overlay.MAX_PEERS for node in nodes)
@@ -64,6 +64,6 @@ def test_a_node_knows_its_interfaces_and_routes(tmp_path: Path) -> None:
 
 def test_only_a_node_that_answers_small_packets_tells_that_large_ones_are_lost() -> None:
     small = FakeRunner().on("ping -s 1422", Result(1)).on("ping -s 0", Result(0))
-    assert not overlay.takes_large(small, "10.244.1.0", 1450)
-    assert overlay.takes_large(FakeRunner().on("ping", Result(1)), "10.244.1.0", 1450)
-    assert overlay.takes_large(FakeRunner().on("ping", Result(0)), "10.244.1.0", 1450)
+    assert not overlay.passes_full_mtu(small, "10.244.1.0", 1450)
+    assert overlay.passes_full_mtu(FakeRunner().on("ping", Result(1)), "10.244.1.0", 1450)
+    assert overlay.passes_full_mtu(FakeRunner().on("ping", Result(0)), "10.244.1.0", 1450)

@@ -50,7 +50,7 @@ def test_what_a_plugin_refuses_is_said_and_cleaned_up(tmp_path: Path) -> None:
 
 
 def test_a_network_that_asks_who_a_pod_is_gets_none(tmp_path: Path) -> None:
-    assert pod_probe.possible(node(tmp_path).disk)
-    assert not pod_probe.possible(Host(tmp_path / "without").disk)
+    assert pod_probe.is_supported(node(tmp_path).disk)
+    assert not pod_probe.is_supported(Host(tmp_path / "without").disk)
     cilium = Host(tmp_path / "c").write("/etc/cni/net.d/05-cilium.conflist", '{"plugins": [{"type": "cilium-cni"}]}')
-    assert not pod_probe.possible(cilium.disk)
+    assert not pod_probe.is_supported(cilium.disk)

@@ -43,7 +43,7 @@ def test_a_change_that_breaks_a_probe_is_rolled_back_and_the_cause_is_named():
     host = Host("new")
     error = host.error()
     assert (error.code, host.steps) == ("E2440", ["apply", "undo", "commit"])
-    assert "down when new" in error.seen
+    assert "down when new" in error.problem
 
 
 def test_a_change_that_cannot_be_applied_is_rolled_back_and_keeps_its_code():
@@ -105,4 +105,4 @@ def test_a_file_that_cannot_be_written_is_rolled_back_too():
         raise OSError(28, "No space left on device")
 
     host = Host()
-    assert ("No space left" in host.error(apply=apply).seen, host.steps) == (True, ["undo", "commit"])
+    assert ("No space left" in host.error(apply=apply).problem, host.steps) == (True, ["undo", "commit"])

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import (
-    SeenService,
-    WantedService,
+    DesiredService,
+    ServiceStatus,
     actions,
     parse_show,
 )
@@ -22,19 +22,19 @@ ActiveEnterTimestampMonotonic=50000000
 StateChangeTimestampMonotonic=70500000
 """
 
-RUNNING = SeenService(exists=True, running=True, enabled=True, started_at=100.0, settled_at=200.0)
-RESTARTED = WantedService("x", "started", True, restart_on=("/etc/x",))
-RELOADED = WantedService("x", "started", True, reload_on=("/etc/x",))
+RUNNING = ServiceStatus(exists=True, running=True, enabled=True, started_at=100.0, settled_at=200.0)
+RESTARTED = DesiredService("x", "started", True, restart_on=("/etc/x",))
+RELOADED = DesiredService("x", "started", True, reload_on=("/etc/x",))
 
 
 def test_what_systemd_shows_is_read_with_times_since_the_epoch() -> None:
     seen = parse_show(SHOW, 1000.0)
-    assert seen == SeenService(True, True, True, False, 1050.0, 1070.5, ready=True)
+    assert seen == ServiceStatus(True, True, True, False, 1050.0, 1070.5, ready=True)
 
 
 def test_a_unit_that_is_not_there() -> None:
     seen = parse_show("LoadState=not-found\nActiveState=inactive\nActiveEnterTimestampMonotonic=0\n", 1000.0)
-    assert seen == SeenService()
+    assert seen == ServiceStatus()
 
 
 @pytest.mark.parametrize(
@@ -45,12 +45,12 @@ def test_a_unit_that_is_not_there() -> None:
         (RESTARTED, RUNNING, [], 101.0, ["restart"]),
         (RELOADED, RUNNING, [], 199.0, []),
         (RELOADED, RUNNING, [], 201.0, ["reload"]),
-        (RELOADED, SeenService(exists=True), ["/etc/x"], 0.0, ["enable", "start"]),
-        (WantedService("x", "stopped", False), RUNNING, [], 0.0, ["disable", "stop"]),
-        (WantedService("x", "stopped"), SeenService(exists=True), [], 0.0, []),
-        (WantedService("x", enabled=True), SeenService(exists=True), [], 0.0, ["enable"]),
-        (WantedService("x", restart_on=("/etc/x",)), SeenService(exists=True), ["/etc/x"], 0.0, []),
-        (WantedService("x", restart_on=("/etc/x",)), RUNNING, ["/etc/x"], 0.0, ["restart"]),
+        (RELOADED, ServiceStatus(exists=True), ["/etc/x"], 0.0, ["enable", "start"]),
+        (DesiredService("x", "stopped", False), RUNNING, [], 0.0, ["disable", "stop"]),
+        (DesiredService("x", "stopped"), ServiceStatus(exists=True), [], 0.0, []),
+        (DesiredService("x", enabled=True), ServiceStatus(exists=True), [], 0.0, ["enable"]),
+        (DesiredService("x", restart_on=("/etc/x",)), ServiceStatus(exists=True), ["/etc/x"], 0.0, []),
+        (DesiredService("x", restart_on=("/etc/x",)), RUNNING, ["/etc/x"], 0.0, ["restart"]),
     ],
     ids=[
         "at rest",
@@ -66,5 +66,5 @@ def test_a_unit_that_is_not_there() -> None:
         "no state asked: restarted when it runs",
     ],
 )
-def test_verbs(wanted: WantedService, seen: SeenService, changed: list[str], mtime: float, verbs: list[str]) -> None:
+def test_verbs(wanted: DesiredService, seen: ServiceStatus, changed: list[str], mtime: float, verbs: list[str]) -> None:
     assert actions(wanted, seen, changed, {"/etc/x": mtime}) == verbs

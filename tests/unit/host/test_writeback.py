@@ -17,7 +17,7 @@ class Memory:
     def __init__(self, *waiting, is_node=True):
         self.waiting, self.is_node, self.all_seen = list(waiting), is_node, threading.Event()
 
-    def filled(self, _path):
+    def has_content(self, _path):
         return self.is_node
 
     def read(self, _path):
@@ -38,14 +38,14 @@ class Memory:
 )
 def test_each_portion_is_flushed(waiting, flushes):
     runner, memory = FakeRunner(), Memory(*waiting)
-    with writeback.in_portions(runner, memory, "/usr", "/var"):
+    with writeback.batched_sync(runner, memory, "/usr", "/var"):
         assert memory.all_seen.wait(30)
     assert runner.lines() == ["sync --file-system /usr /var"] * flushes
 
 
 def test_a_host_that_writes_all_the_time_gets_a_pause_after_each_flush():
     runner, memory, start = FakeRunner(), Memory(0, 9, 0, 9, 0, 9, 0), time.monotonic()
-    with writeback.in_portions(runner, memory, "/usr"):
+    with writeback.batched_sync(runner, memory, "/usr"):
         assert memory.all_seen.wait(30)
     assert len(runner.lines()) == 3
     assert time.monotonic() - start >= 3 * writeback.PAUSE_SECONDS
@@ -53,12 +53,12 @@ def test_a_host_that_writes_all_the_time_gets_a_pause_after_each_flush():
 
 def test_a_new_host_is_not_slowed_down():
     memory = Memory(0, 100, is_node=False)
-    with writeback.in_portions(FakeRunner(), memory, "/usr"):
+    with writeback.batched_sync(FakeRunner(), memory, "/usr"):
         assert memory.waiting == [0, 100]
 
 
 def test_it_ends_with_work_that_fails():
     before = set(threading.enumerate())
-    with pytest.raises(OSError, match="full"), writeback.in_portions(FakeRunner(), Memory(), "/usr"):
+    with pytest.raises(OSError, match="full"), writeback.batched_sync(FakeRunner(), Memory(), "/usr"):
         raise OSError("full")
     assert set(threading.enumerate()) <= before

@@ -51,7 +51,7 @@ def test_a_running_cluster_is_changed_by_them() -> None:
 
 def test_they_are_checked_like_the_variable_that_they_replace() -> None:
     report = read(living().set("control_plane_pod_subnet", "10.8.0.0/16")).check()
-    assert [one.code for one in report.findings] == ["0947", "1020"]
+    assert [one.code for one in report.findings] == ["W0947", "E1020"]
     assert "control_plane_pod_subnet" in report.errors[0].file
 
 

@@ -27,7 +27,7 @@ def test_what_the_cluster_keeps_is_read_by_kubectl() -> None:
     items = [{"metadata": {"name": name}, "data": kept} for name, kept in data.items()]
     runner = FakeRunner().on("get configmap", Result(0, json.dumps({"items": items}))).on("patch", read_yaml)
     runner.on("get configmap cluster-info", Result(0, json.dumps({"data": {"kubeconfig": FIRST_KUBELET_CONF}})))
-    found = config_facts.kept(cluster_facts.local_kubectl(runner, ("10.0.0.11", "6443")))
+    found = config_facts.stored(cluster_facts.local_kubectl(runner, ("10.0.0.11", "6443")))
     assert (found.cluster, found.kubelet, found.proxy) == ({"clusterName": "a"}, {"b": 1}, {"c": 2})
     assert found.servers == {"cluster-info": "https://10.0.0.11:6443", "kube-proxy": "https://10.0.0.100:6443"}
 

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC, 
 
 def test_a_worker(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).worker().disk)
-    assert host_state.classify(found.seen) == host_state.State(host_state.COMPLETE, host_state.WORKER)
+    assert host_state.classify(found.observed) == host_state.State(host_state.COMPLETE, host_state.WORKER)
     assert found.server == "https://10.0.0.100:6443"
     assert found.ca_sha256 == f"sha256:{PINS[EC]}"
     assert found.api is None
@@ -23,9 +23,9 @@ def test_a_worker(tmp_path: Path) -> None:
 
 def test_a_control_plane(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).control_plane().disk)
-    assert host_state.classify(found.seen) == host_state.State(host_state.COMPLETE, host_state.CONTROL_PLANE)
+    assert host_state.classify(found.observed) == host_state.State(host_state.COMPLETE, host_state.CONTROL_PLANE)
     assert found.api == ("10.0.0.11", "6443")
-    assert found.seen.local_etcd and found.seen.etcd_data
+    assert found.observed.local_etcd and found.observed.etcd_data
 
 
 def test_the_runtime_is_read_wherever_kubeadm_has_written_it(tmp_path: Path) -> None:
@@ -43,43 +43,43 @@ def test_the_runtime_is_read_wherever_kubeadm_has_written_it(tmp_path: Path) -> 
 
 def test_an_init_that_did_not_end_names_its_node(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).control_plane().write(paths.KUBELET_CONF, FIRST_KUBELET_CONF).disk)
-    assert host_state.classify(found.seen).state == host_state.PARTIAL
+    assert host_state.classify(found.observed).state == host_state.PARTIAL
     assert found.node_name == "cp1"
 
 
 def test_empty_files_of_an_interrupted_write_do_not_count(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).worker().write(paths.KUBELET_CONFIG, "").disk)
-    assert host_state.classify(found.seen).reasons == (f"missing: {paths.KUBELET_CONFIG}",)
+    assert host_state.classify(found.observed).reasons == (f"missing: {paths.KUBELET_CONFIG}",)
 
 
 def test_a_kubelet_with_its_certificates_elsewhere(tmp_path: Path) -> None:
     host = Host(tmp_path).worker()
     (tmp_path / paths.KUBELET_CERTIFICATE.lstrip("/")).unlink()
     host.write(paths.KUBELET_CONF, "user:\n  client-certificate: /srv/kubelet.pem\n").write("/srv/kubelet.pem")
-    assert host_state.classify(disk_facts.read(host.disk).seen).state == host_state.COMPLETE
+    assert host_state.classify(disk_facts.read(host.disk).observed).state == host_state.COMPLETE
 
 
 def test_rotation_switched_off(tmp_path: Path) -> None:
     host = Host(tmp_path).control_plane().write(paths.KUBELET_CONF, FIRST_KUBELET_CONF)
     host.write(paths.KUBELET_CONFIG, "kind: KubeletConfiguration\nrotateCertificates: false\n")
-    assert host_state.classify(disk_facts.read(host.disk).seen).state == host_state.COMPLETE
+    assert host_state.classify(disk_facts.read(host.disk).observed).state == host_state.COMPLETE
 
 
 def test_data_of_an_etcd_service_is_not_kubeadms(tmp_path: Path) -> None:
     host = Host(tmp_path).write(f"{paths.ETCD_DATA}/member/snap/db").write("/etc/systemd/system/etcd.service")
-    assert host_state.classify(disk_facts.read(host.disk).seen).state == host_state.NONE
+    assert host_state.classify(disk_facts.read(host.disk).observed).state == host_state.NONE
 
 
 def test_external_etcd_is_read_from_the_manifest(tmp_path: Path) -> None:
     manifest = "- --advertise-address=fd00::1\n- --etcd-servers=https://10.0.0.31:2379,https://10.0.0.32:2379\n"
     found = disk_facts.read(Host(tmp_path).write(paths.API_SERVER_MANIFEST, manifest).disk)
-    assert not found.seen.local_etcd
+    assert not found.observed.local_etcd
     assert found.api == ("fd00::1", "6443")
 
 
 def test_a_bare_host_and_a_host_of_garbage(tmp_path: Path) -> None:
-    assert host_state.classify(disk_facts.read(Host(tmp_path).disk).seen) == host_state.State(host_state.NONE)
+    assert host_state.classify(disk_facts.read(Host(tmp_path).disk).observed) == host_state.State(host_state.NONE)
     host = Host(tmp_path)
     for path in paths.ALL_FILES:
         host.write(path, "\0\x01 garbage: [")
-    assert host_state.classify(disk_facts.read(host.disk).seen).state == host_state.PARTIAL
+    assert host_state.classify(disk_facts.read(host.disk).observed).state == host_state.PARTIAL

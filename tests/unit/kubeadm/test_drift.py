@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import cluster_documents
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
@@ -45,7 +45,7 @@ KEPT = Configuration(
 )
 HOST = Running(
     {
-        "etcd": ["--name=cp1", lost_data.MOUNT],
+        "etcd": ["--name=cp1", data_guard.MOUNT],
         "kube-apiserver": ["--secure-port=6443", "--profiling=false"],
         "kube-controller-manager": ["--leader-elect=true"],
         "kube-scheduler": ["--leader-elect=true"],
@@ -63,14 +63,14 @@ def wanting(kubelet: Json | None = None, **parts: Any) -> Configuration:
 
 def test_what_is_as_it_is_wanted_has_no_changes() -> None:
     assert drift.host_changes(HOST, KEPT, KEPT) == {}
-    assert drift.kept_changes(KEPT, KEPT) == {}
+    assert drift.stored_changes(KEPT, KEPT) == {}
     assert drift.to_store(KEPT, KEPT) == KEPT
 
 
 def test_an_argument_that_comes_and_one_that_goes_are_named() -> None:
     wanted = wanting(apiServer={**KEPT.cluster["apiServer"], "extraArgs": arguments(audit_log_path="-")})
     assert drift.host_changes(HOST, KEPT, wanted) == {"kube-apiserver": ["- --profiling=false", "+ --audit-log-path=-"]}
-    assert drift.kept_changes(KEPT, wanted) == {
+    assert drift.stored_changes(KEPT, wanted) == {
         "kubeadm-config": ["- kube-apiserver --profiling=false", "+ kube-apiserver --audit-log-path=-"]
     }
 
@@ -89,13 +89,13 @@ def test_api_servers_follow_external_etcd_which_keeps_its_files() -> None:
 
 def test_a_member_that_could_start_without_its_data_is_changed() -> None:
     unprotected = replace(HOST, components={**HOST.components, "etcd": ["--name=cp1"]})
-    assert drift.host_changes(unprotected, KEPT, KEPT) == {"etcd": [f"+ {lost_data.MOUNT}"]}
+    assert drift.host_changes(unprotected, KEPT, KEPT) == {"etcd": [f"+ {data_guard.MOUNT}"]}
 
 
 def test_what_counts_at_the_first_start_of_a_member_is_kept_and_restarts_none() -> None:
-    wanted = wanting(etcd={"local": {"dataDir": "/var/lib/etcd", "extraArgs": [lost_data.EXISTING]}})
+    wanted = wanting(etcd={"local": {"dataDir": "/var/lib/etcd", "extraArgs": [data_guard.EXISTING]}})
     assert drift.host_changes(HOST, KEPT, wanted) == {}
-    assert drift.kept_changes(KEPT, wanted) == {"kubeadm-config": ["+ etcd --initial-cluster-state=existing"]}
+    assert drift.stored_changes(KEPT, wanted) == {"kubeadm-config": ["+ etcd --initial-cluster-state=existing"]}
 
 
 def test_a_host_on_which_an_interrupted_run_was_done_is_left_alone() -> None:
@@ -146,19 +146,19 @@ def test_a_worker_has_nothing_but_its_kubelet() -> None:
 def test_settings_of_the_kubelet_are_compared_by_what_they_mean(kubelet: Json, changes: list[str]) -> None:
     expected = {"kubelet": changes} if changes else {}
     assert drift.host_changes(HOST, KEPT, wanting(kubelet)) == expected
-    assert drift.kept_changes(KEPT, wanting(kubelet)) == ({"kubelet-config": changes} if changes else {})
+    assert drift.stored_changes(KEPT, wanting(kubelet)) == ({"kubelet-config": changes} if changes else {})
 
 
 def test_what_kubeadm_writes_by_itself_is_as_it_is_wanted() -> None:
     kubelet, proxy = yaml.safe_load_all(Path(__file__).with_name("kubeadm_defaults.yml").read_text())
     assert kubelet["kind"] == "KubeletConfiguration"
-    assert drift.kept_changes(Configuration(DEFAULTS.cluster, kubelet, proxy), DEFAULTS) == {}
+    assert drift.stored_changes(Configuration(DEFAULTS.cluster, kubelet, proxy), DEFAULTS) == {}
 
 
 def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
     kubelet = {"kind": "KubeletConfiguration", "cgroupDriver": "systemd", "rotateCertificates": False}
     written = replace(DEFAULTS, kubelet={**DEFAULTS.kubelet, "rotateCertificates": True})
-    assert drift.kept_changes(written, drift.of_documents([DEFAULTS.cluster, kubelet])) == {}
+    assert drift.stored_changes(written, drift.of_documents([DEFAULTS.cluster, kubelet])) == {}
 
 
 @pytest.mark.parametrize(
@@ -180,13 +180,13 @@ def test_a_setting_of_the_kubelet_that_is_no_longer_asked_for_goes_back_to_the_d
     before = replace(KEPT, kubelet={**KEPT.kubelet, **kept})
     expected = {"kubelet": changes} if changes else {}
     assert drift.host_changes(replace(HOST, kubelet=before.kubelet), before, KEPT) == expected
-    assert drift.kept_changes(before, KEPT) == ({"kubelet-config": changes} if changes else {})
+    assert drift.stored_changes(before, KEPT) == ({"kubelet-config": changes} if changes else {})
     assert drift.to_store(before, KEPT).kubelet == KEPT.kubelet
 
 
 def test_a_setting_of_kube_proxy_that_is_no_longer_asked_for_goes_back_to_the_default() -> None:
     kept = replace(KEPT, proxy={**KEPT.proxy, "ipvs": {"strictARP": True, "scheduler": "rr"}})
-    assert drift.kept_changes(kept, KEPT) == {"kube-proxy": ['- ipvs.scheduler: "rr"', "+ ipvs.strictARP: false"]}
+    assert drift.stored_changes(kept, KEPT) == {"kube-proxy": ['- ipvs.scheduler: "rr"', "+ ipvs.strictARP: false"]}
     assert drift.to_store(kept, KEPT).proxy == KEPT.proxy
     assert drift.to_store(replace(kept, proxy={}), KEPT).proxy == {}
 
@@ -239,7 +239,7 @@ def test_an_etcd_of_its_own_gets_no_local_one_beside_it() -> None:
 
 
 def test_nothing_is_said_of_a_cluster_that_does_not_say_what_it_keeps() -> None:
-    assert drift.kept_changes(Configuration(), KEPT) == {}
+    assert drift.stored_changes(Configuration(), KEPT) == {}
 
 
 def test_settings_of_a_pod_are_its_arguments_and_mounts() -> None:

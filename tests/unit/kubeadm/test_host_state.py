@@ -10,17 +10,17 @@ from dataclasses import replace
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import host_state
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.host_state import Seen, classify
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.host_state import Observed, classify
 
-CONTROL_PLANE = Seen(
+CONTROL_PLANE = Observed(
     files=frozenset(paths.ALL_FILES) - {paths.BOOTSTRAP_CONF},
     manifests=paths.KUBEADM_MANIFESTS,
     etcd_data=True,
     node_exists=True,
     member=host_state.MEMBER_VOTER,
 )
-WORKER = Seen(files=frozenset(paths.WORKER_FILES))
-EXTERNAL_ETCD = Seen(
+WORKER = Observed(files=frozenset(paths.WORKER_FILES))
+EXTERNAL_ETCD = Observed(
     files=frozenset(paths.CONTROL_PLANE_FILES),
     manifests=paths.COMPONENT_MANIFESTS,
     local_etcd=False,
@@ -32,16 +32,16 @@ EXTERNAL_ETCD = Seen(
     [(CONTROL_PLANE, host_state.CONTROL_PLANE), (WORKER, host_state.WORKER), (EXTERNAL_ETCD, host_state.CONTROL_PLANE)],
     ids=["control plane", "worker", "external etcd"],
 )
-def test_a_finished_host_is_complete(seen: Seen, role: str) -> None:
+def test_a_finished_host_is_complete(seen: Observed, role: str) -> None:
     assert classify(seen) == host_state.State(host_state.COMPLETE, role)
 
 
 def test_a_host_that_kubeadm_never_saw_is_none() -> None:
-    assert classify(Seen()) == host_state.State(host_state.NONE)
+    assert classify(Observed()) == host_state.State(host_state.NONE)
 
 
 def test_a_manifest_of_somebody_else_alone_is_none() -> None:
-    assert classify(Seen(manifests=("my-proxy.yaml",))).state == host_state.NONE
+    assert classify(Observed(manifests=("my-proxy.yaml",))).state == host_state.NONE
 
 
 @pytest.mark.parametrize("path", sorted(set(paths.CONTROL_PLANE_FILES) | set(paths.LOCAL_ETCD_FILES)))
@@ -101,7 +101,7 @@ def test_a_join_whose_only_trace_is_the_bootstrap_file_needs_no_second_join() ->
 
 
 def test_a_bootstrap_file_beside_missing_files_is_no_mere_leftover() -> None:
-    current = classify(Seen(files=frozenset({paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE})))
+    current = classify(Observed(files=frozenset({paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE})))
     assert (current.state, current.role, current.leftovers) == (host_state.PARTIAL, host_state.WORKER, ())
 
 
@@ -128,12 +128,12 @@ def test_a_host_without_its_node_object_is_partial() -> None:
 
 
 def test_data_of_etcd_alone_is_partial_and_a_control_planes() -> None:
-    current = classify(Seen(etcd_data=True))
+    current = classify(Observed(etcd_data=True))
     assert (current.state, current.role) == (host_state.PARTIAL, host_state.CONTROL_PLANE)
 
 
 def test_many_missing_files_make_a_short_sentence() -> None:
-    current = classify(Seen(files=frozenset({f"{paths.PKI}/ca.key"})))
+    current = classify(Observed(files=frozenset({f"{paths.PKI}/ca.key"})))
     assert current.reasons[0].startswith(f"missing: {paths.KUBELET_CONF}, ")
     assert "more" in current.reasons[0]
     assert current.reasons[0].count(",") == host_state.MAX_LISTED_FILES - 1

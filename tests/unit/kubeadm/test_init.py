@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import init as kubeadm_init
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.host_state import Seen, classify
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.host_state import Observed, classify
 
-UNFINISHED = Seen(
+UNFINISHED = Observed(
     files=frozenset(paths.ALL_FILES) - {paths.BOOTSTRAP_CONF},
     manifests=paths.KUBEADM_MANIFESTS,
     kubelet_conf_embedded=True,
@@ -28,14 +28,14 @@ AUTHORITIES = {
 
 
 def plan(
-    seen: Seen, clean: bool = True, ports: dict[str, Any] | None = None, local: bool = True
+    seen: Observed, clean: bool = True, ports: dict[str, Any] | None = None, local: bool = True
 ) -> kubeadm_init.InitPlan:
     return kubeadm_init.plan(seen, classify(seen), ports or {}, local, clean)
 
 
 def test_a_fresh_host_is_initialised_without_removing_anything() -> None:
-    assert plan(Seen(), clean=False) == kubeadm_init.InitPlan(run=True, ignore=(lost_data.PREFLIGHT_CHECK,))
-    assert plan(Seen(), clean=False, local=False) == kubeadm_init.InitPlan(run=True)
+    assert plan(Observed(), clean=False) == kubeadm_init.InitPlan(run=True, ignore=(data_guard.PREFLIGHT_CHECK,))
+    assert plan(Observed(), clean=False, local=False) == kubeadm_init.InitPlan(run=True)
 
 
 def test_no_empty_cluster_begins_where_one_has_lost_its_data() -> None:
@@ -90,11 +90,11 @@ def test_data_without_any_one_part_of_its_authorities_is_refused(path: str) -> N
 
 def test_data_alone_is_refused() -> None:
     with pytest.raises(QuorumError, match="E2112"):
-        plan(Seen(etcd_data=True))
+        plan(Observed(etcd_data=True))
 
 
 def test_half_an_authority_without_data_is_made_anew() -> None:
-    seen = Seen(files=frozenset({f"{paths.PKI}/ca.crt", f"{paths.PKI}/ca.key", f"{paths.PKI}/front-proxy-ca.key"}))
+    seen = Observed(files=frozenset({f"{paths.PKI}/ca.crt", f"{paths.PKI}/ca.key", f"{paths.PKI}/front-proxy-ca.key"}))
     removed = set(plan(seen).remove)
     assert f"{paths.PKI}/front-proxy-ca.key" in removed
     assert not {f"{paths.PKI}/ca.crt", f"{paths.PKI}/ca.key"} & removed
@@ -102,7 +102,7 @@ def test_half_an_authority_without_data_is_made_anew() -> None:
 
 
 def test_a_certificate_whose_key_is_elsewhere_stays() -> None:
-    seen = Seen(files=frozenset({f"{paths.PKI}/ca.crt"}))
+    seen = Observed(files=frozenset({f"{paths.PKI}/ca.crt"}))
     assert f"{paths.PKI}/ca.crt" not in plan(seen).remove
 
 

@@ -112,7 +112,7 @@ def test_a_kubelet_that_nobody_answers_for_is_not_healthy(tmp_path: Path) -> Non
 
 
 def test_a_pod_without_such_a_container_does_not_answer() -> None:
-    assert kubelet.answers({"spec": {"containers": [{"name": "other"}]}}, "coredns") is False
+    assert kubelet.passes_probe({"spec": {"containers": [{"name": "other"}]}}, "coredns") is False
 
 
 BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
@@ -130,7 +130,7 @@ BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
     ],
 )
 def test_what_ended_without_its_api_server_need_not_wait(monkeypatch, name, state, runs, api_ready, paused):
-    monkeypatch.setattr(kubelet, "answers", lambda _pod, asked: api_ready and asked == "kube-apiserver")
+    monkeypatch.setattr(kubelet, "passes_probe", lambda _pod, asked: api_ready and asked == "kube-apiserver")
     ended = {**pod("7", name), "status": {"containerStatuses": [{"name": name, "state": state}]}}
     running = [API, *[container(name, uid="7")] * runs]
-    assert kubelet.paused([WANTED[0], ended], running) == ["7"] * paused
+    assert kubelet.in_backoff([WANTED[0], ended], running) == ["7"] * paused

@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import config_facts, drift, manual_changes
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import cluster_documents
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
@@ -133,10 +133,10 @@ def test_settings_that_a_patch_names_are_known(tmp_path: Path) -> None:
     }
     volumes = [{"name": "x", "hostPath": {"path": "/srv/x"}}, {"name": "y", "hostPath": {"path": "/y"}}]
     host = Host(tmp_path).write(
-        lost_data.MANIFEST, yaml.safe_dump({"spec": {"containers": [container], "volumes": volumes}})
+        data_guard.MANIFEST, yaml.safe_dump({"spec": {"containers": [container], "volumes": volumes}})
     )
-    host.write(paths.KUBELET_CONFIG, "a: 1\n").write(f"{lost_data.PATCHES}/kube-scheduler.yaml", "- --d=1\n")
-    host.write(f"{lost_data.PATCHES}/etcd+json.json", '[{"value": "--a=1"}, {"value": "--b=10"}]')
-    host.write(f"{lost_data.PATCHES}/etcd1.yaml", "# --c=1\npath: /srv/x\nmountPath: /y\n")
+    host.write(paths.KUBELET_CONFIG, "a: 1\n").write(f"{data_guard.PATCHES}/kube-scheduler.yaml", "- --d=1\n")
+    host.write(f"{data_guard.PATCHES}/etcd+json.json", '[{"value": "--a=1"}, {"value": "--b=10"}]')
+    host.write(f"{data_guard.PATCHES}/etcd1.yaml", "# --c=1\npath: /srv/x\nmountPath: /y\n")
     running = config_facts.running(Kubectl(FakeRunner().on("patch --local", read_yaml)), host.disk)
     assert running.patched == {"etcd": ["--a=1", "mount /srv/x at /x"]}

@@ -22,7 +22,7 @@ class Cluster:
         self.nodes = [self._node(name, ["control-plane"]) for name in names]
         self.nodes += [self._node(name, []) for name in ("w1", "w2")]
         self.members = [
-            MemberView(f"id-{name}", name, (f"https://{name}.example:2380",), answers=name not in dead)
+            MemberView(f"id-{name}", name, (f"https://{name}.example:2380",), responds=name not in dead)
             for name in names
         ]
         self.control_planes = [ControlPlane(name, name not in dead) for name in names]
@@ -113,7 +113,7 @@ def test_a_host_that_was_reset_a_moment_ago_is_not_drained() -> None:
 def test_a_member_that_never_started_is_found_by_its_address() -> None:
     cluster = Cluster()
     cluster.nodes = [node for node in cluster.nodes if node["name"] != "cp3"]
-    cluster.members[2] = MemberView("id-cp3", "", ("https://10.0.0.3:2380",), answers=False)
+    cluster.members[2] = MemberView("id-cp3", "", ("https://10.0.0.3:2380",), responds=False)
     planned = cluster.plan(Leaving("cp3", "cp3", "10.0.0.3", control_plane=True))
     assert planned == [removal_plan.Removal("cp3", removal_plan.DEAD_CONTROL_PLANE, False, True, True, False)]
 

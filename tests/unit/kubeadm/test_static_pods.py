@@ -74,6 +74,6 @@ def test_a_runtime_that_does_not_answer_is_said() -> None:
 def test_a_pod_is_hurried_once_so_that_one_that_is_broken_keeps_its_pauses() -> None:
     runner = FakeRunner().on("crictl pods --label=io.kubernetes.pod.uid=7", Result(0, "new\nold\n")).on("crictl pods")
     containers = static_pods.Containers(runner)
-    containers.hurry(["7", "gone"])
-    containers.hurry(["7"])
+    containers.reset_backoff(["7", "gone"])
+    containers.reset_backoff(["7"])
     assert [line.split()[3:] for line in runner.lines() if " rmp " in line] == [["rmp", "--force", "new", "old"]]

@@ -141,7 +141,7 @@ def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path:
     wanted = {**params, "data_directory": str(data)}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(etcd_release, "USER", me.pw_name)
-        patch.setattr(data_directory, "is_others", lambda _path: False)  # as temporary directories are
+        patch.setattr(data_directory, "is_system_directory", lambda _path: False)  # as temporary directories are
         first = etcd_release.run(FakeModule(wanted, False), runner)
         assert (data.stat().st_mode & 0o777, data.stat().st_uid) == (0o700, me.pw_uid)
         (data / "member/wal").mkdir(parents=True)
@@ -160,7 +160,7 @@ def test_the_user_gets_through_new_directories_above_its_own_on_a_hardened_host(
     try:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(etcd_release, "USER", pwd.getpwuid(os.getuid()).pw_name)
-            patch.setattr(data_directory, "is_others", lambda _path: False)
+            patch.setattr(data_directory, "is_system_directory", lambda _path: False)
             apply(wanted)
     finally:
         os.umask(umask)
@@ -174,7 +174,7 @@ def test_a_directory_of_others_is_refused_before_anything_is_changed(params: dic
     (shared / "lost+found").mkdir(parents=True)
     before = shared.stat()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(data_directory, "is_others", lambda _path: False)
+        patch.setattr(data_directory, "is_system_directory", lambda _path: False)
         (shared / "photos").touch()
         with pytest.raises(QuorumError, match=r"E2317 .*/shared .*: photos"):
             apply({**params, "data_directory": str(shared)})
@@ -202,7 +202,7 @@ def test_an_etcd_that_serves_others_is_refused_before_its_program_is_replaced(
         unit.write_text(text)
     wanted = {**params, "data_directory": str(tmp_path / "data")}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(data_directory, "is_others", lambda _path: False)
+        patch.setattr(data_directory, "is_system_directory", lambda _path: False)
         if not others:
             assert apply(wanted, check_mode=True)["changed"]
             return
@@ -216,7 +216,7 @@ def test_a_user_that_is_missing_is_made(params: dict[str, Any], tmp_path: Path) 
     runner = versioned()
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(etcd_release, "USER", "nobody-has-this-name")
-        patch.setattr(data_directory, "is_others", lambda _path: False)
+        patch.setattr(data_directory, "is_system_directory", lambda _path: False)
         result = etcd_release.run(FakeModule({**params, "data_directory": str(tmp_path / "data")}, True), runner)
     assert result["changes"][0] == "create the user nobody-has-this-name"
     assert not (tmp_path / "data").exists()

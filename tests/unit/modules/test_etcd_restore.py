@@ -67,7 +67,7 @@ class Site:
 
 @pytest.fixture
 def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
-    monkeypatch.setattr(data_directory, "is_others", lambda _path: False)  # as temporary directories are
+    monkeypatch.setattr(data_directory, "is_system_directory", lambda _path: False)  # as temporary directories are
     return Site(tmp_path)
 
 

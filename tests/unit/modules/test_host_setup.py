@@ -12,7 +12,7 @@ from ansible.module_utils.testing import patch_module_args
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import packages
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_manager
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
 from ansible_collections.quorum.kubernetes.plugins.modules import host_setup
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -21,8 +21,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration im
 
 @pytest.fixture(autouse=True)
 def nobody_holds_apt(monkeypatch, tmp_path):
-    monkeypatch.setattr(packages, "wait_for_locks", lambda _seconds: None)
-    monkeypatch.setattr(packages, "JOURNAL", str(tmp_path / "none"))
+    monkeypatch.setattr(apt_manager, "wait_for_locks", lambda _seconds: None)
+    monkeypatch.setattr(apt_manager, "JOURNAL", str(tmp_path / "none"))
 
 
 def writes(path, content="x", **more):

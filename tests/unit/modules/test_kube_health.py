@@ -68,7 +68,9 @@ def test_a_coredns_pod_counts_only_when_it_is_an_endpoint_and_is_probed_as_soon_
     new = pod("q", "b", ready=False)
     new["status"]["podIP"] = "10.244.1.2"
     asked: list[str] = []
-    monkeypatch.setattr(kubelet, "answers", lambda _pod, _name, address, _seconds: asked.append(address) or answers)
+    monkeypatch.setattr(
+        kubelet, "passes_probe", lambda _pod, _name, address, _seconds: asked.append(address) or answers
+    )
     objects = items(node("a"), node("b"), coredns(1), pod("p", "a"), new)
     runner = FakeRunner().on("get nodes,deployments.apps,pods", objects)
     with pytest.raises(QuorumError, match="CoreDNS has 1 of 2 replicas"):
@@ -253,7 +255,7 @@ def test_a_scheduler_that_waits_for_the_kubelet_is_started_but_not_in_check_mode
     status = {"containerStatuses": [{"name": "kube-scheduler", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}]}
     pods = [static_pod("1", "kube-apiserver"), {**static_pod("2", "kube-scheduler"), "status": status}]
     monkeypatch.setattr(kubelet, "pods", lambda _disk: pods)
-    monkeypatch.setattr(kubelet, "answers", lambda *_unused: True)
+    monkeypatch.setattr(kubelet, "passes_probe", lambda *_unused: True)
     running = Result(0, json.dumps({"containers": [container("kube-apiserver", uid="1")]}))
     runner = FakeRunner().on("crictl ps", running).on("crictl pods", Result(0, "sandbox\n")).on("crictl rmp")
     reasons = kube_health.static_pod_reasons(Host(tmp_path).disk, static_pods.Containers(runner), check)

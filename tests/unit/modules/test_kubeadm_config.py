@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     cluster_facts,
     config_facts,
@@ -29,7 +29,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     kubeconfigs,
     kubelet,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import KEPT, of_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import CONFIG_MAP_KEYS, of_documents
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kube_proxy import RESTARTED_AT
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
@@ -103,7 +103,7 @@ class Fake:
         monkeypatch.setattr(command, "run", self._run)
         monkeypatch.setattr(kubelet, "pods", lambda _disk: [self._seen(name) for name in self.manifests()])
         monkeypatch.setattr(kubelet, "unhealthy", lambda _disk: "status 500" if self.fails("kubelet") else "")
-        monkeypatch.setattr(config_facts, "names_not_shown", lambda *_unused: [])
+        monkeypatch.setattr(config_facts, "missing_sans", lambda *_unused: [])
         self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
 
     def files(self) -> list[str]:
@@ -143,7 +143,7 @@ class Fake:
 
     def manifests(self) -> list[str]:
         """Components with a manifest."""
-        return [name for name in module.PHASES if self.host.disk.filled(f"{paths.MANIFESTS}/{name}.yaml")]
+        return [name for name in module.PHASES if self.host.disk.has_content(f"{paths.MANIFESTS}/{name}.yaml")]
 
     def write_pod(self, manifest: Json) -> None:
         """Write a manifest."""
@@ -190,7 +190,10 @@ class Fake:
             self.host.write(path, KUBELET_CONF.replace("10.0.0.100:6443", endpoint))
 
     def _maps(self, _argv: list[str], _stdin: str | None) -> Result:
-        items = [{"metadata": {"name": n}, "data": {KEPT[n]: yaml.safe_dump(kept)}} for n, kept in self.kept.items()]
+        items = [
+            {"metadata": {"name": n}, "data": {CONFIG_MAP_KEYS[n]: yaml.safe_dump(kept)}}
+            for n, kept in self.kept.items()
+        ]
         return Result(0, json.dumps({"items": items}))
 
     def _run(self, _title: str, argv: list[str], _timeout: float, config: str = "") -> Outcome:
@@ -478,7 +481,7 @@ def test_a_member_of_etcd_is_protected_and_systemd_knows_its_file(fake: Fake) ->
     fake.write_pod(pod("etcd", "--name=cp1"))
     fake.runner.on("systemctl daemon-reload")
     assert list(fake.change()["changes"]) == ["etcd"]
-    assert fake.host.disk.filled(lost_data.DISK_FIRST)
+    assert fake.host.disk.has_content(data_guard.KUBELET_DROP_IN)
     assert "systemctl daemon-reload" in fake.runner.lines(), "else the next run reports a change"
 
 
@@ -598,7 +601,7 @@ def test_etcd_is_never_started_on_another_directory(fake: Fake, patched: bool) -
     moved["spec"]["volumes"] = [{"name": "etcd-data", "hostPath": {"path": "/var/lib/etcd-new"}}]
     fake.write_pod(moved)
     if patched:  # a patch that names the directory, and has no effect
-        fake.host.write(f"{lost_data.PATCHES}/etcd.yaml", "path: /var/lib/etcd-new\n")
+        fake.host.write(f"{data_guard.PATCHES}/etcd.yaml", "path: /var/lib/etcd-new\n")
     fake.runner.on("systemctl daemon-reload")
     fake.overwrite = True
     with pytest.raises(QuorumError, match="E2576"):

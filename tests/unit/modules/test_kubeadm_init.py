@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_init import initialize
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
@@ -59,9 +59,9 @@ def test_the_first_member_forms_a_cluster_and_what_is_kept_lets_no_other_do_so(t
     init(host, command=command)
     first, kept = (documents.find(_documents(text), "ClusterConfiguration") for text in command.configs)
     assert "initial-cluster-state" not in json.dumps(first)
-    assert kept and kept["etcd"]["local"]["extraArgs"] == [lost_data.EXISTING]
+    assert kept and kept["etcd"]["local"]["extraArgs"] == [data_guard.EXISTING]
     assert "upload-config kubeadm" in command.started[1][2]
-    assert host.disk.exists(f"{paths.ETCD_DATA}/member/wal") and host.disk.exists(lost_data.PATCH)
+    assert host.disk.exists(f"{paths.ETCD_DATA}/member/wal") and host.disk.exists(data_guard.PATCH)
 
 
 def test_external_etcd_has_nothing_on_a_control_plane(tmp_path: Path) -> None:

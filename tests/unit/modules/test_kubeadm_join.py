@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, documents, host_state
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_join
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_join import join
@@ -60,7 +60,7 @@ def test_a_fresh_host_joins_pinned_and_with_its_secrets_in_the_file_alone(tmp_pa
             "--ignore-preflight-errors=Swap,Mem,DirAvailable--var-lib-etcd",
         ]
     ]
-    assert sent["patches"] == {"directory": lost_data.PATCHES}
+    assert sent["patches"] == {"directory": data_guard.PATCHES}
     assert TOKEN not in json.dumps([result, command.started]) and "f" * 64 not in json.dumps(result)
 
 
@@ -140,7 +140,7 @@ def test_an_interrupted_join_is_cleaned_and_done_again(tmp_path: Path) -> None:
     result = join_host(host, command=command)
     assert [argv[1] for argv in command.started] == ["reset", "join"]
     assert result["removed"] == [f"contents of {paths.PKI}", paths.BOOTSTRAP_CONF]
-    assert host.files() == {lost_data.PATCH, lost_data.DISK_FIRST}
+    assert host.files() == {data_guard.PATCH, data_guard.KUBELET_DROP_IN}
 
 
 def test_a_cluster_that_still_believes_in_the_old_host_is_waited_for(tmp_path: Path) -> None:
@@ -194,7 +194,7 @@ def test_what_a_killed_join_of_this_cluster_left_is_cleaned(tmp_path: Path) -> N
     join_host(host, command=command)
     assert [argv[1] for argv in command.started] == ["reset", "join"]
     (copy,) = copies(host)
-    assert host.files() == {lost_data.PATCH, lost_data.DISK_FIRST, f"{copy}/wal/0.wal"}
+    assert host.files() == {data_guard.PATCH, data_guard.KUBELET_DROP_IN, f"{copy}/wal/0.wal"}
 
 
 def copies(host: Host) -> list[str]:
@@ -211,7 +211,7 @@ def test_a_rejoin_renames_the_data_and_keeps_earlier_copies(tmp_path: Path) -> N
     assert host.files() == before and not any(paths.ETCD_DATA in line for line in planned["removed"])
     kept = join_host(host, forgotten=True)["kept"]
     assert host.disk.read(f"{kept}/snap/db") == "newest"
-    assert set(earlier) < host.files() and not lost_data.is_there(host.disk)
+    assert set(earlier) < host.files() and not data_guard.has_data(host.disk)
 
 
 def test_a_rejoin_that_was_killed_after_the_reset_is_finished(tmp_path: Path) -> None:
@@ -223,7 +223,7 @@ def test_a_rejoin_that_was_killed_after_the_reset_is_finished(tmp_path: Path) ->
 
 def test_a_join_that_failed_before_etcd_started_leaves_no_copy(tmp_path: Path) -> None:
     host = Host(tmp_path).write(paths.CA_CERTIFICATE, EC)
-    lost_data.prepare(host.disk)
+    data_guard.prepare(host.disk)
     assert (join_host(host)["kept"], copies(host)) == ("", [])
 
 
@@ -278,7 +278,9 @@ def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
 )
 def test_a_member_of_etcd_makes_its_certificates_and_then_waits_for_its_turn(tmp_path, monkeypatch, local_etcd, early):
     command = FakeLongCommand()
-    monkeypatch.setattr(kubeadm_join.turns, "wait_for", lambda after, _gateway: command.started.append([*after, ""]))
+    monkeypatch.setattr(
+        kubeadm_join.join_order, "wait_for", lambda after, _gateway: command.started.append([*after, ""])
+    )
     join_host(Host(tmp_path), command=command, after=["10.0.0.12"], local_etcd=local_etcd)
     *before, last = command.started
     assert [argv[-2] for argv in before] == early

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.release import KNOWN
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.release import KNOWN_DIGESTS
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import downloads, images
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
@@ -52,7 +52,7 @@ def test_names_are_read_as_containerd_does(name: str, read: str) -> None:
 
 
 def test_only_hosts_know_their_architecture() -> None:
-    etcd = {f"etcd-v3.7.1-linux-{arch}.tar.gz": KNOWN["3.7.1", arch][:4] for arch in ("amd64", "arm64")}
+    etcd = {f"etcd-v3.7.1-linux-{arch}.tar.gz": KNOWN_DIGESTS["3.7.1", arch][:4] for arch in ("amd64", "arm64")}
     assert files(world()) == etcd
     assert files(world().set("kube_tools", ["helm"])).keys() - etcd.keys() == {
         "helm-v4.3.0-linux-amd64.tar.gz",
@@ -61,8 +61,8 @@ def test_only_hosts_know_their_architecture() -> None:
 
 
 def test_a_checksum_of_the_inventory_is_that_of_one_archive() -> None:
-    made = world().set("kube_etcd_archive_checksum", f"sha256:{KNOWN['3.7.1', 'arm64'].upper()}")
-    assert files(made) == {"etcd-v3.7.1-linux-arm64.tar.gz": KNOWN["3.7.1", "arm64"][:4]}
+    made = world().set("kube_etcd_archive_checksum", f"sha256:{KNOWN_DIGESTS['3.7.1', 'arm64'].upper()}")
+    assert files(made) == {"etcd-v3.7.1-linux-arm64.tar.gz": KNOWN_DIGESTS["3.7.1", "arm64"][:4]}
     made.set("kube_etcd_archive_checksum", f"sha256:{'12ab' * 16}")
     assert files(made) == {"etcd-v3.7.1-linux-amd64.tar.gz": "12ab"}
     made.unset("kube_etcd_archive_checksum").set("kube_etcd_archive_url", "https://example.com/etcd.tgz")

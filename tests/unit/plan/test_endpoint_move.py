@@ -61,7 +61,7 @@ def test_one_control_plane_alone_becomes_three_behind_load_balancers() -> None:
 
 def test_the_next_run_finishes_what_a_killed_one_began_and_needs_no_confirmation() -> None:
     made = grown().unset("kube_confirm_endpoint")
-    assert [one.code for one in made.check().errors] == ["0412"]
+    assert [one.code for one in made.check().errors] == ["E0412"]
     move(made, VIP, "kubeadm-config")
     assert made.check().errors == ()
     plan = made.plan()
@@ -119,7 +119,7 @@ def test_a_cluster_that_was_built_without_an_endpoint_has_the_address_of_its_con
         del cluster["cluster_configuration"]["controlPlaneEndpoint"]
     assert made.check().errors == ()
     made.group("kube_control_plane", "cp1", "cp2", "cp3")
-    assert [one.code for one in made.check().errors] == ["0412"]
+    assert [one.code for one in made.check().errors] == ["E0412"]
 
 
 def resolving(made: World, address: str, *hosts: str) -> World:

@@ -37,7 +37,7 @@ def test_check_mode_does_not_query_a_cluster_that_refuses_it() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "other", "code"), [("kube_pod_subnet", "10.200.0.0/16", "1020"), ("kube_version", "1.37.2", "0511")]
+    ("name", "other", "code"), [("kube_pod_subnet", "10.200.0.0/16", "E1020"), ("kube_version", "1.37.2", "E0511")]
 )
 def test_a_deleted_kubeadm_config_lets_no_immutable_setting_change(name: str, other: str, code: str) -> None:
     made = changed(living, unknown.without_kubeadm_config, value(name, other))

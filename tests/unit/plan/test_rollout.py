@@ -62,5 +62,5 @@ def test_a_restore_without_control_planes_neither_waits_for_workers_nor_touches_
     EDITED(made)
     reset("cp1", "cp2", "cp3")(made)
     assert (rollouts(made)["w1"]["step"], rollouts(made)["w1"]["keeps_runtime"]) == ("apply", True)
-    assert "1090" not in {finding.code for finding in made.check().findings}
+    assert "E1090" not in {finding.code for finding in made.check().findings}
     assert rollouts(living())["w1"]["keeps_runtime"] is False

@@ -36,7 +36,7 @@ def variables_with(folder: Path, content: bytes) -> dict[str, object]:
 def test_the_file_is_named(tmp_path: Path, content: bytes, line: int) -> None:
     [found] = broken_variables.find(variables_with(tmp_path, content), DataLoader())
     assert (found.file, found.line) == ("group_vars/all.yml", line)
-    assert found.code == "0118"
+    assert found.code == "E0118"
 
 
 def test_no_break_spaces_as_indentation_are_found_although_yaml_reads_them(tmp_path: Path) -> None:

@@ -19,9 +19,6 @@ def used_codes() -> set[str]:
     for path, content in texts(".py", ".yml", ".j2"):
         if path.startswith(("plugins/", "roles/", "playbooks/")) and not path.endswith("inventory/codes.py"):
             used.update(re.findall(r"\b[EW]\d{4}\b", content))
-            # Transitional: rules that write their code without its letter.
-            if re.search(r"/(checks|plugin_utils|inventory)/", path):
-                used.update(codes.severity(one) + one for one in re.findall(r'"([01]\d{3})"', content))
     return used
 
 

@@ -38,7 +38,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/disk.py Disk.remove: os.remove",
         "module_utils/core/disk.py Disk.remove_if_empty: os.rmdir",
     ),
-    "The file on the controller that the user names for it.": ("plugin_utils/say.py write: open",),
+    "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open",),
     "The setting of the kubelet that this collection has written.": (
         "module_utils/host/configuration.py HostConfig.let_swap_be: remove_files",
     ),
@@ -120,7 +120,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "Programs, units, keys and settings that this collection installed under names of its own.": (
         "module_utils/etcd/release.py unpack: open, os.fchmod, os.replace",
-        "module_utils/etcd/lost_data.py protect: open, remove",
+        "module_utils/etcd/data_guard.py protect: open, remove",
         "module_utils/etcd/snapshot_program.py put: os.chmod",
         "modules/etcd_certificates.py secure_key: os.chmod, os.chown",
         "modules/etcd_snapshot_timer.py remove: remove_files",

@@ -38,7 +38,7 @@ GATEWAY, CILIUM = value("kube_addons", ["gateway"]), value("kube_network_plugin"
 WRONG = [
     *(
         Case(
-            "0475",
+            "W0475",
             tested("1.36"),
             "kube_version",
             "is newer than 1.36",
@@ -48,35 +48,35 @@ WRONG = [
         for site in (world, upgrading)
     ),
     Case(
-        "0460",
+        "E0460",
         value("kube_addons", ["metrics-servr"]),
         "kube_addons",
         "'metrics-servr' is not an add-on of this collection. Fix: write metrics-server",
         fix=value("kube_addons", ["metrics-server"]),
     ),
     Case(
-        "0460",
+        "E0460",
         value("kube_addons", "local-storage,prometheus"),
         "kube_addons",
         "'prometheus' is not an add-on of this collection. Fix: choose from ",
         fix=value("kube_addons", ["local-storage"]),
     ),
     Case(
-        "0461",
+        "E0461",
         needing("1.38"),
         "kube_addons",
         "metrics-server needs Kubernetes 1.38 or later, and kube_version is 1.37.1",
         fix=unset("kube_addons"),
     ),
     Case(
-        "0463",
+        "E0463",
         BALANCED,
         FREE,
         "load-balancer needs it",
         fix=value(FREE, ["10.0.0.200-10.0.0.220"]),
     ),
     *(
-        Case("0464", both(BALANCED, value(FREE, [text])), FREE, f"'{text}'", fix=value(FREE, [right]))
+        Case("E0464", both(BALANCED, value(FREE, [text])), FREE, f"'{text}'", fix=value(FREE, [right]))
         for text, right in (
             ("10.0.0.200", "10.0.0.200/32"),
             ("10.0.0.220-10.0.0.200", "10.0.0.200-10.0.0.220"),
@@ -85,7 +85,9 @@ WRONG = [
         )
     ),
     *(
-        Case("0465", both(BALANCED, value(FREE, [text])), FREE, f"overlaps {taken}", fix=value(FREE, ["10.0.0.200/32"]))
+        Case(
+            "E0465", both(BALANCED, value(FREE, [text])), FREE, f"overlaps {taken}", fix=value(FREE, ["10.0.0.200/32"])
+        )
         for text, taken in (
             ("10.0.0.0/24", "10.0.0."),
             ("10.0.0.200-10.255.0.0", "kube_pod_subnet 10.244.0.0/16"),
@@ -93,14 +95,14 @@ WRONG = [
         )
     ),
     Case(
-        "0465",
+        "E0465",
         both(both(BALANCED, value(FREE, ["10.0.0.21/32"])), value("ansible_host", "w1.example.com", "w1")),
         FREE,
         "'10.0.0.21/32' contains the address of w1",
         fix=value(FREE, ["10.0.0.200/32"]),
     ),
     Case(
-        "0467",
+        "E0467",
         value("kube_addons", ["local-storage", "metrics-server"]),
         "kube_addons",
         "metrics-server is new",
@@ -108,35 +110,35 @@ WRONG = [
         fix=(value("kube_addons", ["local-storage"]), fact("cp1", "kubelet_certificates", True)),
     ),
     Case(
-        "0468",
+        "E0468",
         both(both(BALANCED, value(FREE, ["10.0.0.200/32"])), value("kube_network_plugin", "none")),
         "kube_addons",
         "load-balancer needs a pod network, which a new cluster",
         fix=value("kube_network_plugin", "flannel"),
     ),
     Case(
-        "0466",
+        "E0466",
         both(BALANCED, both(value(FREE, ["10.0.0.200/32"]), value("kube_proxy_mode", "ipvs"))),
         "kube_proxy_config",
         "add ipvs: {strictARP: true}",
         fix=value("kube_proxy_config", {"ipvs": {"strictARP": True}}),
     ),
     Case(
-        "0469",
+        "E0469",
         both(both(BALANCED, value(FREE, ["10.0.0.200/32"])), both(CILIUM, value("kube_cilium_values", L2))),
         "kube_addons",
         "kube_cilium_values",
         fix=(unset("kube_addons"), unset("kube_cilium_values")),
     ),
     Case(
-        "0470",
+        "E0470",
         both(GATEWAY, value("kube_local_load_balancer_port", 443)),
         "kube_local_load_balancer_port",
         "hostPort",
         fix=value("kube_local_load_balancer_port", 8443),
     ),
     Case(
-        "0470",
+        "E0470",
         both(both(GATEWAY, grouped("kube_node", "cp1", "w1")), value("kube_api_port", 443)),
         "kube_api_port",
         "hostPort",
@@ -144,7 +146,7 @@ WRONG = [
         fix=both(value("kube_addons", ["gateway", "load-balancer"]), value(FREE, ["10.0.0.200/32"])),
     ),
     Case(
-        "0471",
+        "E0471",
         both(GATEWAY, CILIUM),
         "kube_cilium_values",
         "add cni: {chainingMode: portmap}",
@@ -155,7 +157,7 @@ WRONG = [
         ),
     ),
     Case(
-        "0462",
+        "E0462",
         both(value("kube_addons", ["metrics-server"]), value(KUBELET, {"serverTLSBootstrap": False})),
         KUBELET,
         "serverTLSBootstrap false",

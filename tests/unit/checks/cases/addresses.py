@@ -35,28 +35,28 @@ def no_api(made: World) -> None:
 
 WRONG = [
     Case(
-        "0125",
+        "W0125",
         lambda w: w.group("kube_control_plane", "cp1").group("kube_node", "cp2", "cp3", "w1", "w2"),
         "cp1",
         "set kube_api_endpoint to a DNS name and port",
         fix=value("kube_api_endpoint", "api.example.com:6443"),
     ),
     Case(
-        "0207",
+        "E0207",
         value("kube_node_ip", "10.0.0.99", "cp1"),
         "cp1 kube_node_ip",
         "is not on any interface (the host has 10.0.0.11)",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),
     ),
     Case(
-        "0207",
+        "E0207",
         value("ansible_host", "192.0.2.7", "cp1"),
         "cp1 ansible_host",
         "set kube_node_ip",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),
     ),
     Case(
-        "1035",
+        "E1035",
         moved("w1", "10.0.0.77"),
         "w1 address",
         "10.0.0.21 was configured when the node joined, but is not on any interface (the host has 10.0.0.77). Fix: assign the address to the host again, if"
@@ -65,7 +65,7 @@ WRONG = [
         fix=moved("w1", "10.0.0.21"),
     ),
     Case(
-        "1035",
+        "E1035",
         both(moved("w1", "10.0.0.77"), value("kube_node_ip", "10.0.0.21", "w1")),
         "w1 address",
         "has 10.0.0.77",
@@ -73,7 +73,7 @@ WRONG = [
         fix=moved("w1", "10.0.0.21"),
     ),
     Case(
-        "1035",
+        "E1035",
         both(moved("cp1", "10.0.0.77"), no_api),
         "cp1 address",
         "assign the address to the host again, if necessary as a secondary address.",
@@ -81,7 +81,7 @@ WRONG = [
         fix=both(moved("cp1", "10.0.0.11"), repaired),
     ),
     Case(
-        "1035",
+        "E1035",
         both(*(moved(f"cp{number}", f"10.0.7.{number}") for number in (1, 2, 3)), no_api),
         "cp3 address",
         "10.0.0.13 was configured when the node joined, but is not on any interface (the host has 10.0.7.3). Fix: assign the address to the host again, if"
@@ -90,41 +90,41 @@ WRONG = [
         fix=both(*(moved(f"cp{number}", f"10.0.0.1{number}") for number in (1, 2, 3)), repaired),
     ),
     Case(
-        "1036",
+        "W1036",
         both(interface("w1", "eth1", "192.168.7.1", 24), value("kube_node_ip", "192.168.7.1", "w1")),
         "w1 address",
         "192.168.7.1 differs from the address that the node joined with, 10.0.0.21",
         living,
     ),
     Case(
-        "0210",
+        "E0210",
         both(value("ansible_host", "w1.example.com", "w1"), interface("w1", "eth1", "192.168.7.1", 24)),
         "w1 node address",
         "its addresses are 10.0.0.21, 192.168.7.1",
         fix=value("kube_node_ip", "10.0.0.21", "w1"),
     ),
     Case(
-        "0313",
+        "E0313",
         value("kube_pod_subnet", "10.244.0.0/16,fd00:10:244::/56"),
         "cp1",
         "has no IPv6 address but kube_pod_subnet has an IPv6 CIDR",
         fix=value("kube_pod_subnet", "10.244.0.0/16"),
     ),
     Case(
-        "0316",
+        "E0316",
         interface("w1", "docker0", "10.244.0.1", 16),
         "w1",
         "interface docker0 10.244.0.1/16 is inside kube_pod_subnet",
     ),
-    Case("0316", interface("w1", "cni0", "10.244.7.1", 24), "w1", "ip link delete cni0"),
+    Case("E0316", interface("w1", "cni0", "10.244.7.1", 24), "w1", "ip link delete cni0"),
     Case(
-        "0316",
+        "E0316",
         both(value("kube_network_plugin", "none"), interface("w1", "flannel.1", "10.244.7.0", 32)),
         "w1",
         "interface flannel.1",
     ),
     Case(
-        "0405",
+        "E0405",
         fact("w2", "resolved", {"api.example.com": []}),
         "w2",
         "cannot resolve api.example.com",
@@ -132,7 +132,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0406",
+        "E0406",
         fact("w2", "resolved", {"api.example.com": ["10.0.0.7"]}),
         "kube_api_endpoint",
         "10.0.0.100 on cp1 but to 10.0.0.7 on w2",
@@ -140,23 +140,23 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0409",
+        "E0409",
         value("kube_api_vip", "10.9.0.5"),
         "lb1 kube_api_vip",
         "10.9.0.5 is not in any subnet of interface eth0 (10.0.0.5/24)",
         behind_a_vip,
     ),
     Case(
-        "0416", value("kube_api_vip_interface", "eth9", "lb1"), "lb1 kube_api_vip_interface", "has eth0", behind_a_vip
+        "E0416", value("kube_api_vip_interface", "eth9", "lb1"), "lb1 kube_api_vip_interface", "has eth0", behind_a_vip
     ),
     Case(
-        "0834",
+        "E0834",
         value("kube_flannel_interface", "eth1"),
         "kube_flannel_interface",
         "eth1 is not an interface with an address on cp1 (has eth0",
     ),
     Case(
-        "0847",
+        "E0847",
         both(
             *(interface(host, "enp0s3", "10.0.2.15", 24) for host in ("cp1", "cp2", "cp3", "w1", "w2")),
             value("kube_flannel_interface", "enp0s3"),
@@ -165,7 +165,7 @@ WRONG = [
         "enp0s3 has the address 10.0.2.15 on cp1 and on cp2, so their pods would not reach each other",
     ),
     Case(
-        "0805",
+        "E0805",
         value("kube_network_mtu", 1500),
         "kube_network_mtu",
         "w1 eth0 (MTU 1500): at most 1450",

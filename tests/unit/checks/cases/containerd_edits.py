@@ -15,8 +15,8 @@ EDITED = fact("w1", "theirs", "containerd_edits", GPU)
 KEPT = value("kube_containerd_config", GPU, "w1")
 
 WRONG = [
-    Case("1090", EDITED, "w1 /etc/containerd/config.toml", "runtimes.nvidia", living, fix=KEPT),
-    Case("1090", EDITED, "w1 /etc/containerd/config.toml", "kube_containerd_config", upgrading, fix=KEPT),
+    Case("E1090", EDITED, "w1 /etc/containerd/config.toml", "runtimes.nvidia", living, fix=KEPT),
+    Case("E1090", EDITED, "w1 /etc/containerd/config.toml", "kube_containerd_config", upgrading, fix=KEPT),
 ]
 
 RIGHT = {"a manual runtime that the inventory has too": lambda: changed(living, EDITED, KEPT)}

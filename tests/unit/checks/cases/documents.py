@@ -23,22 +23,22 @@ def of(variable: str, code: str, wrong: dict[str, Any], text: str, right: dict[s
 
 def elsewhere(wrong: dict[str, Any], text: str, right: Callable[[], World] = world) -> Case:
     """A setting of kubeadm that has its place in a variable."""
-    return Case("0831", value(CONF, wrong), CONF, text, right, fix=value(CONF, {}))
+    return Case("E0831", value(CONF, wrong), CONF, text, right, fix=value(CONF, {}))
 
 
 WRONG = [
-    of(CONF, "0709", {"encryptionAlgorithm": "rsa-2048"}, "write RSA-2048", {"encryptionAlgorithm": "RSA-2048"}),
-    of(CONF, "0710", {"certificateValidityPeriod": "1 year"}, "duration", {"certificateValidityPeriod": "8760h"}),
-    of("kube_timeouts", "0828", {"kubernetesApiCall": "2m"}, "write kubernetesAPICall", {"kubernetesAPICall": "2m"}),
-    of("kube_timeouts", "0828", {"discovery": 300}, "must be a duration", {"discovery": "5m"}),
+    of(CONF, "E0709", {"encryptionAlgorithm": "rsa-2048"}, "write RSA-2048", {"encryptionAlgorithm": "RSA-2048"}),
+    of(CONF, "E0710", {"certificateValidityPeriod": "1 year"}, "duration", {"certificateValidityPeriod": "8760h"}),
+    of("kube_timeouts", "E0828", {"kubernetesApiCall": "2m"}, "write kubernetesAPICall", {"kubernetesAPICall": "2m"}),
+    of("kube_timeouts", "E0828", {"discovery": 300}, "must be a duration", {"discovery": "5m"}),
     elsewhere({"networking": {"podSubnet": "10.1.0.0/16"}}, "remove it and set kube_pod_subnet"),
     elsewhere({"controlPlaneEndpoint": "x:1"}, "set kube_api_endpoint"),
     elsewhere({"etcd": {"local": {"dataDir": "/data"}}}, "dataDir is not /var/lib/etcd"),
     elsewhere({"certificatesDir": "/pki"}, "certificatesDir is not /etc/kubernetes/pki"),
     elsewhere({"etcd": {"external": {"endpoints": ["http://192.0.2.31:2379"]}}}, "into the group etcd"),
-    of(CONF, "0840", {"apiServer": {"certSANs": "k8s.example.com"}}, "certSANs must be a list", {}),
+    of(CONF, "E0840", {"apiServer": {"certSANs": "k8s.example.com"}}, "certSANs must be a list", {}),
     Case(
-        "0852",
+        "W0852",
         both(value(CONF, {"scheduler": {"extraArgs": []}}), value("kube_scheduler_extra_args", FLAGS["extraArgs"])),
         CONF,
         "scheduler.extraArgs",
@@ -46,50 +46,60 @@ WRONG = [
     ),
     elsewhere({"etcd": {"local": {"imageTag": "3.7.0-0"}}}, "kube_etcd_config", external_etcd),
     Case(
-        "0831",
+        "E0831",
         both(value(CONF, {"scheduler": FLAGS}), value("kube_leader_election", {"leaseDuration": "30s"})),
         CONF,
         "scheduler.extraArgs would replace the flags of kube_leader_election",
         fix=both(value(CONF, {}), value("kube_scheduler_extra_args", FLAGS["extraArgs"])),
     ),
     # Unknown settings
-    of(CONF, "0839", {"apiserver": {}}, "apiserver is not a field of ClusterConfiguration. Fix: write apiServer.", {}),
-    of(
-        CONF, "0839", {"apiserver": {"timeoutForControlPlane": "4m"}}, "HealthCheck in kube_timeouts", {"apiServer": {}}
-    ),
-    of(CONF, "0839", {"apiServer": {"extraArgs": [{"nam": "v"}]}}, "extraArgs[0].nam is not", {"apiServer": FLAGS}),
-    of(CONF, "0839", {"podSubnet": "10.1.0.0/16"}, "Fix: set kube_pod_subnet", {}),
-    of(CONF, "0839", {"networking": {"podsubnet": "10.1.0.0/16"}}, "Fix: set kube_pod_subnet", {}),
-    of(CONF, "0839", {"maxPods": 50}, "Fix: set maxPods in kube_kubelet_config", {}),
-    of(CONF, "0839", {"useHyperKubeImage": True}, "Fix: remove it", {}),
-    of(KUBELET, "0839", {"max_pods": 50}, "Fix: write maxPods", {"maxPods": 50}),
-    of(PROXY, "0839", {"ipvs": {"strictArp": True}}, "Fix: write strictARP", {"ipvs": {"strictARP": True}}),
-    # Values of the wrong type
-    of(CONF, "0840", {"apiServer": {"extraArgs": {"v": "4"}}}, "write a list of {name, value}", {"apiServer": FLAGS}),
+    of(CONF, "E0839", {"apiserver": {}}, "apiserver is not a field of ClusterConfiguration. Fix: write apiServer.", {}),
     of(
         CONF,
-        "0840",
+        "E0839",
+        {"apiserver": {"timeoutForControlPlane": "4m"}},
+        "HealthCheck in kube_timeouts",
+        {"apiServer": {}},
+    ),
+    of(CONF, "E0839", {"apiServer": {"extraArgs": [{"nam": "v"}]}}, "extraArgs[0].nam is not", {"apiServer": FLAGS}),
+    of(CONF, "E0839", {"podSubnet": "10.1.0.0/16"}, "Fix: set kube_pod_subnet", {}),
+    of(CONF, "E0839", {"networking": {"podsubnet": "10.1.0.0/16"}}, "Fix: set kube_pod_subnet", {}),
+    of(CONF, "E0839", {"maxPods": 50}, "Fix: set maxPods in kube_kubelet_config", {}),
+    of(CONF, "E0839", {"useHyperKubeImage": True}, "Fix: remove it", {}),
+    of(KUBELET, "E0839", {"max_pods": 50}, "Fix: write maxPods", {"maxPods": 50}),
+    of(PROXY, "E0839", {"ipvs": {"strictArp": True}}, "Fix: write strictARP", {"ipvs": {"strictARP": True}}),
+    # Values of the wrong type
+    of(CONF, "E0840", {"apiServer": {"extraArgs": {"v": "4"}}}, "write a list of {name, value}", {"apiServer": FLAGS}),
+    of(
+        CONF,
+        "E0840",
         {"scheduler": {"extraArgs": [{"name": "v", "value": 4}]}},
         "must be text, not the number",
         {"scheduler": FLAGS},
     ),
-    of(CONF, "0840", {"dns": ["v1.14.6"]}, "must be a dict, not the list", {"dns": {"imageTag": "v1.14.6"}}),
-    of(KUBELET, "0840", {"maxPods": "50"}, "Fix: write it without quotes", {"maxPods": 50}),
-    of(KUBELET, "0840", {"syncFrequency": 40}, "must be a duration, not the number 40", {"syncFrequency": "40s"}),
-    of(KUBELET, "0840", {"syncFrequency": None}, "must be a duration, not null", {"syncFrequency": "40s"}),
-    of(KUBELET, "0840", {"clusterDNS": "10.96.0.10"}, "Fix: write [10.96.0.10]", {"clusterDNS": ["10.96.0.10"]}),
-    of(KUBELET, "0840", {"systemReserved": {"cpu": 1}}, "Fix: write it in quotes", {"systemReserved": {"cpu": "1"}}),
-    of(KUBELET, "0840", {"kubeReserved": {"memory": "1GB"}}, "must be a quantity", {"kubeReserved": {"memory": "1G"}}),
+    of(CONF, "E0840", {"dns": ["v1.14.6"]}, "must be a dict, not the list", {"dns": {"imageTag": "v1.14.6"}}),
+    of(KUBELET, "E0840", {"maxPods": "50"}, "Fix: write it without quotes", {"maxPods": 50}),
+    of(KUBELET, "E0840", {"syncFrequency": 40}, "must be a duration, not the number 40", {"syncFrequency": "40s"}),
+    of(KUBELET, "E0840", {"syncFrequency": None}, "must be a duration, not null", {"syncFrequency": "40s"}),
+    of(KUBELET, "E0840", {"clusterDNS": "10.96.0.10"}, "Fix: write [10.96.0.10]", {"clusterDNS": ["10.96.0.10"]}),
+    of(KUBELET, "E0840", {"systemReserved": {"cpu": 1}}, "Fix: write it in quotes", {"systemReserved": {"cpu": "1"}}),
+    of(KUBELET, "E0840", {"kubeReserved": {"memory": "1GB"}}, "must be a quantity", {"kubeReserved": {"memory": "1G"}}),
     of(
-        KUBELET, "0840", {"reservedMemory": [{"limits": {"memory": "1GB"}}]}, "reservedMemory[0].limits.memory must", {}
+        KUBELET,
+        "E0840",
+        {"reservedMemory": [{"limits": {"memory": "1GB"}}]},
+        "reservedMemory[0].limits.memory must",
+        {},
     ),
-    of(KUBELET, "0840", {"authentication": {"anonymous": False}}, "Fix: write {enabled}", {}),
-    of(PROXY, "0840", {"conntrack": {"min": "0"}}, "conntrack.min must be a whole number", {"conntrack": {"min": 0}}),
+    of(KUBELET, "E0840", {"authentication": {"anonymous": False}}, "Fix: write {enabled}", {}),
+    of(PROXY, "E0840", {"conntrack": {"min": "0"}}, "conntrack.min must be a whole number", {"conntrack": {"min": 0}}),
     # Values that are not among the choices
-    of(CONF, "0841", {"apiVersion": "kubeadm.k8s.io/v1beta3"}, "write kubeadm.k8s.io/v1beta4", {}),
-    of(KUBELET, "0841", {"topologyManagerScope": "Pod"}, "write pod", {"topologyManagerScope": "pod"}),
-    of(KUBELET, "0841", {"enforceNodeAllocatable": ["all"]}, "write one of them", {"enforceNodeAllocatable": ["pods"]}),
-    of(PROXY, "0841", {"detectLocalMode": "clusterCIDR"}, "write ClusterCIDR", {"detectLocalMode": "ClusterCIDR"}),
+    of(CONF, "E0841", {"apiVersion": "kubeadm.k8s.io/v1beta3"}, "write kubeadm.k8s.io/v1beta4", {}),
+    of(KUBELET, "E0841", {"topologyManagerScope": "Pod"}, "write pod", {"topologyManagerScope": "pod"}),
+    of(
+        KUBELET, "E0841", {"enforceNodeAllocatable": ["all"]}, "write one of them", {"enforceNodeAllocatable": ["pods"]}
+    ),
+    of(PROXY, "E0841", {"detectLocalMode": "clusterCIDR"}, "write ClusterCIDR", {"detectLocalMode": "ClusterCIDR"}),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

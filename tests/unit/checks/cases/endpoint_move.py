@@ -65,7 +65,7 @@ def second_address(made: World) -> None:
 
 WRONG = [
     Case(
-        "0412",
+        "E0412",
         moved("lb1", "10.0.0.55"),
         "API endpoint",
         "or set kube_api_vip: 10.0.0.5.",
@@ -73,7 +73,7 @@ WRONG = [
         fix=value("kube_confirm_endpoint", "10.0.0.55:6443"),
     ),
     Case(
-        "0412",
+        "E0412",
         both(value("kube_api_vip", "10.0.0.101")),
         "API endpoint",
         "would move from 10.0.0.100:6443, which is in certificates and kubeconfigs, to 10.0.0.101:6443."
@@ -82,7 +82,7 @@ WRONG = [
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
     Case(
-        "0412",
+        "E0412",
         more_control_planes,
         "API endpoint",
         "is 10.0.0.11:6443, the address of cp1, in all certificates and kubeconfigs, so it cannot fail over."
@@ -92,7 +92,7 @@ WRONG = [
         fix=value("kube_confirm_endpoint", "127.0.0.1:8443"),
     ),
     Case(
-        "0412",
+        "E0412",
         both(value("kube_api_vip", "10.0.0.101"), value("kube_confirm_endpoint", "10.0.0.110:6443")),
         "API endpoint",
         "to 10.0.0.101:6443; kube_confirm_endpoint is 10.0.0.110:6443.",
@@ -100,7 +100,7 @@ WRONG = [
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
     Case(
-        "0440",
+        "E0440",
         both(moves, lambda made: made.facts.pop("w2")),
         "API endpoint",
         "cannot move from 10.0.0.100:6443 unless all nodes move, and these are unreachable: w2",
@@ -108,7 +108,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0440",
+        "E0440",
         both(moves, lambda made: [one["nodes"].append(node("w9", "1.37.1")) for one in clusters(made)]),
         "API endpoint",
         "these are not in the inventory: w9",
@@ -116,7 +116,7 @@ WRONG = [
         fix=grouped("kube_node", "w1", "w2", "w9"),
     ),
     Case(
-        "0440",
+        "E0440",
         both(moves, reset("cp3")),
         "API endpoint",
         "these are waiting to rejoin: cp3. Fix: let them join first, with kube_api_endpoint: '10.0.0.100:6443'",
@@ -124,7 +124,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0441",
+        "W0441",
         value("kube_api_vip", "10.0.0.101"),
         "API endpoint",
         "10.0.0.100:6443",
@@ -132,16 +132,16 @@ WRONG = [
         fix=resolves("10.0.0.101"),
     ),
     Case(
-        "0441",
+        "W0441",
         value("kube_load_balancer_port", 8443),
         "API endpoint",
         "10.0.0.100:6443",
         behind_a_name,
         fix=value("kube_load_balancer_port", 6443),
     ),
-    Case("0442", both(second_address, lambda made: made.facts.pop("w2")), "API endpoint", "w2", living, fix=repaired),
+    Case("W0442", both(second_address, lambda made: made.facts.pop("w2")), "API endpoint", "w2", living, fix=repaired),
     Case(
-        "0443",
+        "E0443",
         both(value("kube_api_vip", "fd00::100"), value("kube_allow_vip_outside_subnet", True)),
         "kube_api_vip",
         "no IPv6 address on eth0",
@@ -149,7 +149,7 @@ WRONG = [
         fix=both(interface("lb1", "eth0", "fd00::5", 64), interface("lb2", "eth0", "fd00::6", 64)),
     ),
     Case(
-        "0443",
+        "E0443",
         both(
             both(interface("lb1", "eth0", "fd00::5", 64), interface("lb2", "eth0", "fd00::6", 64)),
             interface("lb1", "eth0", "10.0.0.100", 24),

@@ -29,29 +29,29 @@ def ufw(*allowed: str) -> str:
 
 WRONG = [
     Case(
-        "0850",
+        "E0850",
         behind(UFW, "w1", "w2"),
         "w1, w2 firewall",
         "10250/tcp, 8472/udp. Fix: ufw allow 10250/tcp; ufw allow 8472/udp, or set kube_allow_closed_ports: true.",
     ),
     Case(
-        "0850",
+        "E0850",
         behind(ufw("ip saddr 10.0.0.0/24"), "cp1"),
         "cp1 firewall",
         "pod traffic. Fix: ufw allow from 10.244.0.0/16",
     ),
-    Case("0850", behind(UFW, "lb1"), "lb1 firewall", "VRRP. Fix: ufw allow from 10.0.0.6", behind_a_vip),
-    Case("0850", behind(UFW, "etcd1"), "etcd1 firewall", "ufw allow 2379/tcp; ufw allow 2380/tcp", external_etcd),
+    Case("E0850", behind(UFW, "lb1"), "lb1 firewall", "VRRP. Fix: ufw allow from 10.0.0.6", behind_a_vip),
+    Case("E0850", behind(UFW, "etcd1"), "etcd1 firewall", "ufw allow 2379/tcp; ufw allow 2380/tcp", external_etcd),
     Case(
-        "0850",
+        "E0850",
         behind(FIREWALLD, "w1"),
         "w1 firewall",
         "firewall-cmd --permanent --add-port=8472/udp; firewall-cmd --reload",
     ),
-    Case("0850", behind(PLAIN, "w1"), "w1 firewall", "iptables -I INPUT -p udp --dport 8472 -j ACCEPT"),
-    Case("0850", behind(CLOSED, "w1"), "w1 firewall", "nft insert rule inet filter input tcp dport 10250 accept"),
+    Case("E0850", behind(PLAIN, "w1"), "w1 firewall", "iptables -I INPUT -p udp --dport 8472 -j ACCEPT"),
+    Case("E0850", behind(CLOSED, "w1"), "w1 firewall", "nft insert rule inet filter input tcp dport 10250 accept"),
     Case(
-        "0850",
+        "E0850",
         behind(OWN, "w1"),
         "w1 firewall",
         "nft insert rule inet filter forward ip saddr 10.244.0.0/16 accept;"

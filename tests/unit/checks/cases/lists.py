@@ -18,15 +18,15 @@ EVERY_SIGNAL = (
 )
 
 WRONG = [
-    of("0851", API, f"{PLUGINS}AlwaysPullImages", "NodeRestriction", f"{PLUGINS}NodeRestriction,AlwaysPullImages"),
-    of("0851", MANAGER, "controllers=*,-ttl", "bootstrapsigner", "controllers=*,-ttl,bootstrapsigner,-tokencleaner"),
-    of("0851", CONF, {"apiServer": {"extraArgs": line("requestheader-allowed-names=a")}}, "front-proxy-client", {}),
-    of("0851", KUBELET, MEMORY, "nodefs.available", {**MEMORY, "mergeDefaultEvictionSettings": True}),
-    of("0852", FLAGS, "eviction-hard=memory.available<1Gi", "nodefs.available", f"eviction-hard={EVERY_SIGNAL}"),
-    of("0852", MANAGER, "controllers=*,-bootstrapsigner,tokencleaner", "bootstrapsigner", ""),
-    of("0852", MANAGER, "controllers=*,bootstrapsigner,tokencleaner,-csrapproving", "csrapproving", ""),
+    of("W0851", API, f"{PLUGINS}AlwaysPullImages", "NodeRestriction", f"{PLUGINS}NodeRestriction,AlwaysPullImages"),
+    of("W0851", MANAGER, "controllers=*,-ttl", "bootstrapsigner", "controllers=*,-ttl,bootstrapsigner,-tokencleaner"),
+    of("W0851", CONF, {"apiServer": {"extraArgs": line("requestheader-allowed-names=a")}}, "front-proxy-client", {}),
+    of("W0851", KUBELET, MEMORY, "nodefs.available", {**MEMORY, "mergeDefaultEvictionSettings": True}),
+    of("W0852", FLAGS, "eviction-hard=memory.available<1Gi", "nodefs.available", f"eviction-hard={EVERY_SIGNAL}"),
+    of("W0852", MANAGER, "controllers=*,-bootstrapsigner,tokencleaner", "bootstrapsigner", ""),
+    of("W0852", MANAGER, "controllers=*,bootstrapsigner,tokencleaner,-csrapproving", "csrapproving", ""),
     Case(
-        "0821",
+        "E0821",
         both(
             value(KUBELET, MEMORY),
             fact("w1", "configuration", "kubelet", MEMORY),

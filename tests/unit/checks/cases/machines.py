@@ -22,11 +22,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, World, behind_a_vip, living, world
 
 WRONG = [
-    Case("0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
-    Case("0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine ID", fix=repaired),
-    Case("0512", fact("w1", "versions", "containerd", "1.7.28"), "w1 containerd", "is too old", upgrading),
+    Case("W0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
+    Case("W0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine ID", fix=repaired),
+    Case("E0512", fact("w1", "versions", "containerd", "1.7.28"), "w1 containerd", "is too old", upgrading),
     Case(
-        "0604",
+        "E0604",
         both(
             value(CONF, etcd_args(quota_backend_bytes=str(2 << 30))),
             fact("cp2", "disk", "/var/lib/etcd", "free_mib", 3072),
@@ -36,19 +36,19 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0809",
+        "E0809",
         lambda w: w.facts["w1"].update(
             os={"id": "debian", "version_id": "10", "pretty": "Debian GNU/Linux 10 (buster)"}, arch="arm"
         ),
         "w1",
         "Debian GNU/Linux 10 (buster) on arm",
     ),
-    Case("0809", fact("w1", "os", "id", "alpine"), "w1", "set kube_allow_untested_os: true"),
-    Case("0809", fact("lb1", "arch", "riscv64"), "lb1", "amd64, arm64", behind_a_vip),
-    Case("0810", fact("cp1", "memory_mib", 1024), "cp1 memory", "add Mem to kube_ignore_preflight_errors"),
-    Case("0812", fact("cp1", "cpus", 1), "cp1 CPU count", "add NumCPU to kube_ignore_preflight_errors"),
+    Case("E0809", fact("w1", "os", "id", "alpine"), "w1", "set kube_allow_untested_os: true"),
+    Case("E0809", fact("lb1", "arch", "riscv64"), "lb1", "amd64, arm64", behind_a_vip),
+    Case("E0810", fact("cp1", "memory_mib", 1024), "cp1 memory", "add Mem to kube_ignore_preflight_errors"),
+    Case("E0812", fact("cp1", "cpus", 1), "cp1 CPU count", "add NumCPU to kube_ignore_preflight_errors"),
     Case(
-        "0813",
+        "E0813",
         both(
             value(KUBELET, {"kubeReserved": {"memory": "2Gi"}, "systemReserved": {"memory": "2048Mi"}}),
             fact("w1", "memory_mib", 3891),
@@ -58,13 +58,13 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0814",
+        "E0814",
         both(value("kube_swap_off", False), fact("w1", "swap", ["/dev/sda3"])),
         "w1 swap",
         "/dev/sda3 is on, and the kubelet would not start",
     ),
     Case(
-        "0817",
+        "E0817",
         fact("w1", "cgroup_version", 1),
         "w1",
         "cgroup v1 is refused by Kubernetes 1.37",
@@ -72,53 +72,57 @@ WRONG = [
             value(KUBELET, {"failCgroupV1": False}), value("kube_ignore_preflight_errors", ["SystemVerification"])
         ),
     ),
-    Case("0818", fact("w1", "epoch", NOW - 11.0), "cp1 and w1", "have clocks at least 8 s apart"),
-    Case("0818", fact("w1", "epoch", NOW + 30.0), "w1 and cp1", "have clocks at least 29 s apart"),
-    Case("0819", fact("w1", "epoch", NOW - 6.0), "cp1 and w1", "have clocks at least 3 s apart", fix=repaired),
+    Case("E0818", fact("w1", "epoch", NOW - 11.0), "cp1 and w1", "have clocks at least 8 s apart"),
+    Case("E0818", fact("w1", "epoch", NOW + 30.0), "w1 and cp1", "have clocks at least 29 s apart"),
+    Case("W0819", fact("w1", "epoch", NOW - 6.0), "cp1 and w1", "have clocks at least 3 s apart", fix=repaired),
     Case(
-        "0820",
+        "E0820",
         fact("cp1", "ports", {"6443": {"process": "nginx", "pid": 7, "unit": "nginx.service"}}),
         "cp1 port",
         "6443 is in use by nginx. Fix: stop nginx.service",
     ),
     Case(
-        "0820",
+        "E0820",
         fact("w1", "ports", {"10250": {"process": "k3s", "pid": 7, "unit": ""}}),
         "w1 port",
         "10250 is in use by k3s",
     ),
     Case(
-        "0820",
+        "E0820",
         both(value("kube_addons", ["gateway"]), fact("w1", "ports", {"80": {"process": "apache2"}})),
         "w1 port",
         "80 is in use by apache2",
     ),
     Case(
-        "0820",
+        "E0820",
         both(value("kube_addons", ["gateway"]), fact("w1", "ports", {"443": {"process": "apache2"}})),
         "w1 port",
         "443 is in use by apache2",
         living,
     ),
-    Case("0820", fact("w1", "ports", {"8443": {"process": "java", "pid": 7}}), "w1 port", "8443 is in use by java"),
-    Case("0820", fact("lb1", "ports", {"6443": {"process": "nginx"}}), "lb1 port", "in use by nginx", behind_a_vip),
+    Case("E0820", fact("w1", "ports", {"8443": {"process": "java", "pid": 7}}), "w1 port", "8443 is in use by java"),
+    Case("E0820", fact("lb1", "ports", {"6443": {"process": "nginx"}}), "lb1 port", "in use by nginx", behind_a_vip),
     Case(
-        "0820", fact("lb1", "ports", {"8404": {"process": "java"}}), "lb1 port", "8404 is in use by java", behind_a_vip
+        "E0820", fact("lb1", "ports", {"8404": {"process": "java"}}), "lb1 port", "8404 is in use by java", behind_a_vip
     ),
     Case(
-        "0820", fact("etcd1", "ports", {"2379": {"process": "consul"}}), "etcd1 port", "in use by consul", external_etcd
+        "E0820",
+        fact("etcd1", "ports", {"2379": {"process": "consul"}}),
+        "etcd1 port",
+        "in use by consul",
+        external_etcd,
     ),
-    Case("0821", fact("w1", "disk", "/var/lib/containerd", "free_mib", 500), "w1 /var/lib/containerd", "500 MiB free"),
-    Case("0821", fact("cp1", "disk", "/var/lib/etcd", "free_mib", 200), "cp1 /var/lib/etcd", "less than 1024"),
+    Case("E0821", fact("w1", "disk", "/var/lib/containerd", "free_mib", 500), "w1 /var/lib/containerd", "500 MiB free"),
+    Case("E0821", fact("cp1", "disk", "/var/lib/etcd", "free_mib", 200), "cp1 /var/lib/etcd", "less than 1024"),
     Case(
-        "0821",
+        "E0821",
         fact("w1", "disk", "/var/lib/containerd", "available_mib", 7499),
         "w1 /var/lib/containerd",
         "has 7499 of 50000 MiB available, and below 15% the kubelet evicts pods",
     ),
-    Case("0821", fact("cp1", "disk", "/var/lib/kubelet", "available_mib", 4999), "cp1 /var/lib/kubelet", "below 10%"),
+    Case("E0821", fact("cp1", "disk", "/var/lib/kubelet", "available_mib", 4999), "cp1 /var/lib/kubelet", "below 10%"),
     Case(
-        "0821",
+        "E0821",
         both(
             value("kube_kubelet_config", {"evictionHard": {"nodefs.available": "20.5%"}}),
             fact("w1", "disk", "/var/lib/kubelet", "available_mib", 10249),
@@ -127,7 +131,7 @@ WRONG = [
         "below 20.5%",
     ),
     Case(
-        "0821",
+        "E0821",
         both(
             value("kube_kubelet_config", {"evictionHard": {"imagefs.available": "5Gi"}}),
             fact("w1", "disk", "/var/lib/containerd", "available_mib", 5119),
@@ -135,9 +139,9 @@ WRONG = [
         "w1 /var/lib/containerd",
         "below 5Gi",
     ),
-    Case("0823", fact("w1", "kubeadm", "unknown_manifests", ["vip.yaml"]), "w1 static pod", "vip.yaml", fix=repaired),
+    Case("W0823", fact("w1", "kubeadm", "unknown_manifests", ["vip.yaml"]), "w1 static pod", "vip.yaml", fix=repaired),
     Case(
-        "0832",
+        "E0832",
         both(value("kube_proxy_mode", "nftables"), fact("w1", "kernel", "5.10.0-30-amd64")),
         "w1 kernel",
         "5.13",

@@ -40,32 +40,32 @@ def stored(path: str) -> Change:
 
 WRONG = [
     Case(
-        "0306",
+        "E0306",
         fact("w1", "resolvers", ["10.96.0.53"]),
         "w1",
         "resolver 10.96.0.53 is inside kube_service_subnet 10.96.0.0/12",
     ),
-    Case("0306", fact("w1", "resolvers", ["10.244.3.1"]), "w1", "is inside kube_pod_subnet"),
+    Case("E0306", fact("w1", "resolvers", ["10.244.3.1"]), "w1", "is inside kube_pod_subnet"),
     Case(
-        "0848",
+        "E0848",
         servers("w1", OWN, "127.0.0.1"),
         "w1 /etc/resolv.conf",
         "name server 127.0.0.1 is a loopback address",
     ),
-    Case("0848", servers("cp1", OWN, "10.0.0.2", "::1"), "cp1 /etc/resolv.conf", "name server ::1"),
-    Case("0848", servers("w2", OWN), "w2 /etc/resolv.conf", "lists no name server, so CoreDNS would not start"),
-    Case("0848", value(KUBELET, {"resolvConf": MINE}), f"cp1, cp2, cp3 and 2 more {MINE}", "does not exist"),
+    Case("E0848", servers("cp1", OWN, "10.0.0.2", "::1"), "cp1 /etc/resolv.conf", "name server ::1"),
+    Case("E0848", servers("w2", OWN), "w2 /etc/resolv.conf", "lists no name server, so CoreDNS would not start"),
+    Case("E0848", value(KUBELET, {"resolvConf": MINE}), f"cp1, cp2, cp3 and 2 more {MINE}", "does not exist"),
     # Older releases of kubeadm give all kubelets the file of the first one.
     *(
         Case(
-            "0848",
+            "E0848",
             both(with_systemd("cp1"), value("kube_version", old)),
             f"cp2, cp3, w1 and 1 more {SYSTEMD}",
             "does not exist",
         )
         for old in ("1.36.4", "1.37.0")
     ),
-    Case("0848", both(stored(SYSTEMD), joins("w3")), f"w3 {SYSTEMD}", "does not exist", living),
+    Case("E0848", both(stored(SYSTEMD), joins("w3")), f"w3 {SYSTEMD}", "does not exist", living),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -14,22 +14,24 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 BALANCER = {"address": "10.0.0.100", "port": 8383}
 
 WRONG = [
-    Case("0907", value("kube_pods_subnet", "10.1.0.0/16"), "kube_pods_subnet", "write kube_pod_subnet: 10.1.0.0/16"),
-    Case("0907", value("kube_service_addresses", "10.1.0.0/16"), "kube_service_addresses", "kube_service_subnet"),
-    Case("0907", value("kube_apiserver_port", 7443), "kube_apiserver_port", "rename it to kube_api_port"),
-    Case("0907", value("loadbalancer_apiserver", BALANCER), "loadbalancer", "write kube_api_endpoint: 10.0.0.100:8383"),
-    Case("0907", value("apiserver_endpoint", "10.0.0.100"), "apiserver_endpoint", "or kube_api_vip if"),
-    Case("0907", value("ip", "10.9.0.11", "cp1"), "cp1 ip", "set kube_node_ip: '{{ ip }}' in group_vars/all"),
-    Case("0907", value("CLUSTER_CIDR", "10.1.0.0/16"), "CLUSTER_CIDR", "kube_pod_subnet: 10.1.0.0/16"),
-    Case("0907", value("cluster_name", "k8s.example.com"), "cluster_name", "kube_dns_domain: k8s.example.com"),
+    Case("E0907", value("kube_pods_subnet", "10.1.0.0/16"), "kube_pods_subnet", "write kube_pod_subnet: 10.1.0.0/16"),
+    Case("E0907", value("kube_service_addresses", "10.1.0.0/16"), "kube_service_addresses", "kube_service_subnet"),
+    Case("E0907", value("kube_apiserver_port", 7443), "kube_apiserver_port", "rename it to kube_api_port"),
     Case(
-        "0907",
+        "E0907", value("loadbalancer_apiserver", BALANCER), "loadbalancer", "write kube_api_endpoint: 10.0.0.100:8383"
+    ),
+    Case("E0907", value("apiserver_endpoint", "10.0.0.100"), "apiserver_endpoint", "or kube_api_vip if"),
+    Case("E0907", value("ip", "10.9.0.11", "cp1"), "cp1 ip", "set kube_node_ip: '{{ ip }}' in group_vars/all"),
+    Case("E0907", value("CLUSTER_CIDR", "10.1.0.0/16"), "CLUSTER_CIDR", "kube_pod_subnet: 10.1.0.0/16"),
+    Case("E0907", value("cluster_name", "k8s.example.com"), "cluster_name", "kube_dns_domain: k8s.example.com"),
+    Case(
+        "E0907",
         value("extra_server_args", "--disable traefik --cluster-cidr=10.1.0.0/16"),
         "extra_server_args",
         "cluster-cidr '10.1.0.0/16'",
     ),
     Case(
-        "0907",
+        "E0907",
         both(
             value("ipv6_stack", True),
             value("kube_pods_subnet", "10.1.0.0/16"),
@@ -38,13 +40,13 @@ WRONG = [
         "kube_pods_subnet",
         "write kube_pod_subnet: 10.1.0.0/16,fd00:1::/64",
     ),
-    Case("0925", value("http_proxy", "http://me:hunter2@proxy:3128"), "http_proxy", "kube_http_proxy"),
-    Case("0942", value("container_manager", "docker"), "container_manager", "'docker'"),
+    Case("W0925", value("http_proxy", "http://me:hunter2@proxy:3128"), "http_proxy", "kube_http_proxy"),
+    Case("W0942", value("container_manager", "docker"), "container_manager", "'docker'"),
     Case(
-        "0925", value("proxy_env", {"http_proxy": "http://proxy:3128"}), "proxy_env", "http_proxy 'http://proxy:3128'"
+        "W0925", value("proxy_env", {"http_proxy": "http://proxy:3128"}), "proxy_env", "http_proxy 'http://proxy:3128'"
     ),
     *(
-        Case("0925", value(name, setting), name, text)
+        Case("W0925", value(name, setting), name, text)
         for name, setting, text in (
             ("kubernetes_audit", True, "audit-policy-file"),
             ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "registry.configs"),
@@ -56,9 +58,12 @@ WRONG = [
             ("lb_vip", "10.0.0.100", "kube_api_vip"),
         )
     ),
-    Case("0925", value("cluster_name", "prod"), "cluster_name", "kube_cluster_name"),
+    Case("W0925", value("cluster_name", "prod"), "cluster_name", "kube_cluster_name"),
     Case(
-        "0925", value("supplementary_addresses_in_ssl_keys", ["a.example.com"]), "supplementary", "kube_cert_extra_sans"
+        "W0925",
+        value("supplementary_addresses_in_ssl_keys", ["a.example.com"]),
+        "supplementary",
+        "kube_cert_extra_sans",
     ),
 ]
 

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, 
 WRONG = [
     *(
         Case(
-            "0614",
+            "E0614",
             value("kube_etcd_data_directory", path),
             "kube_etcd_data_directory",
             "/var/lib/etcd",
@@ -32,15 +32,15 @@ WRONG = [
             "/tmp/etcd",
         )
     ),
-    Case("0615", value("kube_backup_directory", "/etc/kubernetes/pki/"), "kube_backup_directory", "backups"),
+    Case("E0615", value("kube_backup_directory", "/etc/kubernetes/pki/"), "kube_backup_directory", "backups"),
     Case(
-        "0615",
+        "E0615",
         value("kube_backup_directory", "/var/lib/etcd/member/backups"),
         "kube_backup_directory",
         "inside /var/lib/etcd/member,",
     ),
     Case(
-        "0615",
+        "E0615",
         lambda w: [
             w.set("kube_etcd_data_directory", "/data/"),
             w.set("kube_backup_directory", "/data/member.before-1"),
@@ -51,7 +51,7 @@ WRONG = [
     ),
     *(
         Case(
-            "0616",
+            "W0616",
             both(value("kube_etcd_data_directory", "/data"), value("kube_backup_directory", path)),
             "kube_backup_directory",
             f"inside {place},",
@@ -63,15 +63,15 @@ WRONG = [
             ("/data/backups", "/data"),
         )
     ),
-    Case("0945", value("kube_backup_directory", "/tmp/backups"), "kube_backup_directory", "inside /tmp,"),
+    Case("W0945", value("kube_backup_directory", "/tmp/backups"), "kube_backup_directory", "inside /tmp,"),
     Case(
-        "0914",
+        "E0914",
         lambda w: [w.set("kube_kubeconfig_path", "/srv/site"), w.raw.occupied.update({"/srv/site": "is a folder"})],
         "kube_kubeconfig_path",
         "'/srv/site' is a folder",
     ),
     Case(
-        "0915",
+        "E0915",
         lambda w: w.raw.stored_confirmations.update({"cp1": {"kube_confirm_reset": FILE}}),
         "kube_confirm_reset",
         "would confirm every run",

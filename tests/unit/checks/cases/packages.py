@@ -30,22 +30,22 @@ def before_upgrade() -> World:
 
 
 WRONG = [
-    Case("0517", package("kubectl", "1.37.3"), "w1 kubectl", "'kubectl=1.37.1-*'", living, fix=repaired),
-    Case("0517", package("kubeadm", "1.37.4"), "w1 kubeadm", "'kubeadm=1.37.3-*'", before_upgrade, fix=repaired),
+    Case("E0517", package("kubectl", "1.37.3"), "w1 kubectl", "'kubectl=1.37.1-*'", living, fix=repaired),
+    Case("E0517", package("kubeadm", "1.37.4"), "w1 kubeadm", "'kubeadm=1.37.3-*'", before_upgrade, fix=repaired),
     Case(
-        "0517",
+        "E0517",
         both(fact("w1", "versions", "kubelet", "1.36.3"), package("kubelet", "1.36.3"), package("kubeadm", "1.37.1")),
         "w1 kubeadm",
         "finish the upgrade with upgrade.yml",
         living,
         fix=repaired,
     ),
-    Case("0517", both(package("containerd.io", "2.4.2"), value(CONTAINERD, "2.3.*")), CONTAINERD, "'2.4.*'", living),
-    Case("0517", both(package("containerd.io", "2.4.3"), value(CONTAINERD, "2.4.2*")), CONTAINERD, "2.4.3", living),
-    Case("0514", package("containerd.io", "2.2.1"), "w1 containerd.io", "2026-11-06", living),
-    Case("1054", package("runc", "1.1.5"), "w1 runc", "apt-get remove runc", fix=repaired),
+    Case("E0517", both(package("containerd.io", "2.4.2"), value(CONTAINERD, "2.3.*")), CONTAINERD, "'2.4.*'", living),
+    Case("E0517", both(package("containerd.io", "2.4.3"), value(CONTAINERD, "2.4.2*")), CONTAINERD, "2.4.3", living),
+    Case("W0514", package("containerd.io", "2.2.1"), "w1 containerd.io", "2026-11-06", living),
+    Case("E1054", package("runc", "1.1.5"), "w1 runc", "apt-get remove runc", fix=repaired),
     Case(
-        "0890",
+        "W0890",
         fact("w1", "apparmor", "restricted"),
         "w1 kernel.apparmor_restrict_unprivileged_unconfined",
         "will be set to 0",

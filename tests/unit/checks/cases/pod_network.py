@@ -51,7 +51,7 @@ def upgrading_by_helm(made: World) -> None:
 
 WRONG = [
     Case(
-        "0450",
+        "E0450",
         value("kube_network_plugin", "calico"),
         "kube_pod_subnet",
         "IPv6",
@@ -59,7 +59,7 @@ WRONG = [
         fix=value("kube_network_plugin", "cilium"),
     ),
     Case(
-        "0451",
+        "E0451",
         found(calico="calico-system", vxlan="CrossSubnet"),
         "kube_network_plugin",
         "runs in the namespace calico-system already",
@@ -67,7 +67,7 @@ WRONG = [
         fix=value("kube_network_plugin", "none"),
     ),
     Case(
-        "0452",
+        "E0452",
         value("kube_calico_vxlan", "CrossSubnet"),
         "kube_calico_vxlan",
         "set it to Always",
@@ -75,7 +75,7 @@ WRONG = [
         fix=value("kube_calico_vxlan", "Always"),
     ),
     Case(
-        "0452",
+        "E0452",
         found(calico="kube-system", vxlan="Never"),
         "kube_calico_vxlan",
         "Never. Fix: set kube_network_plugin: none",
@@ -83,7 +83,7 @@ WRONG = [
         fix=value("kube_network_plugin", "none"),
     ),
     Case(
-        "0530",
+        "E0530",
         value("kube_cilium_version", "1.22.1"),
         "kube_cilium_version",
         "is more than one minor version away from the cluster's 1.20.5. Fix: first install the latest 1.21.x",
@@ -91,7 +91,7 @@ WRONG = [
         fix=value("kube_cilium_version", "1.21.3"),
     ),
     Case(
-        "0530",
+        "E0530",
         value("kube_cilium_version", "1.18.9"),
         "kube_cilium_version",
         "the latest 1.19.x",
@@ -99,7 +99,7 @@ WRONG = [
         fix=value("kube_cilium_version", "1.19.7"),
     ),
     Case(
-        "0531",
+        "W0531",
         found(cilium="1.20.5"),
         "kube_version",
         "is newer than 1.36",
@@ -107,7 +107,7 @@ WRONG = [
         fix=found(cilium="1.21.0"),
     ),
     Case(
-        "0531",
+        "W0531",
         value("kube_network_plugin", "cilium"),
         "kube_version",
         "Cilium 1.20.5",
@@ -115,7 +115,7 @@ WRONG = [
         fix=value("kube_cilium_version", "1.21.0"),
     ),
     Case(
-        "0532",
+        "W0532",
         value("kube_network_plugin", "calico"),
         "kube_version",
         "Calico 3.32.1",
@@ -123,16 +123,16 @@ WRONG = [
         fix=value("kube_calico_version", "3.33.0"),
     ),
     Case(
-        "1061",
+        "E1061",
         by_helm(ipam="cluster-pool"),
         "kube_network_plugin",
         'kube_cilium_values: {"ipam": {"mode": "cluster-pool"}}',
         on_cilium,
         fix=value("kube_cilium_values", {"ipam": {"mode": "cluster-pool"}}),
     ),
-    Case("1062", by_helm(ipam="kubernetes"), "kube_network_plugin", "Helm", on_cilium),
+    Case("W1062", by_helm(ipam="kubernetes"), "kube_network_plugin", "Helm", on_cilium),
     Case(
-        "1062",
+        "W1062",
         upgrading_by_helm,
         "kube_network_plugin",
         "ipam=multi-pool",
@@ -140,7 +140,7 @@ WRONG = [
         fix=value("kube_network_plugin", "none"),
     ),
     Case(
-        "1060",
+        "W1060",
         found(unenforced="shop/deny-all"),
         "kube_network_plugin",
         "shop/deny-all",

@@ -22,13 +22,13 @@ def limited_to_workers(made: World) -> None:
 
 
 WRONG = [
-    Case("1011", unreachable("w2"), "w2", "is unreachable", living, fix=repaired),
-    Case("1011", lambda w: w.facts.pop("w2"), "w2", "--limit", fix=repaired),
-    Case("1012", lambda w: w.facts.pop("cp2"), "cp2", "kube_control_plane", fix=repaired),
-    Case("1015", unreachable("cp2"), "cp2", "--limit '!cp2'", living, fix=repaired),
-    Case("1015", unreachable("lb2"), "lb2", "--limit '!lb2'", living, fix=repaired),
+    Case("W1011", unreachable("w2"), "w2", "is unreachable", living, fix=repaired),
+    Case("W1011", lambda w: w.facts.pop("w2"), "w2", "--limit", fix=repaired),
+    Case("E1012", lambda w: w.facts.pop("cp2"), "cp2", "kube_control_plane", fix=repaired),
+    Case("E1015", unreachable("cp2"), "cp2", "--limit '!cp2'", living, fix=repaired),
+    Case("E1015", unreachable("lb2"), "lb2", "--limit '!lb2'", living, fix=repaired),
     Case(
-        "1016",
+        "W1016",
         both(limited_to_workers, value("kube_apiserver_extra_args", FLAG)),
         "cluster configuration",
         "kubeadm-config",

@@ -20,63 +20,63 @@ def newest() -> World:
 
 WRONG = [
     Case(
-        "0707",
+        "W0707",
         lambda w: [w.raw.exposed["w1"].update(ansible_password="0644"), w.set("ansible_password", "hunter2", "w1")],
         "w1 ansible_password (host_vars/w1.yml)",
         "0644",
         fix=lambda w: w.raw.exposed["w1"].clear(),
     ),
     Case(
-        "0708",
+        "E0708",
         value("kube_package_key_fingerprint", "DE15 B144"),
         "kube_package_key_fingerprint",
         "40 hexadecimal digits",
         fix=value("kube_package_key_fingerprint", "AB" * 20),
     ),
     Case(
-        "0708",
+        "E0708",
         value("kube_containerd_key_fingerprint", ""),
         "kube_containerd_key_fingerprint",
         "40 hexadecimal digits",
         fix=value("kube_containerd_key_fingerprint", "AB" * 20),
     ),
     *(
-        Case("0713", value(PASSPHRASE, weak), PASSPHRASE, "12 characters", fix=value(PASSPHRASE, "x" * 12))
+        Case("E0713", value(PASSPHRASE, weak), PASSPHRASE, "12 characters", fix=value(PASSPHRASE, "x" * 12))
         for weak in ("x" * 11, "x" * 12 + "\n")
     ),
     Case(
-        "0714",
+        "E0714",
         value(CONF, {"encryptionAlgorithm": "ML-DSA-65"}),
         CONF,
         "OpenSSL 3.5",
         newest,
         fix=lambda made: [facts["os"].update(version_id="13") for facts in made.facts.values()],
     ),
-    Case("0710", value(CONF, {"certificateValidityPeriod": "0h"}), CONF, "must not be zero"),
+    Case("E0710", value(CONF, {"certificateValidityPeriod": "0h"}), CONF, "must not be zero"),
     Case(
-        "0710",
+        "E0710",
         value(CONF, {"certificateValidityPeriod": "200000h"}),
         CONF,
         "is longer than caCertificateValidityPeriod",
         fix=value(CONF, {"certificateValidityPeriod": "8760h"}),
     ),
     Case(
-        "0711",
+        "W0711",
         value("kube_registry_mirrors", {"registry.k8s.io": ["https://me:hunter2@mirror.example.com"]}),
         "kube_registry_mirrors",
         "(value not shown)",
         fix=value("kube_registry_mirrors", {"registry.k8s.io": ["https://mirror.example.com"]}),
     ),
     Case(
-        "0712",
+        "E0712",
         value("kube_etcd_archive_checksum", "abc"),
         "kube_etcd_archive_checksum",
         "sha256:",
         fix=value("kube_etcd_archive_checksum", "sha256:" + "0" * 64),
     ),
-    Case("0712", value("kube_helm_archive_checksum", "0" * 64), "kube_helm_archive_checksum", "write sha256:0000"),
+    Case("E0712", value("kube_helm_archive_checksum", "0" * 64), "kube_helm_archive_checksum", "write sha256:0000"),
     Case(
-        "0711",
+        "W0711",
         value("kube_http_proxy", "http://me:hunter2@proxy:3128"),
         "kube_http_proxy",
         "(value not shown)",

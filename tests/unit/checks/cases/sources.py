@@ -29,40 +29,44 @@ def reported(code: str, file: str, line: int, wrong: str, fix: str) -> Case:
 
 WRONG = [
     reported(
-        "0118", "inventory.ini", 7, "cannot be parsed: Expected key=value host variable assignment", "correct this line"
+        "E0118",
+        "inventory.ini",
+        7,
+        "cannot be parsed: Expected key=value host variable assignment",
+        "correct this line",
     ),
-    reported("0119", "inventory.ini", 0, "does not exist", "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"),
+    reported("E0119", "inventory.ini", 0, "does not exist", "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"),
     reported(
-        "0120",
+        "E0120",
         "cloud.yml",
         0,
         "configures an inventory plugin that failed",
         "run `ansible-inventory --list -i cloud.yml` to see why",
     ),
     reported(
-        "0916",
+        "E0916",
         "group_vars/all/cluster.txt",
         0,
         "sets kube_version, but Ansible ignores it because of its name or location",
         "move its content to group_vars/all/cluster.yml",
     ),
     reported(
-        "0126",
+        "W0126",
         "inventory.yml",
         9,
         "has w1 under children:, which is a group without hosts",
         "list a host under hosts:, or define an empty group as w1: {hosts: {}}",
     ),
-    reported("0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or do not pass it"),
+    reported("W0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or do not pass it"),
     reported(
-        "0128",
+        "W0128",
         "inventory",
         0,
         "was not checked for skipped sources, because this ansible-core has no attribute _inventory",
         "read Ansible's own warnings, or update this collection",
     ),
     reported(
-        "0946",
+        "W0946",
         "inventory.ini",
         12,
         "has a comment after ansible_user, and Ansible reads it as part of the value",

@@ -29,7 +29,7 @@ def failed_queries(context: Context) -> Iterator[Finding]:
         if needed:
             problem = f"is ready, but the cluster's state is unknown: {_listed(needed)}"
             fix = f"run '{_TRY}' on this host, correct what it reports, and run again; check.yml gives more detail"
-            yield Finding("1080", "API server", "", problem, fix, host)
+            yield Finding("E1080", "API server", "", problem, fix, host)
         yield from _unknown(host, {name: reason for name, reason in failed.items() if name not in needed})
 
 
@@ -42,7 +42,7 @@ def failed_probes(context: Context) -> Iterator[Finding]:
 def _unknown(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
     if failed:
         problem = f"are unknown, so checks and changes that depend on them are skipped: {_listed(failed)}"
-        yield Finding("1082", "facts", "", problem, "correct the cause, and run again", host)
+        yield Finding("W1082", "facts", "", problem, "correct the cause, and run again", host)
 
 
 def _listed(failed: Mapping[str, str]) -> str:
@@ -63,16 +63,16 @@ def deleted_objects(context: Context) -> Iterator[Finding]:
         problem = f"denies access to admin.conf, which suggests that the {ADMIN_BINDING} is missing ({reason})"
     hides_config = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
     if context.purpose == UPGRADE and hides_config:
-        yield Finding("1081", "cluster", "", problem, _RESTORE)
+        yield Finding("E1081", "cluster", "", problem, _RESTORE)
     elif context.purpose == BUILD:
         later = "; until then --check cannot show changed settings" if hides_config else ""
-        yield Finding("1083", "cluster", "", problem, f"run cluster.yml to restore it{later}")
+        yield Finding("W1083", "cluster", "", problem, f"run cluster.yml to restore it{later}")
     else:
-        yield Finding("1083", "cluster", "", problem, _RESTORE)
+        yield Finding("W1083", "cluster", "", problem, _RESTORE)
 
 
 RULES = (
-    Rule("1080", failed_queries),
-    Rule("1082", failed_probes),
-    Rule("1083", deleted_objects),
+    Rule("E1080", failed_queries),
+    Rule("W1082", failed_probes),
+    Rule("W1083", deleted_objects),
 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import secrecy
+from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import redaction
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import Site
@@ -25,9 +25,11 @@ HIDDEN = "(value not shown) Invalid IP address. Fix: correct the value."
         ("address", "ansible_host", "", "is not an address. Fix: write another."),
     ],
 )
-def test_a_finding_that_would_tell_a_secret_tells_its_meaning(secret: str, subject: str, seen: str, said: str) -> None:
+def test_a_finding_that_would_tell_a_secret_tells_its_meaning(
+    secret: str, subject: str, observed: str, said: str
+) -> None:
     inventory = Inventory({}, {}, secrets={"kube_node_ip": [secret, {"more": [secret]}]})
-    [finding] = secrecy.hide([Finding("0209", subject, seen, "is not an address", "write another")], inventory)
+    [finding] = redaction.hide([Finding("E0209", subject, observed, "is not an address", "write another")], inventory)
     assert str(finding) == f"E0209 {subject}: {said}"
 
 

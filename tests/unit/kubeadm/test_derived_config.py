@@ -8,20 +8,20 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import running_cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import derived_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_repair import Cluster
 
 
 def test_what_the_files_do_not_tell_is_left_out(tmp_path: Path) -> None:
-    assert running_cluster.read(Host(tmp_path).disk) == {}
+    assert derived_config.read(Host(tmp_path).disk) == {}
 
 
 def test_the_manifests_tell_the_node_mask_and_external_etcd(tmp_path: Path) -> None:
     disk = Cluster(tmp_path).host.disk
-    assert "etcd" not in running_cluster.read(disk)
+    assert "etcd" not in derived_config.read(disk)
     Path(disk.path(paths.manifest("etcd"))).unlink()
-    found = running_cluster.read(disk)
+    found = derived_config.read(disk)
     assert found["controllerManager"] == {"extraArgs": [{"name": "node-cidr-mask-size", "value": "25"}]}
     assert found["etcd"]["external"]["caFile"] == "/etc/kubernetes/pki/etcd/ca.crt"
     assert found["imageRepository"] == "mirror.example.com/k8s"

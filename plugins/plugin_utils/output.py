@@ -19,7 +19,7 @@ ALLOWED_STATISTIC = "quorum_allowed"
 _display = Display()
 
 
-def outcome(report: Report, subject: str, *, warnings: bool = True) -> Result:
+def report_findings(report: Report, subject: str, *, warnings: bool = True) -> Result:
     """Print a report, with or without its warnings, and return the result of the action.
 
     Ansible would print a failed task's message twice, once as escaped JSON, and would wrap warnings. So the findings

@@ -5,7 +5,7 @@
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import turns
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import join_order
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
 
@@ -27,7 +27,7 @@ class Etcd:
         return {"members": members}
 
     def wait_for(self, *addresses):
-        turns.wait_for(["10.0.0.1", *addresses], self, self.clock, self.clock.sleep)
+        join_order.wait_for(["10.0.0.1", *addresses], self, self.clock, self.clock.sleep)
 
 
 @pytest.mark.parametrize(("second", "third", "waited"), [(0, 0, 5), (10, 25, 25), (250, 500, 500)])

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/taken_over.py refuses or warns of, and clusters of others that are taken over."""
+"""What checks/takeover.py refuses or warns of, and clusters of others that are taken over."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import lost_data
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     args,
@@ -55,7 +55,7 @@ def edited(host: str, component: str, *arguments: str) -> Change:
 
 def unprotected(made: World) -> None:
     """A member of etcd as kubeadm sets it up."""
-    made.facts["cp1"]["configuration"]["components"]["etcd"].remove(lost_data.MOUNT)
+    made.facts["cp1"]["configuration"]["components"]["etcd"].remove(data_guard.MOUNT)
 
 
 def own_balancers(made: World) -> None:
@@ -80,7 +80,7 @@ EVENT_TTL = args("event-ttl", value="2h")
 
 WRONG = [
     Case(
-        "1075",
+        "W1075",
         both(
             value("kube_kubelet_config", {"shutdownGracePeriod": "2m"}),
             fact("w1", "configuration", "shutdown_limit", {"/usr/lib/systemd/logind.conf.d/unattended.conf": 30}),
@@ -91,7 +91,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1070",
+        "E1070",
         both(ALWAYS_PULL, value("kube_apiserver_extra_args", EVENT_TTL)),
         "cp2 static pod manifests",
         "AlwaysPullImages); this run would drop those of kube-apiserver",
@@ -99,7 +99,7 @@ WRONG = [
         fix=value("kube_apiserver_extra_args", [*EVENT_TTL, *KEEP_PULL]),
     ),
     Case(
-        "1071",
+        "W1071",
         ALWAYS_PULL,
         "cp2 static pod manifests",
         "kube-apiserver: --enable-admission-plugins=NodeRestriction,AlwaysPullImages",
@@ -107,7 +107,7 @@ WRONG = [
         fix=value("kube_apiserver_extra_args", KEEP_PULL),
     ),
     Case(
-        "1072",
+        "E1072",
         both(
             move_data,
             value("kube_cluster_configuration", {"etcd": {"local": {"extraArgs": args("log-level", value="warn")}}}),
@@ -117,9 +117,9 @@ WRONG = [
         living,
         fix=repaired,
     ),
-    Case("1073", move_data, "cp2 etcd data", "is in /var/lib/etcd-new", living, fix=repaired),
+    Case("W1073", move_data, "cp2 etcd data", "is in /var/lib/etcd-new", living, fix=repaired),
     Case(
-        "1074",
+        "W1074",
         configured("etcd", "local", {"dataDir": "/data/etcd"}),
         "etcd data",
         "is in /data/etcd",
@@ -127,7 +127,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1050",
+        "E1050",
         configured("apiServer", "extraArgs", args("oidc-issuer-url", value="https://login.example.com")),
         "kube_apiserver_extra_args",
         "would remove: --oidc-issuer-url=https://login.example.com",
@@ -137,7 +137,7 @@ WRONG = [
         ),
     ),
     Case(
-        "1050",
+        "E1050",
         configured("apiServer", "extraArgs", args("enable-admission-plugins", value="AlwaysPullImages")),
         "kube_apiserver_extra_args",
         "would remove: --enable-admission-plugins",
@@ -145,7 +145,7 @@ WRONG = [
         fix=value("kube_apiserver_extra_args", args("enable-admission-plugins", value="AlwaysPullImages")),
     ),
     Case(
-        "1050",
+        "E1050",
         edited("cp2", "kube-scheduler", "--v=4", "--kubeconfig=/etc/kubernetes/scheduler.conf"),
         "cp2 kube_scheduler_extra_args",
         "would remove: --v=4.",
@@ -153,7 +153,7 @@ WRONG = [
         fix=value("kube_scheduler_extra_args", args("v", value="4")),
     ),
     Case(
-        "1050",
+        "E1050",
         configured("apiServer", "certSANs", ["api.example.com"]),
         "kube_cert_extra_sans",
         "would remove: api.example.com",
@@ -161,7 +161,7 @@ WRONG = [
         fix=value("kube_cert_extra_sans", ["api.example.com"]),
     ),
     Case(
-        "1050",
+        "E1050",
         kubelets(maxPods=250, clusterDNS=["169.254.20.10"], syncFrequency="0s"),
         "kube_kubelet_config",
         'would remove: clusterDNS: ["169.254.20.10"], maxPods: 250',
@@ -169,7 +169,7 @@ WRONG = [
         fix=value("kube_kubelet_config", {"maxPods": 250, "clusterDNS": ["169.254.20.10"]}),
     ),
     Case(
-        "1050",
+        "E1050",
         fact("w1", "theirs", "containerd", ["runtimes.nvidia", "mirrors.docker.io"]),
         "w1 kube_containerd_config",
         "would remove: runtimes.nvidia, mirrors.docker.io",
@@ -179,9 +179,9 @@ WRONG = [
             value("kube_registry_mirrors", {"docker.io": ["https://mirror.example.com"]}),
         ),
     ),
-    Case("1051", unprotected, "cp1", "restarts etcd, so", alone, fix="it is no mistake"),
+    Case("W1051", unprotected, "cp1", "restarts etcd, so", alone, fix="it is no mistake"),
     Case(
-        "1052",
+        "E1052",
         fact("lb1", "theirs", {"haproxy": {"frontend k8s": TO_API, "backend masters": API, "listen web": WEB}}),
         "lb1 haproxy",
         "(listen web)",
@@ -189,7 +189,7 @@ WRONG = [
         fix=own_balancers,
     ),
     Case(
-        "1052",
+        "E1052",
         fact("lb2", "theirs", {"keepalived": {"vrrp_instance VI_1": ["10.0.0.100", "10.0.0.101"]}}),
         "lb2 keepalived",
         "(vrrp_instance VI_1)",
@@ -197,29 +197,29 @@ WRONG = [
         fix=own_balancers,
     ),
     Case(
-        "1053",
+        "E1053",
         fact("cp1", "theirs", "networks", ["00-multus.conf", "10-calico.conflist", "10-flannel.conflist"]),
         "kube_network_plugin",
         "differs from the cluster's CNI plugin, calico (10-calico.conflist)",
         by_hand,
     ),
     Case(
-        "1053",
+        "E1053",
         both(value("kube_network_plugin", "cilium"), fact("cp1", "theirs", "networks", ["10-flannel.conflist"])),
         "kube_network_plugin",
         "'cilium' differs from the cluster's CNI plugin, flannel",
         by_hand,
     ),
-    Case("1053", flannel(backend="host-gw"), "kube_network_plugin", "runs with the backend host-gw", by_hand),
+    Case("E1053", flannel(backend="host-gw"), "kube_network_plugin", "runs with the backend host-gw", by_hand),
     Case(
-        "1053",
+        "E1053",
         flannel(namespace="kube-system", backend="vxlan"),
         "kube_network_plugin",
         "runs with the namespace kube-system",
         by_hand,
     ),
     Case(
-        "1054",
+        "E1054",
         fact("w1", "packages", {"containerd": {"version": "1.6.20~ds1-1+deb12u1", "status": "ii"}}),
         "w1 containerd",
         "1.6.20 is the package from debian",
@@ -227,7 +227,7 @@ WRONG = [
         fix=fact("w1", "packages", {}),
     ),
     Case(
-        "1057",
+        "W1057",
         fact("w1", "versions", "kubelet", "1.36.3"),
         "w1 kubelet",
         "1.36.3 is older than the cluster",
@@ -235,7 +235,7 @@ WRONG = [
         fix=fact("w1", "versions", "kubelet", "1.37.1"),
     ),
     Case(
-        "1055",
+        "E1055",
         fact("w1", "theirs", {"distribution": "k3s"}),
         "w1",
         "runs k3s",

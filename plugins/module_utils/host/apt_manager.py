@@ -16,7 +16,7 @@ from .apt import Installed
 from .apt_locks import retry_while_locked, wait_for_locks
 from .apt_removal import Removal, Unwanted
 from .configuration import HostConfig
-from .files import WantedFile
+from .files import DesiredFile
 from .kernel import KernelView
 from .package_manager import Package, Repository, missing
 
@@ -95,7 +95,7 @@ class Apt:
             found = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
             files = [one.edited(apt_sources.disable_entries(one.path, one.content or "", repository)) for one in found]
             self._host.write_files(files)
-            self._host.write_files([WantedFile(path, apt.sources(repository, preinstalled))])
+            self._host.write_files([DesiredFile(path, apt.sources(repository, preinstalled))])
 
     def _write_key(self, repository: Repository, refresh: bool) -> None:
         text = host_files.read(apt.key_path(repository.name)).content or ""
@@ -104,7 +104,7 @@ class Apt:
             return
         text, warnings = apt_keys.renew(repository, text, refresh and not self._check_mode, self._now)
         self.warnings += warnings
-        self._host.write_files([WantedFile(apt.key_path(repository.name), text)])
+        self._host.write_files([DesiredFile(apt.key_path(repository.name), text)])
 
     def _install(self, packages: list[Package]) -> None:
         before = self.installed([package.name for package in packages])
@@ -151,7 +151,7 @@ class Apt:
 
     def _apt_get(self, arguments: list[str]) -> Result:
         options = ["--quiet", "--option=Acquire::Retries=3", f"--option=DPkg::Lock::Timeout={self._lock_timeout}"]
-        with writeback.in_portions(self._runner, Disk(), "/usr", "/var/cache/apt"):
+        with writeback.batched_sync(self._runner, Disk(), "/usr", "/var/cache/apt"):
             result = self._run(["apt-get", *options, *arguments])
         if not result.ok:
             raise apt.apt_error(f"apt-get {arguments[0]}", result, self._unfetched)

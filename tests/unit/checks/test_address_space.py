@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import space
+from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import address_space
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
@@ -16,30 +16,33 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 @pytest.mark.parametrize(
     ("name", "part", "meant", "proposed"),
     [
-        (space.POD, "10.20.0.0/16", "", "10.20.0.0/16"),
-        (space.POD, "10.96.0.0/16", "", "10.244.0.0/16"),
-        (space.SERVICE, "10.0.0.0/16", "", "10.96.0.0/12"),
-        (space.SERVICE, "10.0.0.0/16", "10.32.0.0/16", "10.32.0.0/16"),
-        (space.SERVICE, "fe80::/112", "", "fd00:10:96::/112"),
+        (address_space.POD, "10.20.0.0/16", "", "10.20.0.0/16"),
+        (address_space.POD, "10.96.0.0/16", "", "10.244.0.0/16"),
+        (address_space.SERVICE, "10.0.0.0/16", "", "10.96.0.0/12"),
+        (address_space.SERVICE, "10.0.0.0/16", "10.32.0.0/16", "10.32.0.0/16"),
+        (address_space.SERVICE, "fe80::/112", "", "fd00:10:96::/112"),
     ],
 )
 def test_a_range_that_fits_stays_and_another_is_replaced(name: str, part: str, meant: str, proposed: str) -> None:
     made = world().set(name, part)
-    assert space.instead(made.inventory, name, part, meant) == proposed
+    assert address_space.suggest_value(made.inventory, name, part, meant) == proposed
 
 
 def test_a_range_without_a_family_gets_that_of_the_other() -> None:
-    made = ipv6().set(space.SERVICE, "services")
-    assert space.instead(made.inventory, space.SERVICE, "services") == "fd00:10:96::/112"
+    made = ipv6().set(address_space.SERVICE, "services")
+    assert address_space.suggest_value(made.inventory, address_space.SERVICE, "services") == "fd00:10:96::/112"
 
 
 def test_only_the_wrong_one_of_two_ranges_is_replaced() -> None:
-    made = dual_stack().set(space.SERVICE, "10.0.0.0/16,fd00:10:96::/112")
-    assert space.instead(made.inventory, space.SERVICE, "10.0.0.0/16") == "10.96.0.0/12,fd00:10:96::/112"
+    made = dual_stack().set(address_space.SERVICE, "10.0.0.0/16,fd00:10:96::/112")
+    assert (
+        address_space.suggest_value(made.inventory, address_space.SERVICE, "10.0.0.0/16")
+        == "10.96.0.0/12,fd00:10:96::/112"
+    )
 
 
 def test_nothing_is_proposed_where_nothing_is_free() -> None:
-    assert space.instead(world().set("kube_node_cidr_mask", 8).inventory, space.POD) == ""
+    assert address_space.suggest_value(world().set("kube_node_cidr_mask", 8).inventory, address_space.POD) == ""
 
 
 @pytest.mark.parametrize(
@@ -55,13 +58,13 @@ def test_nothing_is_proposed_where_nothing_is_free() -> None:
 )
 def test_nodes_get_parts_with_room_for_their_pods(network: str, nodes: int, pods: int | None, mask: int) -> None:
     made = world(1, nodes - 1).set("kube_kubelet_config", {"maxPods": pods} if pods else {})
-    assert space.node_mask(made.inventory, ipaddress.ip_network(network)) == mask
+    assert address_space.node_mask(made.inventory, ipaddress.ip_network(network)) == mask
 
 
 def test_addresses_of_registries_and_repositories_are_found_wherever_they_stand() -> None:
     made = world().set("kube_image_repository", "10.1.1.1:5000/k8s").set("kube_package_key_url", "http://[fd00::9]/key")
     made.set("kube_registry_mirrors", {"ghcr.io": ["http://10.1.1.2", "https://m.example.com/v1.2.3.4"]}, "w1")
-    found = {(name, str(address)) for name, _host, address in space.sources(made.inventory)}
+    found = {(name, str(address)) for name, _host, address in address_space.sources(made.inventory)}
     assert found == {
         ("kube_image_repository", "10.1.1.1"),
         ("kube_package_key_url", "fd00::9"),

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, upkeep
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, monitoring
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -34,9 +34,9 @@ def host(folder: Path) -> Host:
 
 def test_the_newest_snapshot_counts(tmp_path: Path) -> None:
     good = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active")
-    assert upkeep.saved(good, host(tmp_path).disk) == {"last": 2000, "wrong": ""}
+    assert monitoring.snapshot_status(good, host(tmp_path).disk) == {"last": 2000, "wrong": ""}
     stopped = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active", Result(3))
-    assert upkeep.saved(stopped, host(tmp_path).disk)["wrong"] == f"{upkeep.UNIT}.timer is not active"
+    assert monitoring.snapshot_status(stopped, host(tmp_path).disk)["wrong"] == f"{monitoring.UNIT}.timer is not active"
 
 
 def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
@@ -44,12 +44,13 @@ def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
         FakeRunner().on("systemctl is-failed").on("journalctl", Result(0, "begin\nE2340 the disk is full: failed\n"))
     )
     assert (
-        upkeep.saved(runner, host(tmp_path).disk)["wrong"] == "the last snapshot failed: E2340 the disk is full: failed"
+        monitoring.snapshot_status(runner, host(tmp_path).disk)["wrong"]
+        == "the last snapshot failed: E2340 the disk is full: failed"
     )
 
 
 def test_nobody_expects_snapshots_without_a_timer(tmp_path: Path) -> None:
-    assert upkeep.saved(FakeRunner(), Host(tmp_path).disk) == {}
+    assert monitoring.snapshot_status(FakeRunner(), Host(tmp_path).disk) == {}
 
 
 def test_etcd_is_asked_for_its_measurements(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -63,14 +64,14 @@ def test_etcd_is_asked_for_its_measurements(monkeypatch: pytest.MonkeyPatch) -> 
             """Stay quiet."""
 
     with HTTPServer(("127.0.0.1", 0), Etcd) as server:
-        monkeypatch.setattr(upkeep, "METRICS", server.server_address)
+        monkeypatch.setattr(monitoring, "METRICS", server.server_address)
         threading.Thread(target=server.handle_request, daemon=True).start()
-        assert round(upkeep.slow_writes(), 3) == 0.1
+        assert round(monitoring.slow_fsyncs(), 3) == 0.1
 
 
 def test_the_part_of_writes_that_took_too_long() -> None:
-    assert round(upkeep.slow_fsync_ratio(METRICS), 3) == 0.1
-    assert upkeep.slow_fsync_ratio("") == 0.0
+    assert round(monitoring.slow_fsync_ratio(METRICS), 3) == 0.1
+    assert monitoring.slow_fsync_ratio("") == 0.0
 
 
 def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS) -> Path:
@@ -85,12 +86,12 @@ def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.
 
 def test_the_newest_backup_counts_and_has_to_be_whole(tmp_path: Path) -> None:
     disk = Host(tmp_path).disk
-    assert upkeep.newest_backup(disk, "/") == {}
+    assert monitoring.newest_backup(disk, "/") == {}
     backup(tmp_path, "prod-20261201T000000Z.tar", 1000, ("manifest.json",))
     new = backup(tmp_path, "prod-20261202T000000Z.tar", 2000)
-    assert upkeep.newest_backup(disk, "") == {"path": "/prod-20261202T000000Z.tar", "last": 2000, "wrong": ""}
+    assert monitoring.newest_backup(disk, "") == {"path": "/prod-20261202T000000Z.tar", "last": 2000, "wrong": ""}
     with new.open("r+b") as stream:
         stream.truncate(new.stat().st_size // 2)
-    assert "unexpected end" in upkeep.newest_backup(disk, "")["wrong"]
+    assert "unexpected end" in monitoring.newest_backup(disk, "")["wrong"]
     new.unlink()
-    assert upkeep.newest_backup(disk, "")["wrong"] == "it lacks kubeadm.yaml, secrets.sealed, snapshot.db"
+    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks kubeadm.yaml, secrets.sealed, snapshot.db"

@@ -58,16 +58,16 @@ def _unmanaged(
 ) -> Iterator[tuple[str, str]]:
     """Yield each setting that the inventory lacks, as (part, setting)."""
     desired = drift.of_documents(documents)
-    desired_flags = set(map(drift.meaning, drift.flag_lines(kubelet_args)))
+    desired_flags = set(map(drift.normalized, drift.flag_lines(kubelet_args)))
     for flag in drift.changeable_flags(running.kubelet_flags):
-        if drift.meaning(flag) not in desired_flags:
+        if drift.normalized(flag) not in desired_flags:
             yield drift.KUBELET_FLAGS, flag
 
     for name in drift.COMPONENTS:
-        desired_settings = set(map(drift.meaning, drift.component_settings(desired.cluster, name)))
+        desired_settings = set(map(drift.normalized, drift.component_settings(desired.cluster, name)))
         unpatched = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
         for setting in (*drift.component_settings(stored.cluster, name), *filter(is_added_flag, unpatched)):
-            if desired_settings.isdisjoint((drift.meaning(setting), drift.meaning(_with_defaults(setting)))):
+            if desired_settings.isdisjoint((drift.normalized(setting), drift.normalized(_with_defaults(setting)))):
                 yield name, setting
 
     desired_sans = drift.certificate_names(desired.cluster)

@@ -13,11 +13,11 @@ import re
 import shlex
 from collections.abc import Iterable
 
-from . import pod_networks
+from . import cni_leftovers
 
-OWN_CHAIN = re.compile("|".join(("KUBE-", "CNI-", *pod_networks.of_all("chains"))))
-OWN_COMMENTS = pod_networks.of_all("comments")
-OWN_NFT_TABLES = ("kube-proxy", "cni_hostport", "cni_plugins_masquerade", *pod_networks.of_all("nft_tables"))
+OWN_CHAIN = re.compile("|".join(("KUBE-", "CNI-", *cni_leftovers.of_all("chains"))))
+OWN_COMMENTS = cni_leftovers.of_all("comments")
+OWN_NFT_TABLES = ("kube-proxy", "cni_hostport", "cni_plugins_masquerade", *cni_leftovers.of_all("nft_tables"))
 
 _NFT_TABLE = re.compile(r"^table (\S+) (\S+)$")
 _IPVS_SERVICE = re.compile(r"^-A (-[tu]) (\[?[0-9a-fA-F.:]+\]?):(\d+) ")

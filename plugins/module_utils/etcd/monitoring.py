@@ -36,7 +36,7 @@ class BackupStatus(TypedDict, total=False):
     wrong: str
 
 
-def saved(runner: Runner, disk: Disk) -> BackupStatus:
+def snapshot_status(runner: Runner, disk: Disk) -> BackupStatus:
     """The state of this member's scheduled snapshots; {} without a timer. A file appears only after verification."""
     if not disk.exists(paths.SNAPSHOT_TIMER):
         return {}
@@ -45,7 +45,7 @@ def saved(runner: Runner, disk: Disk) -> BackupStatus:
     times = [disk.modified(f"{directory}/{name}") for name in disk.names(directory) if not name.startswith(".")]
     problem = ""
     if runner.run(["systemctl", "is-failed", "--quiet", f"{UNIT}.service"], timeout=10).ok:
-        log_line = services.last_said(runner, UNIT)
+        log_line = services.log_tail(runner, UNIT)
         problem = f"the last snapshot failed: {log_line}" if log_line else "the last snapshot failed"
     elif not runner.run(["systemctl", "is-active", "--quiet", f"{UNIT}.timer"], timeout=10).ok:
         problem = f"{UNIT}.timer is not active"
@@ -71,7 +71,7 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
     return {"path": path, "last": disk.modified(path), "wrong": problem}
 
 
-def slow_writes() -> float:
+def slow_fsyncs() -> float:
     """The fraction of WAL fsyncs since etcd started that were slow enough to cause a leader election."""
     with contextlib.closing(http.client.HTTPConnection(*METRICS, timeout=3)) as connection:
         connection.request("GET", "/metrics")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import last_words
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import log_lines
 
 
 @pytest.mark.parametrize(
@@ -33,12 +33,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import last
     ],
 )
 def test_the_clearest_line_counts(lines: tuple[str, ...], told: str) -> None:
-    assert last_words.of(lines) == told
+    assert log_lines.exit_reason(lines) == told
 
 
 def test_text_of_others_stays_text() -> None:
-    assert last_words.plain("a\x1b[31m\n\u202e b\u200b{{ c }}<b>") == "a [31m b {{ c }}<b>"
-    assert len(last_words.plain("x" * 999)) == last_words.LONGEST
+    assert log_lines.sanitized("a\x1b[31m\n\u202e b\u200b{{ c }}<b>") == "a [31m b {{ c }}<b>"
+    assert len(log_lines.sanitized("x" * 999)) == log_lines.MAX_LENGTH
 
 
 @pytest.mark.parametrize(
@@ -54,4 +54,4 @@ def test_text_of_others_stays_text() -> None:
     ],
 )
 def test_secrets_are_hidden(text: str, shown: str) -> None:
-    assert last_words.plain(text) == shown
+    assert log_lines.sanitized(text) == shown

@@ -39,9 +39,9 @@ def hide(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
 
 def _reveals(finding: Finding, subject_words: frozenset[str] | None, secret_words: set[str]) -> bool:
     """`subject_words` is None unless the finding is about a secret variable."""
-    printed = words((finding.seen, finding.wrong, finding.fix))
-    return bool(printed & secret_words or (subject_words is not None and (finding.seen or printed & subject_words)))
+    printed = words((finding.observed, finding.wrong, finding.fix))
+    return bool(printed & secret_words or (subject_words is not None and (finding.observed or printed & subject_words)))
 
 
 def _redacted(finding: Finding) -> Finding:
-    return replace(finding, seen="(value not shown)", wrong=codes.title(finding.code), fix="correct the value")
+    return replace(finding, observed="(value not shown)", wrong=codes.title(finding.code), fix="correct the value")

@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Sequence
 
-LONGEST = 240
+MAX_LENGTH = 240
 
 # Most specific first. A klog (Kubernetes) line starts with its severity and date, such as F1223. The last line is not
 # always the cause: an invalid flag is followed by a long usage text.
@@ -25,28 +25,28 @@ _SECRETS = (
 _KLOG = re.compile(r"^[IWEF]\d{4} [\d:.]+ +\d+ \S+:\d+\] ")
 
 
-def visible(text: str) -> str:
+def printable(text: str) -> str:
     """Replace non-printable characters with spaces, so that the text cannot send escape sequences to a terminal."""
     return "".join(one if one.isprintable() else " " for one in text)
 
 
-def plain(text: str, longest: int = LONGEST) -> str:
+def sanitized(text: str, longest: int = MAX_LENGTH) -> str:
     """The text as one printable line of limited length, with secrets redacted."""
-    line = " ".join(visible(text).split())
+    line = " ".join(printable(text).split())
     for secret, replacement in _SECRETS:
         line = secret.sub(replacement, line)
     # Cut the middle: a chain of wrapped errors starts with the failed operation and ends with the root cause.
     return line if len(line) <= longest else f"{line[: longest // 3]}…{line[1 + longest // 3 - longest :]}"
 
 
-def of(lines: Sequence[str]) -> str:
+def exit_reason(lines: Sequence[str]) -> str:
     """The last fatal line of a log, else its last error, else its last line. "" for an empty log."""
     nonempty = [line for line in map(str.strip, lines) if line]
     for pattern in _ERROR_PATTERNS:
         error_line = next((line for line in reversed(nonempty) if pattern.search(line)), None)
         if error_line:
-            return plain(_message(error_line))
-    return plain(_message(nonempty[-1])) if nonempty else ""
+            return sanitized(_message(error_line))
+    return sanitized(_message(nonempty[-1])) if nonempty else ""
 
 
 def _message(line: str) -> str:

@@ -12,13 +12,13 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host import (
     apt,
     apt_keys,
     apt_locks,
+    apt_manager,
     apt_sources,
     openpgp,
-    packages,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.packages import Apt
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host import test_openpgp
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_apt_keys import DECEMBER, FEBRUARY, OCTOBER
@@ -41,12 +41,12 @@ class Disk:
     def __init__(self) -> None:
         self.files: dict[str, str] = {}
 
-    def read(self, path: str) -> host_files.SeenFile:
+    def read(self, path: str) -> host_files.CurrentFile:
         if path not in self.files:
-            return host_files.SeenFile(path)
-        return host_files.SeenFile(path, self.files[path], 0o644, "root", "root")
+            return host_files.CurrentFile(path)
+        return host_files.CurrentFile(path, self.files[path], 0o644, "root", "root")
 
-    def put(self, wanted: host_files.WantedFile, seen: host_files.SeenFile) -> None:
+    def put(self, wanted: host_files.DesiredFile, seen: host_files.CurrentFile) -> None:
         self.files[wanted.path] = wanted.content
 
 
@@ -57,7 +57,7 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> Disk:
     monkeypatch.setattr(host_files, "read", fake.read)
     monkeypatch.setattr(host_files, "put", fake.put)
     monkeypatch.setattr(apt_locks, "LOCKS", ())
-    monkeypatch.setattr(packages, "JOURNAL", "/proc/nonexistent")
+    monkeypatch.setattr(apt_manager, "JOURNAL", "/proc/nonexistent")
     monkeypatch.setattr(apt_locks, "INTERVAL", 0.0)
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: TWO_KEYS)
     return fake

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import firewall
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import firewall_leftovers
 
 # From a lab node with kube-proxy and flannel, shortened, with rules of others put between.
 SAVED = """\
@@ -40,7 +40,7 @@ COMMIT
 
 
 def test_what_is_ours_is_removed_table_by_table_and_nothing_else() -> None:
-    assert firewall.removal(SAVED) == (
+    assert firewall_leftovers.removal(SAVED) == (
         "*filter\n"
         ":FLANNEL-FWD - [0:0]\n"
         ":KUBE-FIREWALL - [0:0]\n"
@@ -62,7 +62,7 @@ def test_what_is_ours_is_removed_table_by_table_and_nothing_else() -> None:
 
 
 def test_our_chains_are_listed_with_their_tables() -> None:
-    assert firewall.own_chains(SAVED) == [
+    assert firewall_leftovers.own_chains(SAVED) == [
         "filter/FLANNEL-FWD",
         "filter/KUBE-FIREWALL",
         "filter/KUBE-FORWARD",
@@ -72,19 +72,23 @@ def test_our_chains_are_listed_with_their_tables() -> None:
 
 def test_a_host_without_rules_of_ours_is_left_alone() -> None:
     others = "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -i lo -j ACCEPT\nCOMMIT\n"
-    assert firewall.removal(others) == ""
-    assert firewall.removal("") == ""
-    assert firewall.removal("iptables-save: not found") == ""
+    assert firewall_leftovers.removal(others) == ""
+    assert firewall_leftovers.removal("") == ""
+    assert firewall_leftovers.removal("iptables-save: not found") == ""
 
 
 def test_nftables() -> None:
     listed = "table ip filter\ntable ip kube-proxy\ntable ip6 kube-proxy\ntable ip flannel-ipv4\ntable inet mine\n"
-    assert firewall.own_nft_tables(listed) == [("ip", "kube-proxy"), ("ip6", "kube-proxy"), ("ip", "flannel-ipv4")]
+    assert firewall_leftovers.own_nft_tables(listed) == [
+        ("ip", "kube-proxy"),
+        ("ip6", "kube-proxy"),
+        ("ip", "flannel-ipv4"),
+    ]
 
 
 def test_tables_of_the_cni_plugins_go_where_they_use_nftables() -> None:
     listed = "table ip cni_hostport\ntable ip6 cni_hostport\ntable inet cni_plugins_masquerade\ntable inet firewalld\n"
-    assert firewall.own_nft_tables(listed) == [
+    assert firewall_leftovers.own_nft_tables(listed) == [
         ("ip", "cni_hostport"),
         ("ip6", "cni_hostport"),
         ("inet", "cni_plugins_masquerade"),
@@ -96,7 +100,7 @@ def test_ipvs_services_of_others_stay() -> None:
         "-A -t 10.96.0.1:443 -s rr\n-a -t 10.96.0.1:443 -r 10.0.0.11:6443 -m -w 1\n"
         "-A -u 10.96.0.10:53 -s rr\n-A -t 192.0.2.1:80 -s wlc\n-A -t [fd00::a]:443 -s rr\n"
     )
-    assert firewall.own_ipvs_services(saved, ["10.96.0.1", "10.96.0.10", "fd00::a"]) == [
+    assert firewall_leftovers.own_ipvs_services(saved, ["10.96.0.1", "10.96.0.10", "fd00::a"]) == [
         ["--delete-service", "-t", "10.96.0.1:443"],
         ["--delete-service", "-u", "10.96.0.10:53"],
         ["--delete-service", "-t", "[fd00::a]:443"],

@@ -34,8 +34,8 @@ PATCHES = f"{KUBERNETES}/patches"
 MANIFEST = f"{MANIFESTS}/{ETCD_MANIFEST}"
 PATCH = f"{PATCHES}/etcd-data+strategic.json"
 LINK = f"{KUBERNETES}/etcd-data"
-KUBELET_SETTINGS = "/etc/systemd/system/kubelet.service.d"
-DISK_FIRST = f"{KUBELET_SETTINGS}/etcd-data.conf"
+KUBELET_DROP_IN_DIRECTORY = "/etc/systemd/system/kubelet.service.d"
+KUBELET_DROP_IN = f"{KUBELET_DROP_IN_DIRECTORY}/etcd-data.conf"
 _MOUNTED_AT = "/etcd-data"
 _VOLUME = "etcd-wal"
 
@@ -53,7 +53,7 @@ WAL = "member/wal"
 _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
 REJOINS = "none needed: the member is removed and added again if the other members have quorum"
-OUTDATED = "has stale data (its Raft log lacks entries that it has acknowledged)"
+STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
 POD_LOGS = "/var/log/pods"
 _STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
 _RESTART_WINDOW = 60.0  # seconds
@@ -66,7 +66,7 @@ _ITEM = re.compile(r"^\s*- |[\[,]\s*{", re.MULTILINE)
 _FIELD = re.compile(r"\b(name|mountPath|path)[\"']?:[ \t]+[\"']?([^\s\"',}]+)")
 
 
-def log_folder(manifest: str) -> str:
+def wal_directory(manifest: str) -> str:
     """The WAL directory on the host, according to the etcd manifest. Pass "" for a new member."""
     manifest = _COMMENT.sub("", manifest)
     wal, data = _WAL_DIRECTORY.findall(manifest), _DATA_DIRECTORY.findall(manifest)
@@ -98,16 +98,16 @@ def has_wal(disk: Disk, directory: str) -> bool:
     return any(name.endswith(".wal") for name in disk.names(directory))
 
 
-def is_there(disk: Disk, manifest: str = "") -> bool:
+def has_data(disk: Disk, manifest: str = "") -> bool:
     """Whether the member with this manifest has data."""
-    return has_wal(disk, log_folder(manifest))
+    return has_wal(disk, wal_directory(manifest))
 
 
-def loss(disk: Disk, manifest: str) -> str:
+def data_problem(disk: Disk, manifest: str) -> str:
     """What is wrong with the data of the member with this manifest. "" if nothing is known."""
-    if not is_there(disk, manifest):
-        return f"has no data in {log_folder(manifest)}"
-    return OUTDATED if _crashes_on_stale_data(disk) else ""
+    if not has_data(disk, manifest):
+        return f"has no data in {wal_directory(manifest)}"
+    return STALE_DATA if _crashes_on_stale_data(disk) else ""
 
 
 def _crashes_on_stale_data(disk: Disk) -> bool:
@@ -143,7 +143,7 @@ def refuse_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Seque
         raise QuorumError("E2122", problem, "move them away, or delete them if they are not needed")
 
 
-def ignored(checks: Sequence[str], more: Sequence[str]) -> list[str]:
+def ignored_preflight_checks(checks: Sequence[str], more: Sequence[str]) -> list[str]:
     """The preflight checks to ignore: the user's and `more`. kubeadm accepts ``all`` only alone."""
     all_checks = [check for check in checks if check.lower() == _ALL_CHECKS]
     return all_checks[:1] or list(dict.fromkeys([*checks, *more]))
@@ -159,7 +159,7 @@ def prepare(disk: Disk) -> None:
 def protect(disk: Disk) -> None:
     """Install the symbolic link, the kubeadm patch and the kubelet drop-in that require the member's data."""
     os.makedirs(disk.path(PATCHES), exist_ok=True)
-    directory, link = log_folder(disk.read(MANIFEST)), disk.path(LINK)
+    directory, link = wal_directory(disk.read(MANIFEST)), disk.path(LINK)
     if not os.path.islink(link) or os.readlink(link) != directory:
         disk.remove(LINK)
         os.symlink(directory, link)
@@ -169,8 +169,8 @@ def protect(disk: Disk) -> None:
     with open(disk.path(PATCH), "w") as stream:
         stream.write(json.dumps(patch, indent=2) + "\n")
     # This matters at the next boot, so no daemon-reload is needed now.
-    os.makedirs(disk.path(KUBELET_SETTINGS), mode=0o755, exist_ok=True)
-    with open(disk.path(DISK_FIRST), "w") as stream:
+    os.makedirs(disk.path(KUBELET_DROP_IN_DIRECTORY), mode=0o755, exist_ok=True)
+    with open(disk.path(KUBELET_DROP_IN), "w") as stream:
         stream.write(f"[Unit]\nRequiresMountsFor={directory}\n")
 
 
@@ -192,7 +192,7 @@ def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
     return with_patches(documents) if disk.exists(PATCHES) else list(documents)
 
 
-def of_living_cluster(documents: Sequence[Json]) -> list[Json]:
+def for_existing_cluster(documents: Sequence[Json]) -> list[Json]:
     """The kubeadm configuration of an existing cluster: stacked members join it and never bootstrap a new one."""
     result = []
     for one in documents:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import pod_networks
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import cni_leftovers
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 FIRST, MAIN = "0:\tfrom all lookup local\n", "32766:\tfrom all lookup main\n"
@@ -29,9 +29,11 @@ TO_PROXY = "9:\tfrom all fwmark 0x200/0xf00 lookup 2004\n"
 )
 def test_a_host_gets_its_first_rule_of_routing_back(shown: str, expected: list[str]) -> None:
     runner = FakeRunner().on("ip -4 rule show", Result(0, shown))
-    assert [" ".join(command) for command in pod_networks.removals(runner)] == [f"ip -4 rule {one}" for one in expected]
+    assert [" ".join(command) for command in cni_leftovers.removals(runner)] == [
+        f"ip -4 rule {one}" for one in expected
+    ]
 
 
 def test_names_that_only_look_alike_are_of_others() -> None:
     names = ["lxcbr0", "lxc0123456789ab", "calico-docs", "cali0123456789a", "weave", "cilium_net", "veth1"]
-    assert pod_networks.matching(names, "interfaces") == [names[1], names[3], "weave", "cilium_net"]
+    assert cni_leftovers.matching(names, "interfaces") == [names[1], names[3], "weave", "cilium_net"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/living_cluster.py refuses or warns of, and what lies at the border and is right."""
+"""What checks/existing_cluster.py refuses or warns of, and what lies at the border and is right."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
 
 WRONG = [
     Case(
-        "0504",
+        "E0504",
         cluster_at("1.35.9"),
         "kube_version",
         "1.35.9: upgrade one minor version at a time; go to 1.36.x first",
@@ -43,22 +43,22 @@ WRONG = [
         fix=value("kube_version", "1.36.7"),
     ),
     Case(
-        "0505",
+        "E0505",
         value("kube_version", "1.36.3"),
         "kube_version",
         "downgrades are not supported",
         lambda: upgrading("1.36.7"),
     ),
     Case(
-        "0505",
+        "E0505",
         value("kube_version", "1.35.9"),
         "kube_version",
         "downgrades are not supported",
         lambda: upgrading("1.36.7"),
     ),
-    Case("0505", value("kube_version", "1.37.0"), "kube_version", "is older than the cluster, 1.37.1", living),
+    Case("E0505", value("kube_version", "1.37.0"), "kube_version", "is older than the cluster, 1.37.1", living),
     Case(
-        "0507",
+        "E0507",
         node_versions(cp1="1.37.1"),
         "kube_version",
         "cp2 is at 1.36.4",
@@ -66,7 +66,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0507",
+        "E0507",
         node_versions(cp2="1.36.4"),
         "kube_version",
         "finish the earlier upgrade to 1.37.1 first",
@@ -75,7 +75,7 @@ WRONG = [
     ),
     # kubeadm was interrupted on the first control plane, and the cluster's configuration has the new version already.
     Case(
-        "0507",
+        "E0507",
         node_versions(cp1="1.36.4", cp2="1.36.4", cp3="1.36.4"),
         "kube_version",
         "cp1 is at 1.36.4",
@@ -83,7 +83,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0508",
+        "E0508",
         etcd_runs("3.5.16"),
         "etcd member cp1",
         "3.5.16 cannot be upgraded to 3.7.0, which comes with Kubernetes 1.37.3",
@@ -91,7 +91,7 @@ WRONG = [
         fix=etcd_runs("3.6.14"),
     ),
     Case(
-        "0508",
+        "E0508",
         etcd_runs("3.5.16"),
         "etcd member cp1",
         "first upgrade to 3.5.32 or later",
@@ -99,7 +99,7 @@ WRONG = [
         fix=etcd_runs("3.6.14"),
     ),
     Case(
-        "0508",
+        "E0508",
         etcd_runs("3.5.33"),
         "etcd member cp1",
         "3.6.x first",
@@ -107,7 +107,7 @@ WRONG = [
         fix=etcd_runs("3.6.14"),
     ),
     Case(
-        "0509",
+        "W0509",
         etcd_runs("3.6.8"),
         "etcd member cp1",
         "first upgrade to 3.6.11 or later",
@@ -115,17 +115,17 @@ WRONG = [
         fix="the warning stays: the snapshot is for the case that the step fails",
     ),
     Case(
-        "0510",
+        "E0510",
         both(joins("w9"), value("kube_version", "1.36.4")),
         "w9",
         "would join with 1.36.4 but the cluster is 1.37.1. Fix: set kube_version to '1.37.1'",
         living,
     ),
-    Case("0511", value("kube_version", "1.37.2"), "kube_version", "use upgrade.yml", living),
-    Case("0513", node_versions(w1="1.33.0"), "node w1", "at most 3 minor", upgrading, fix=repaired),
-    Case("0513", node_versions(w1="1.38.0"), "node w1", "must not be newer", upgrading, fix=repaired),
+    Case("E0511", value("kube_version", "1.37.2"), "kube_version", "use upgrade.yml", living),
+    Case("E0513", node_versions(w1="1.33.0"), "node w1", "at most 3 minor", upgrading, fix=repaired),
+    Case("E0513", node_versions(w1="1.38.0"), "node w1", "must not be newer", upgrading, fix=repaired),
     Case(
-        "0516",
+        "W0516",
         value("kube_version", "1.37.2"),
         "kube_version",
         "docs/upgrade.md",
@@ -133,7 +133,7 @@ WRONG = [
         fix=value("kube_version", "1.37.3"),
     ),
     Case(
-        "0516",
+        "W0516",
         value("kube_version", "1.36.6"),
         "kube_version",
         "docs/upgrade.md says how to restore the data",
@@ -141,7 +141,7 @@ WRONG = [
         fix=value("kube_version", "1.36.7"),
     ),
     Case(
-        "0605",
+        "E0605",
         configured("etcd", {"external": {}}),
         "etcd",
         "cannot change between external and local etcd",
@@ -149,7 +149,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "0605",
+        "E0605",
         configured("etcd", {"external": {"endpoints": ["https://10.0.0.11:2379", "https://10.0.0.12:2379"]}}),
         "etcd",
         "Kubespray",
@@ -157,7 +157,7 @@ WRONG = [
         fix="a new cluster is built on other hosts",
     ),
     Case(
-        "1056",
+        "W1056",
         configured(
             "etcd", {"external": {"caFile": "/etc/kubernetes/pki/etcd/ca.crt", "endpoints": ["https://e1:2379"]}}
         ),
@@ -167,7 +167,7 @@ WRONG = [
         fix="it is no mistake",
     ),
     Case(
-        "0605",
+        "E0605",
         lambda w: w.group("etcd", "etcd1", "etcd2", "etcd3").set("kube_etcd_version", "3.7.1"),
         "etcd",
         "cannot change between local and external etcd",
@@ -175,7 +175,7 @@ WRONG = [
         fix=grouped("etcd"),
     ),
     Case(
-        "1007",
+        "E1007",
         joins("w3", state="complete", role="worker", ca_sha256=OTHER_CA),
         "w3",
         "belongs to another cluster",
@@ -183,7 +183,7 @@ WRONG = [
         fix=reset("w3"),
     ),
     Case(
-        "1007",
+        "E1007",
         joins("w3", state="partial", role="worker", ca_sha256=OTHER_CA),
         "w3",
         "reset it first",
@@ -191,14 +191,14 @@ WRONG = [
         fix=reset("w3"),
     ),
     Case(
-        "1007",
+        "E1007",
         lambda w: w.facts["w1"]["kubeadm"].update(state="complete", role="worker", ca_sha256=OTHER_CA),
         "w1",
         "restore.yml",
         fix=reset("w1"),
     ),
     Case(
-        "1008",
+        "E1008",
         lambda w: w.group("kube_control_plane", "cp1", "cp2", "cp3", "w1", "w2"),
         "w1",
         "is already a worker",
@@ -206,7 +206,7 @@ WRONG = [
         fix=reset("w1", "w2"),
     ),
     Case(
-        "1008",
+        "E1008",
         lambda w: [w.group("kube_control_plane", "cp1", "cp2"), w.group("kube_node", "w1", "cp3")],
         "cp3",
         "is already a control plane",
@@ -214,10 +214,10 @@ WRONG = [
         fix=reset("cp3"),
     ),
     Case(
-        "1010", lambda w: [c["nodes"][4].update(ready=False) for c in clusters(w)], "node w2", "is NotReady", upgrading
+        "E1010", lambda w: [c["nodes"][4].update(ready=False) for c in clusters(w)], "node w2", "is NotReady", upgrading
     ),
     Case(
-        "1013",
+        "E1013",
         lambda w: [c.update(api_ready=False, nodes=[], cluster_configuration=None) for c in clusters(w)],
         "cluster",
         "exists on cp1, cp2, cp3, but no API server",
@@ -225,7 +225,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1014",
+        "E1014",
         both(
             fact("cp1", "kubeadm", {"state": "partial", "role": "control_plane", "reasons": ["admin.conf is missing"]}),
             fact("cp2", "kubeadm", {"state": "partial", "role": "control_plane"}),
@@ -235,14 +235,14 @@ WRONG = [
         fix=reset("cp1", "cp2"),
     ),
     Case(
-        "1014",
+        "E1014",
         fact("cp1", "kubeadm", {"state": "partial", "role": "control_plane", "data_loss": "has no data"}),
         "cp1",
         "restore.yml",
         fix=reset("cp1"),
     ),
     Case(
-        "1031",
+        "E1031",
         lambda w: [c.update(uid="ab"[place == 1]) for place, c in enumerate(clusters(w))],
         "control planes",
         "cp1 and cp3; cp2. Fix: if nothing on cp2 is needed, run reset.yml --limit cp2, then cluster.yml.",
@@ -250,14 +250,14 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1032",
+        "E1032",
         fact("cp2", "unmounted", ["/var/lib"]),
         "cp2 etcd data",
         "mount /var/lib and run again",
         fix=repaired,
     ),
     Case(
-        "1032",
+        "E1032",
         lambda w: [w.set("kube_etcd_data_directory", "/data/etcd"), w.facts["etcd1"].update(unmounted=["/data/etcd"])],
         "etcd1 etcd data",
         "/data/etcd",
@@ -265,7 +265,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1034",
+        "W1034",
         both(
             value("kube_scheduler_extra_args", [{"name": "v", "value": "3"}]),
             fact("cp2", "kubeadm", {"state": "partial", "role": "control_plane", "ca_sha256": CA}),
@@ -276,7 +276,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1033",
+        "W1033",
         fact(
             "cp2", "kubeadm", {"state": "partial", "role": "control_plane", "data_loss": "has no data", "ca_sha256": CA}
         ),
@@ -286,25 +286,25 @@ WRONG = [
         fix="it tells what the run does, and asks for nothing",
     ),
     Case(
-        "1020",
+        "E1020",
         configured("networking", "podSubnet", "10.200.0.0/16"),
         "kube_pod_subnet",
         "which has 10.200.0.0/16",
         living,
     ),
     Case(
-        "1021",
+        "E1021",
         configured("networking", "serviceSubnet", "10.112.0.0/12"),
         "kube_service_subnet",
         "cannot be changed",
         living,
     ),
-    Case("1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "which has cluster.local", living),
-    Case("1023", value("kube_cluster_name", "other"), "kube_cluster_name", "which has kubernetes", living),
-    Case("1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "which has 24", living),
-    Case("1024", value("kube_node_name", "worker1", "w1"), "w1 node name", "set kube_node_name: w1", living),
+    Case("E1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "which has cluster.local", living),
+    Case("E1023", value("kube_cluster_name", "other"), "kube_cluster_name", "which has kubernetes", living),
+    Case("E1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "which has 24", living),
+    Case("E1024", value("kube_node_name", "worker1", "w1"), "w1 node name", "set kube_node_name: w1", living),
     Case(
-        "1025",
+        "W1025",
         value("kube_image_repository", "registry.example.com/k8s"),
         "kube_image_repository",
         "is registry.k8s.io in the cluster",
@@ -312,7 +312,7 @@ WRONG = [
         fix=unset("kube_image_repository"),
     ),
     Case(
-        "1026",
+        "E1026",
         value("kube_api_port", 7443),
         "kube_api_port",
         "is not the port of the API server that runs on cp1",
@@ -320,7 +320,7 @@ WRONG = [
         fix=value("kube_api_port", 6443),
     ),
     Case(
-        "1028",
+        "E1028",
         fact("w1", "kubeadm", "cri_socket", "unix:///var/run/cri-dockerd.sock"),
         "w1 container runtime",
         "unix:///run/containerd/containerd.sock",
@@ -328,7 +328,7 @@ WRONG = [
         fix=repaired,
     ),
     Case(
-        "1027",
+        "W1027",
         lambda w: next(clusters(w))["nodes"].append(node("w9", "1.37.1")),
         "cluster",
         "has w9 which",
@@ -336,7 +336,7 @@ WRONG = [
         fix=(joins("w9"), repaired),
     ),
     Case(
-        "1027",
+        "W1027",
         lambda w: next(clusters(w))["nodes"].append(node("w9", "1.36.4")),
         "cluster",
         "has w9 which",
@@ -344,7 +344,7 @@ WRONG = [
         fix=(joins("w9"), repaired),
     ),
     Case(
-        "1030",
+        "E1030",
         joins("w3"),
         "w3",
         "kube_version '1.36.4'",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/unknown.py refuses or warns of, and what lies at the border and is right."""
+"""What checks/unknown_facts.py refuses or warns of, and what lies at the border and is right."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ def without_kubeadm_config(made: World) -> None:
 
 
 WRONG = [
-    Case("1080", failed(configuration="timed out after 50 s"), "cp1", "timed out after 50 s", living, fix=repaired),
-    Case("1080", failed(nodes="(Unauthorized)"), "cp1", "nodes ((Unauthorized))", upgrading, fix=repaired),
-    Case("1081", without_kubeadm_config, "cluster", "kube-system/kubeadm-config", upgrading, fix=repaired),
-    Case("1081", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", upgrading, fix=repaired),
-    Case("1082", fact("w1", "failed", {"disk": "timed out after 105 s"}), "w1", "disk (timed", living, fix=repaired),
-    Case("1082", failed(tokens="timed out after 50 s"), "cp1", "tokens (timed", living, fix=repaired),
-    Case("1083", deleted(COREDNS, *PROXY), "cluster", COREDNS, living, fix=repaired),
-    Case("1083", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", living, fix=repaired),
+    Case("E1080", failed(configuration="timed out after 50 s"), "cp1", "timed out after 50 s", living, fix=repaired),
+    Case("E1080", failed(nodes="(Unauthorized)"), "cp1", "nodes ((Unauthorized))", upgrading, fix=repaired),
+    Case("E1081", without_kubeadm_config, "cluster", "kube-system/kubeadm-config", upgrading, fix=repaired),
+    Case("E1081", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", upgrading, fix=repaired),
+    Case("W1082", fact("w1", "failed", {"disk": "timed out after 105 s"}), "w1", "disk (timed", living, fix=repaired),
+    Case("W1082", failed(tokens="timed out after 50 s"), "cp1", "tokens (timed", living, fix=repaired),
+    Case("W1083", deleted(COREDNS, *PROXY), "cluster", COREDNS, living, fix=repaired),
+    Case("W1083", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", living, fix=repaired),
 ]
 
 RIGHT = {

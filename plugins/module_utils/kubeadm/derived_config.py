@@ -41,7 +41,7 @@ def read(disk: Disk) -> Json:
             kubeconfigs.ENDPOINT: kubeconfigs.server(disk.read(paths.ADMIN_CONF)).partition("://")[2],
             "networking": _without_empty(networking),
             "controllerManager": masks and {"extraArgs": masks},
-            "etcd": None if disk.filled(paths.manifest("etcd")) else _external_etcd(manifest),
+            "etcd": None if disk.has_content(paths.manifest("etcd")) else _external_etcd(manifest),
         }
     )
 

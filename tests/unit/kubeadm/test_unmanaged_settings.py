@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import by_hand, drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift, unmanaged_settings
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import cluster_documents
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
 
@@ -27,7 +27,7 @@ KUBEADMS = Running(
 
 def test_a_cluster_with_kubeadms_defaults_has_no_settings_of_anybody() -> None:
     stored = Configuration({"networking": DEFAULTS.cluster["networking"]}, DEFAULTS.kubelet, DEFAULTS.proxy)
-    assert by_hand.settings(KUBEADMS, stored, DOCUMENTS, []) == {}
+    assert unmanaged_settings.settings(KUBEADMS, stored, DOCUMENTS, []) == {}
 
 
 def test_what_somebody_set_is_named_with_its_variable() -> None:
@@ -39,7 +39,7 @@ def test_what_somebody_set_is_named_with_its_variable() -> None:
         {**DEFAULTS.kubelet, "failSwapOn": False, "enableServer": True},
         {**DEFAULTS.proxy, "mode": "ipvs", "ipvs": {"strictARP": True}},
     )
-    assert by_hand.settings(running, stored, DOCUMENTS, [{"name": "v", "value": "2"}]) == {
+    assert unmanaged_settings.settings(running, stored, DOCUMENTS, [{"name": "v", "value": "2"}]) == {
         "kube_kubelet_extra_args": ["--max-pods=50"],
         "kube_kubelet_config": ["failSwapOn: false"],
         "kube_cluster_configuration": ["--quota-backend-bytes=8589934592", "mount /etc/audit at /etc/audit read-only"],

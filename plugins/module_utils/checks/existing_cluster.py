@@ -10,7 +10,7 @@ from ..api.nodes import NodeSummary
 from ..core import versions
 from ..core.addresses import ETCD_CLIENT_PORT
 from ..core.paths import API_SERVER, ETCD_DATA
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..facts import predicates
 from ..facts.model import HostFacts
 from ..inventory.model import parse_networks
@@ -36,17 +36,17 @@ def api_available(context: Context) -> Iterator[Finding]:
     if existing and not (is_ready or rolls_back or context.maintains or context.moved()):
         problem = f"exists on {', '.join(existing)}, but no API server is ready"
         fix = "inspect the kubelet and the containers (journalctl -u kubelet, crictl ps -a), or run restore.yml"
-        yield Finding("1013", "cluster", "", problem, fix)
+        yield Finding("E1013", "cluster", "", problem, fix)
 
 
 def single_partial_control_plane(context: Context) -> Iterator[Finding]:
     """An interrupted build leaves at most one incomplete control plane. Several indicate a damaged cluster."""
-    partial = cluster.begun_control_planes(context.inventory, context.facts)
+    partial = cluster.incomplete_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
         problem = f"only parts of a cluster exist, and no control plane is complete ({_reasons(context, partial)})"
         fix = "repair one of them, restore the cluster with restore.yml, or remove it with reset.yml"
-        yield Finding("1014", ", ".join(partial), "", problem, fix)
+        yield Finding("E1014", ", ".join(partial), "", problem, fix)
 
 
 def _reasons(context: Context, hosts: list[str]) -> str:
@@ -70,7 +70,7 @@ def one_cluster(context: Context) -> Iterator[Finding]:
     others = ",".join(host for hosts in groups[1:] for host in hosts)
     problem = f"belong to different clusters: {'; '.join(' and '.join(hosts) for hosts in groups)}"
     fix = f"if nothing on {others} is needed, run reset.yml --limit {others}, then cluster.yml"
-    yield Finding("1031", "control planes", "", problem, fix)
+    yield Finding("E1031", "control planes", "", problem, fix)
 
 
 def _node_count(context: Context, hosts: list[str]) -> int:
@@ -85,9 +85,9 @@ def etcd_data_present(context: Context) -> Iterator[Finding]:
         serves = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # then it has its data
         if missing and not serves and context.purpose != MAINTAIN:
             problem = f"belongs on {missing[-1]}, which is listed in /etc/fstab or a mount unit but is not mounted"
-            yield Finding("1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
+            yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
-            yield Finding("1033", "etcd member", "", facts.data_loss, lost_data.REJOINS, host)
+            yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOINS, host)
 
 
 def postponed_changes(context: Context) -> Iterator[Finding]:
@@ -98,7 +98,7 @@ def postponed_changes(context: Context) -> Iterator[Finding]:
         problem = (
             f"has changes for {', '.join(postponed)}, which are postponed until {', '.join(replaced)} has joined again"
         )
-        yield Finding("1034", "cluster", "", problem, "run cluster.yml again after this run")
+        yield Finding("W1034", "cluster", "", problem, "run cluster.yml again after this run")
 
 
 def same_cluster(context: Context) -> Iterator[Finding]:
@@ -119,7 +119,7 @@ def same_cluster(context: Context) -> Iterator[Finding]:
             expected = _short(reference.ca_sha256 or "")
             problem = f"belongs to another cluster (CA {_short(facts.ca_sha256)} is not {expected})"
             fix = "reset it first (kubeadm reset), if that cluster is not needed"
-        yield Finding("1007", "", "", problem, fix, host)
+        yield Finding("E1007", "", "", problem, fix, host)
 
 
 def _reference(context: Context) -> HostFacts | None:
@@ -139,7 +139,7 @@ def same_role(context: Context) -> Iterator[Finding]:
         if facts.state == COMPLETE and facts.role and facts.role != desired:
             problem = f"is already a {facts.role.replace('_', ' ')}"
             fix = f"remove it (remove_node.yml) before adding it as a {desired.replace('_', ' ')}"
-            yield Finding("1008", "", "", problem, fix, host)
+            yield Finding("E1008", "", "", problem, fix, host)
 
 
 def same_name(context: Context) -> Iterator[Finding]:
@@ -149,7 +149,7 @@ def same_name(context: Context) -> Iterator[Finding]:
         if facts.state == COMPLETE and facts.node_name and facts.node_name != name:
             problem = f"differs from the name of its Node object, '{facts.node_name}'"
             fix = f"set kube_node_name: {facts.node_name}, or remove the node and add it again"
-            yield Finding("1024", "node name", show(name), problem, fix, host)
+            yield Finding("E1024", "node name", show(name), problem, fix, host)
 
 
 def same_runtime(context: Context) -> Iterator[Finding]:
@@ -160,7 +160,7 @@ def same_runtime(context: Context) -> Iterator[Finding]:
                 f"is not containerd's socket ({CRI_SOCKET}), and the runtime of an existing node cannot be changed"
             )
             fix = "remove the node (remove_node.yml) and add it again"
-            yield Finding("1028", "container runtime", facts.cri_socket, problem, fix, host)
+            yield Finding("E1028", "container runtime", facts.cri_socket, problem, fix, host)
 
 
 def immutable_settings(context: Context) -> Iterator[Finding]:
@@ -171,10 +171,10 @@ def immutable_settings(context: Context) -> Iterator[Finding]:
         return
     inventory = context.inventory
     for code, name, path in (
-        ("1020", "kube_pod_subnet", ("networking", "podSubnet")),
-        ("1021", "kube_service_subnet", ("networking", "serviceSubnet")),
-        ("1022", "kube_dns_domain", ("networking", "dnsDomain")),
-        ("1023", "kube_cluster_name", ("clusterName",)),
+        ("E1020", "kube_pod_subnet", ("networking", "podSubnet")),
+        ("E1021", "kube_service_subnet", ("networking", "serviceSubnet")),
+        ("E1022", "kube_dns_domain", ("networking", "dnsDomain")),
+        ("E1023", "kube_cluster_name", ("clusterName",)),
     ):
         current, desired = str(nested(configuration, *path) or ""), inventory.text(name)
         same = parse_networks(current) == parse_networks(desired) if name.endswith("subnet") else current == desired
@@ -202,17 +202,17 @@ def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterato
                 "runs on the control planes outside kubeadm, as with Kubespray; such a cluster cannot be taken over"
             )
             fix = "keep using that tool, or build a new cluster on other hosts and migrate the workloads"
-        elif changes.has_others_etcd(inventory, configuration):
+        elif changes.has_unmanaged_etcd(inventory, configuration):
             problem = f"runs on {', '.join(sorted(served))} and is not managed by this collection"
             fix = "keep maintaining it yourself: no playbook backs it up, upgrades it or renews its certificates"
-            yield Finding("1056", "etcd", "", problem, fix)
+            yield Finding("W1056", "etcd", "", problem, fix)
             return
-        yield Finding("0605", "etcd", "", problem, fix)
+        yield Finding("E0605", "etcd", "", problem, fix)
 
 
 def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
     """The node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
-    generated = find(documents.of_living_cluster(documents.settings(context.inventory)), "ClusterConfiguration") or {}
+    generated = find(documents.of_existing_cluster(documents.settings(context.inventory)), "ClusterConfiguration") or {}
     current, desired = (
         dict(flags(nested(one, "controllerManager", "extraArgs"))) for one in (configuration, generated)
     )
@@ -224,7 +224,7 @@ def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterat
         if argument in current and argument in desired and current[argument] != desired[argument]:
             problem = f"cannot be changed on the existing cluster, which has {current[argument]}"
             yield about(
-                context.inventory, "1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD}"
+                context.inventory, "E1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD}"
             )
 
 
@@ -236,7 +236,7 @@ def same_port(context: Context) -> Iterator[Finding]:
         if flag_value(settings, "secure-port") not in ("", port):
             problem = f"is not the port of the API server that runs on {host}"
             fix = "set it back to the port that the cluster was created with"
-            yield about(context.inventory, "1026", "kube_api_port", problem, fix)
+            yield about(context.inventory, "E1026", "kube_api_port", problem, fix)
 
 
 def version(context: Context) -> Iterator[Finding]:
@@ -254,7 +254,7 @@ def version(context: Context) -> Iterator[Finding]:
         fix = f"finish the earlier upgrade to {newest} first (upgrade.yml with kube_version '{newest}')"
         yield about(
             context.inventory,
-            "0507",
+            "E0507",
             "kube_version",
             f"cannot be applied during an unfinished upgrade: {', '.join(lagging)}",
             fix,
@@ -286,24 +286,26 @@ def _not_an_upgrade(context: Context, current: versions.Version, desired: versio
     for host in joining:
         problem = f"would join with {desired} but the cluster is {current}"
         fix = f"set kube_version to '{current}', or upgrade the cluster first with upgrade.yml"
-        yield Finding("0510", "", "", problem, fix, host, context.inventory.origin("kube_version"))
+        yield Finding("E0510", "", "", problem, fix, host, context.inventory.origin("kube_version"))
     if joining:
         return
     if desired < current:
         problem = f"is older than the cluster, {current}: downgrades are not supported"
-        yield about(context.inventory, "0505", "kube_version", problem, f"set it to '{current}'")
+        yield about(context.inventory, "E0505", "kube_version", problem, f"set it to '{current}'")
     else:
         problem = f"is newer than the cluster, {current}, and cluster.yml does not upgrade"
-        yield about(context.inventory, "0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
+        yield about(context.inventory, "E0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
 
 
 def _upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
     reason = versions.upgrade_problem(current, desired)
     if reason:
-        code = "0505" if desired < current else "0504"
+        code = "E0505" if desired < current else "E0504"
         problem = f"is not a valid upgrade from {current}: {reason}"
         fix = (
-            f"set it to '{current}'" if code == "0505" else f"upgrade to the newest {current.major}.{current.minor + 1}"
+            f"set it to '{current}'"
+            if code == "E0505"
+            else f"upgrade to the newest {current.major}.{current.minor + 1}"
         )
         yield about(context.inventory, code, "kube_version", problem, fix)
         return
@@ -311,13 +313,13 @@ def _upgrade(context: Context, current: versions.Version, desired: versions.Vers
         problem = versions.kubelet_problem(desired, kubelet) or ""
         if problem:
             fix = f"upgrade the node to {current} first"
-            yield Finding("0513", f"node {name}", f"kubelet {kubelet} with API server {desired}:", problem, fix)
+            yield Finding("E0513", f"node {name}", f"kubelet {kubelet} with API server {desired}:", problem, fix)
     if not context.inventory.etcd_hosts:
         yield from _etcd_upgrade(context, desired)
-        if not versions.puts_etcd_back(desired):
+        if not versions.rolls_back_etcd(desired):
             problem = "has a kubeadm that restores etcd's data to the wrong directory if the etcd upgrade fails"
             fix = "use a later patch release, or have a backup ready: docs/upgrade.md says how to restore the data"
-            yield about(context.inventory, "0516", "kube_version", problem, fix)
+            yield about(context.inventory, "W0516", "kube_version", problem, fix)
 
 
 def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
@@ -336,7 +338,9 @@ def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Findi
         if is_next_minor:
             problem = f"is upgraded to {to} with Kubernetes {desired}; etcd's upgrade guide says: {reason}"
             fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
-        yield Finding("0509" if is_next_minor else "0508", f"etcd member {member['name']}", str(running), problem, fix)
+        yield Finding(
+            "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
+        )
 
 
 def ready(context: Context) -> Iterator[Finding]:
@@ -344,7 +348,7 @@ def ready(context: Context) -> Iterator[Finding]:
     skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
     for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
         if not node["ready"] and node["name"] not in skipped:
-            yield Finding("1010", f"node {node['name']}", "", "is NotReady", "repair the node, or remove it")
+            yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair the node, or remove it")
 
 
 def not_joined(context: Context) -> Iterator[Finding]:
@@ -356,7 +360,7 @@ def not_joined(context: Context) -> Iterator[Finding]:
     for host in predicates.unregistered_hosts(names, {node["name"] for node in first.cluster_nodes}):
         current = first.cluster_version.lstrip("v")
         fix = f"join it first with cluster.yml and kube_version '{current}', or remove it from the inventory"
-        yield Finding("1030", "", "", "is not a node of the cluster that is being upgraded", fix, host)
+        yield Finding("E1030", "", "", "is not a node of the cluster that is being upgraded", fix, host)
 
 
 def nodes_not_in_inventory(context: Context) -> list[str]:
@@ -371,7 +375,7 @@ def unknown_nodes(context: Context) -> Iterator[Finding]:
     extra = nodes_not_in_inventory(context)
     if extra and not context.maintains:
         fix = "add them to the inventory, or remove them with remove_node.yml"
-        yield Finding("1027", "cluster", f"has {', '.join(extra)}", "which the inventory does not have", fix)
+        yield Finding("W1027", "cluster", f"has {', '.join(extra)}", "which the inventory does not have", fix)
 
 
 def drift(context: Context) -> Iterator[Finding]:
@@ -384,24 +388,24 @@ def drift(context: Context) -> Iterator[Finding]:
     current = configuration.get("imageRepository")
     if current and current != plan_images.repository(inventory):
         fix = "set it to the value in the cluster, or change the cluster with kubeadm"
-        yield about(inventory, "1025", "kube_image_repository", f"is {current} in the cluster", fix)
+        yield about(inventory, "W1025", "kube_image_repository", f"is {current} in the cluster", fix)
 
 
 RULES = (
-    Rule("1013", api_available),
-    Rule("1014", single_partial_control_plane),
-    Rule("1031", one_cluster),
-    Rule("1032", etcd_data_present),
-    Rule("1034", postponed_changes),
-    Rule("1007", same_cluster),
-    Rule("1008", same_role),
-    Rule("1024", same_name),
-    Rule("1028", same_runtime),
-    Rule("1020", immutable_settings),
-    Rule("1026", same_port),
-    Rule("0511", version),
-    Rule("1010", ready),
-    Rule("1030", not_joined),
-    Rule("1027", unknown_nodes),
-    Rule("1025", drift),
+    Rule("E1013", api_available),
+    Rule("E1014", single_partial_control_plane),
+    Rule("E1031", one_cluster),
+    Rule("E1032", etcd_data_present),
+    Rule("W1034", postponed_changes),
+    Rule("E1007", same_cluster),
+    Rule("E1008", same_role),
+    Rule("E1024", same_name),
+    Rule("E1028", same_runtime),
+    Rule("E1020", immutable_settings),
+    Rule("E1026", same_port),
+    Rule("E0511", version),
+    Rule("E1010", ready),
+    Rule("E1030", not_joined),
+    Rule("W1027", unknown_nodes),
+    Rule("W1025", drift),
 )

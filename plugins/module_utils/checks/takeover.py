@@ -7,12 +7,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from ..core import last_words, versions
+from ..core import log_lines, versions
 from ..core.paths import API_SERVER, ETCD_DATA
-from ..etcd import lost_data
+from ..etcd import data_guard
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory
-from ..kubeadm import by_hand, drift, manual_changes
+from ..kubeadm import drift, manual_changes, unmanaged_settings
 from ..kubeadm.documents import seconds
 from ..kubeadm.host_state import COMPLETE
 from ..plan import cluster, load_balancer
@@ -33,7 +33,7 @@ def distribution(context: Context) -> Iterator[Finding]:
         if name:
             problem = f"runs {name}, which does not use kubeadm; such a cluster cannot be taken over"
             fix = f"build a cluster on other hosts and migrate the workloads, or uninstall {name} if it is unused"
-            yield Finding("1055", "", "", problem, fix, host)
+            yield Finding("E1055", "", "", problem, fix, host)
 
 
 def settings(context: Context) -> Iterator[Finding]:
@@ -47,11 +47,11 @@ def settings(context: Context) -> Iterator[Finding]:
     stored = context.facts[existing[0]].stored_config
     if any(context.facts[host].managed for host in existing):
         stored = drift.Configuration()  # an earlier run has already replaced it with that of the inventory
-    common = by_hand.settings(drift.Running(), stored, documents, ())
+    common = unmanaged_settings.settings(drift.Running(), stored, documents, ())
     found = {"": common}
     for host, facts in unmanaged:
         flags = context.inventory.records("kube_kubelet_extra_args", host)
-        found[host] = by_hand.settings(facts.running_config, drift.Configuration(), documents, flags)
+        found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), documents, flags)
         found[host]["kube_containerd_config"] = _missing_containerd_settings(context.inventory, host, facts)
     for host, variables in found.items():
         for name, lines in variables.items():
@@ -59,7 +59,7 @@ def settings(context: Context) -> Iterator[Finding]:
             if lacking:
                 problem = f"lacks settings that the cluster has, which this run would remove: {', '.join(lacking)}"
                 fix = "add them to the variable; you can remove them again after this run"
-                yield about(context.inventory, "1050", name, problem, fix, host, seen="")
+                yield about(context.inventory, "E1050", name, problem, fix, host, observed="")
 
 
 def manifests(context: Context) -> Iterator[Finding]:
@@ -78,7 +78,10 @@ def manifests(context: Context) -> Iterator[Finding]:
             yield _moved_data(host, moved, drift.ETCD in rewritten)
             manual.pop(drift.ETCD, None)
         if context.purpose == BUILD and not facts.managed:  # `settings` reports these
-            manual = {name: [one for one in found if not by_hand.is_added_flag(one)] for name, found in manual.items()}
+            manual = {
+                name: [one for one in found if not unmanaged_settings.is_added_flag(one)]
+                for name, found in manual.items()
+            }
         yield from _manual_change_findings(
             context, host, {name: found for name, found in manual.items() if found}, rewritten
         )
@@ -97,19 +100,19 @@ def _manual_change_findings(
     if not manual:
         return
     dropped = [name for name in manual if name in rewritten]
-    summary = f"have manual changes ({last_words.visible(manual_changes.describe(manual))})"
+    summary = f"have manual changes ({log_lines.printable(manual_changes.describe(manual))})"
     if API_SERVER in manual and not context.facts[host].api_ready:
         summary += " and the API server is not ready"
     fix = _how_to_keep(context, host, manual)
     if dropped:
         yield Finding(
-            "1070", _MANIFESTS, "", f"{summary}; this run would drop those of {', '.join(dropped)}", fix, host
+            "E1070", _MANIFESTS, "", f"{summary}; this run would drop those of {', '.join(dropped)}", fix, host
         )
     if dropped and context.inventory.flag(manual_changes.OVERWRITE):
-        yield Finding("1071", _MANIFESTS, "", f"{summary}, which this run removes", fix, host)
+        yield Finding("W1071", _MANIFESTS, "", f"{summary}, which this run removes", fix, host)
     elif not dropped:
         problem = f"{summary}, which will block the next upgrade and the next change of the component"
-        yield Finding("1071", _MANIFESTS, "", problem, f"{fix}; -e {manual_changes.OVERWRITE}=true removes them", host)
+        yield Finding("W1071", _MANIFESTS, "", problem, f"{fix}; -e {manual_changes.OVERWRITE}=true removes them", host)
 
 
 def _how_to_keep(context: Context, host: str, manual: dict[str, list[str]]) -> str:
@@ -121,9 +124,9 @@ def _how_to_keep(context: Context, host: str, manual: dict[str, list[str]]) -> s
     steps = [f"put {' and '.join(f'`{line}`' for line in lines)} into the inventory"] if lines else []
     steps += [f"merge that with the encrypted value of {name}" for name in encrypted if name in "".join(lines)]
     patches = [one for name, found in manual.items() for one in found if manual_changes.needs_patch(name, one)]
-    steps += [f"add a kubeadm patch to {lost_data.PATCHES} for {', '.join(patches)}"] if patches else []
+    steps += [f"add a kubeadm patch to {data_guard.PATCHES} for {', '.join(patches)}"] if patches else []
     steps += ["run cluster.yml with the current kube_version first"] if lines and context.purpose == UPGRADE else []
-    return last_words.visible(f"to keep them, {', and '.join(steps)}")
+    return log_lines.printable(f"to keep them, {', and '.join(steps)}")
 
 
 def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> Finding:
@@ -132,10 +135,10 @@ def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> 
         f"is in {moved.actual} after a manual change to etcd.yaml, and {when} would start etcd on {moved.generated}"
     )
     fix = (
-        f"repeat the change in a kubeadm patch, {lost_data.PATCHES}/etcd+strategic.yaml; or stop this member, move its"
+        f"repeat the change in a kubeadm patch, {data_guard.PATCHES}/etcd+strategic.yaml; or stop this member, move its"
         f" data to {moved.generated} and undo the change"
     )
-    return Finding("1072" if rewritten else "1073", "etcd data", "", last_words.visible(problem), fix, host)
+    return Finding("E1072" if rewritten else "W1073", "etcd data", "", log_lines.printable(problem), fix, host)
 
 
 def data_directory(context: Context) -> Iterator[Finding]:
@@ -144,11 +147,11 @@ def data_directory(context: Context) -> Iterator[Finding]:
     directory = manual_changes.data_directory(first.cluster_configuration) if first else ETCD_DATA
     if context.purpose == BUILD and directory != ETCD_DATA:
         problem = (
-            f"is in {last_words.plain(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
+            f"is in {log_lines.sanitized(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
             " remove_node.yml leave it there, and a member that joins can start without its data"
         )
         fix = f"delete it yourself after a reset; or move it to {ETCD_DATA} on each control plane and change dataDir"
-        yield Finding("1074", "etcd data", "", problem, fix)
+        yield Finding("W1074", "etcd data", "", problem, fix)
 
 
 def graceful_shutdown(context: Context) -> Iterator[Finding]:
@@ -160,7 +163,7 @@ def graceful_shutdown(context: Context) -> Iterator[Finding]:
             if period > limit:
                 problem = f"has a shutdownGracePeriod of {period:g} s, but {path} sets InhibitDelayMaxSec to {limit} s"
                 fix = f"raise InhibitDelayMaxSec in /etc/systemd/logind.conf.d/{path.rpartition('/')[2]}"
-                yield Finding("1075", "kube_kubelet_config", "", problem, fix, host)
+                yield Finding("W1075", "kube_kubelet_config", "", problem, fix, host)
 
 
 def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFacts) -> list[str]:
@@ -182,19 +185,19 @@ def restarts(context: Context) -> Iterator[Finding]:
         problem = (
             f"restarts {' and '.join(restarting)}, so the API is unavailable for up to a minute; pods keep running"
         )
-        yield Finding("1051", "", "", problem, "run the playbook when this downtime is acceptable", existing[0])
+        yield Finding("W1051", "", "", problem, "run the playbook when this downtime is acceptable", existing[0])
 
 
 def balancers(context: Context) -> Iterator[Finding]:
     """HAProxy and keepalived serve only this cluster's API, because their configuration is replaced."""
     for host in context.inventory.hosts if context.purpose == BUILD else ():
-        for program, sections in load_balancer.of_others(context.inventory, context.facts, host).items():
+        for program, sections in load_balancer.unmanaged_sections(context.inventory, context.facts, host).items():
             problem = f"also serves other applications ({', '.join(sections)}), and its configuration would be replaced"
             group = (
                 " and remove the hosts from the load_balancer group" if host in context.inventory.load_balancers else ""
             )
             fix = f"to keep it, set kube_api_endpoint to the address of your own load balancer{group}"
-            yield Finding("1052", program, "", problem, fix, host)
+            yield Finding("E1052", program, "", problem, fix, host)
 
 
 def network(context: Context) -> Iterator[Finding]:
@@ -208,11 +211,11 @@ def network(context: Context) -> Iterator[Finding]:
     backend, namespace = (flannel.backend, flannel.namespace) if flannel else ("", "")
     if installed and installed[0] != plugin:
         problem = f"differs from the cluster's CNI plugin, {installed[0]} ({installed.string})"
-        yield about(context.inventory, "1053", "kube_network_plugin", problem, _KEEP)
+        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP)
     elif plugin == "flannel" and (namespace not in ("", "kube-flannel") or backend not in ("", "vxlan")):
-        seen = f"the backend {backend}" if backend not in ("", "vxlan") else f"the namespace {namespace}"
-        problem = f"runs with {seen} in the cluster, and would be installed a second time or change all routes"
-        yield about(context.inventory, "1053", "kube_network_plugin", problem, _KEEP)
+        observed = f"the backend {backend}" if backend not in ("", "vxlan") else f"the namespace {namespace}"
+        problem = f"runs with {observed} in the cluster, and would be installed a second time or change all routes"
+        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP)
 
 
 def containerd(context: Context) -> Iterator[Finding]:
@@ -225,7 +228,7 @@ def containerd(context: Context) -> Iterator[Finding]:
             problem = f"is the package from {vendor}, which conflicts with containerd.io"
             drained = "drain the node, " if facts.state == COMPLETE else ""
             fix = f"{drained}remove the package (apt-get remove containerd), and run again"
-            yield Finding("1054", "containerd", str(found), problem, fix, host)
+            yield Finding("E1054", "containerd", str(found), problem, fix, host)
 
 
 def kubelets(context: Context) -> Iterator[Finding]:
@@ -237,18 +240,18 @@ def kubelets(context: Context) -> Iterator[Finding]:
             problem = (
                 f"is older than the cluster ({desired}) and is not upgraded, because only upgrade.yml drains nodes"
             )
-            yield Finding("1057", "kubelet", older, problem, "run upgrade.yml", host)
+            yield Finding("W1057", "kubelet", older, problem, "run upgrade.yml", host)
 
 
 RULES = (
-    Rule("1055", distribution),
-    Rule("1050", settings),
-    Rule("1070", manifests),
-    Rule("1074", data_directory),
-    Rule("1075", graceful_shutdown),
-    Rule("1051", restarts),
-    Rule("1052", balancers),
-    Rule("1053", network),
-    Rule("1054", containerd),
-    Rule("1057", kubelets),
+    Rule("E1055", distribution),
+    Rule("E1050", settings),
+    Rule("E1070", manifests),
+    Rule("W1074", data_directory),
+    Rule("W1075", graceful_shutdown),
+    Rule("W1051", restarts),
+    Rule("E1052", balancers),
+    Rule("E1053", network),
+    Rule("E1054", containerd),
+    Rule("W1057", kubelets),
 )

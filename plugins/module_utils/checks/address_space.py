@@ -24,7 +24,7 @@ SERVICE_LENGTHS = {4: (12, 28), 6: (108, 124)}
 NODE_MASKS = {4: "kube_node_cidr_mask", 6: "kube_node_cidr_mask_ipv6"}
 LARGEST_DIFFERENCE = 16
 DEFAULT_PODS = 110
-SET_ASIDE = tuple(
+RESERVED = tuple(
     ipaddress.ip_network(text)
     for text in ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4", "::/127", "fe80::/10", "ff00::/8")
 )
@@ -94,7 +94,7 @@ def node_mask(inventory: Inventory, network: IPNetwork) -> int:
 
 def _fitting(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:
     """A predicate: whether a CIDR is valid for the variable, given the other CIDR and the hosts' addresses."""
-    taken = (*SET_ASIDE, *networks(inventory, SERVICE if name == POD else POD))
+    taken = (*RESERVED, *networks(inventory, SERVICE if name == POD else POD))
     addresses = {address for _owner, address in outside(inventory)}
 
     def fits(network: IPNetwork) -> bool:
@@ -117,7 +117,7 @@ def _private(name: str, family: int) -> Iterator[IPNetwork]:
                 yield from islice(space.subnets(new_prefix=length), 256)
 
 
-def instead(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
+def suggest_value(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
     """The variable's value with `part` replaced: by `meant` if that fits, otherwise by a free CIDR.
 
     Returns "" if no CIDR fits.
