@@ -16,6 +16,7 @@ from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils.ansible_types import TaskVars
 
 from bench.validator import write_inventory
 from tools.collection_link import ensure_link
@@ -74,7 +75,7 @@ def read(inventory: Path) -> RawInventory:
     loader = DataLoader()
     manager = InventoryManager(loader, sources=[str(inventory)])
     variables = VariableManager(loader, manager)
-    known = {"hostvars": HostVars(manager, variables, loader), "groups": manager.get_groups_dict()}
+    known: TaskVars = {"hostvars": HostVars(manager, variables, loader), "groups": manager.get_groups_dict()}
     return inventory_reader.read(known, Templar(loader, known), loader)
 
 

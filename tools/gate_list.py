@@ -42,7 +42,7 @@ LONG = {
         60,
     ),
     "grow": (
-        "one control plane becomes three behind load balancers, and the virtual IP changes, while clients read and write",
+        "one control plane becomes three behind load balancers, and the virtual IP changes, under load",
         40,
     ),
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),

@@ -91,7 +91,7 @@ def main(arguments: Sequence[str]) -> int:
                 pins.pin_companion(program(release))
             ends[line] = ends.get(line) or pins.end_of_life(name)
         except LabError as error:
-            print(f"{error.problem}\nFix: {error.fix}", file=sys.stderr)
+            print(f"{error.seen}\nFix: {error.fix}", file=sys.stderr)
             return 1
         read_from[line] = name
         wanted = with_wants(wanted, version, wants)

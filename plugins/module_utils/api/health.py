@@ -16,7 +16,6 @@ COREDNS = "coredns"
 KUBE_PROXY = "kube-system/kube-proxy"
 #: A kubelet with --cloud-provider=external registers with this taint, which CoreDNS does not tolerate.
 UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized"
-pod_ready = is_ready
 
 
 @dataclass(frozen=True)

@@ -172,13 +172,6 @@ class Kubectl:
         """List Leases."""
         return cast("list[Lease]", self.list("leases", namespace))
 
-    def by_kind(self, resources: str, namespace: str = "") -> dict[str, builtins.list[Json]]:
-        """List several resources, such as `services,pods`, in one call, and group the objects by kind."""
-        found: dict[str, builtins.list[Json]] = {}
-        for one in self.list(resources, namespace):
-            found.setdefault(str(one.get("kind")), []).append(one)
-        return found
-
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
         """Get two or more objects in one call, and return the existing ones by name."""
         arguments = ["get", resource, *names, "-o", "json", "--ignore-not-found", *_namespace(namespace)]

@@ -18,7 +18,7 @@ _MAX_HOSTS_LISTED = 3
 class Finding:
     """One problem.
 
-    `subject` is usually a variable or a group, and `observed` its value (never a secret). `wrong` describes the problem,
+    `subject` is usually a variable or a group, `observed` its value (never a secret). `wrong` describes the problem,
     and `fix` the remedy. `host` is set if the problem is specific to a host, and `file` if Ansible knows where the
     value is defined. `blocks` says whether an error also stops a run on an existing cluster. `waived` is the reason
     why an error is downgraded to a warning in this run.

@@ -15,7 +15,7 @@ from .errors import QuorumError
 
 
 class Probed(NamedTuple):
-    """Results by probe name. A failed probe has the result None and its reason in `failed`. `timed_out` lists timeouts."""
+    """Results by probe name. A failed probe has None, its reason in `failed`, and may be in `timed_out`."""
 
     results: dict[str, Any]
     failed: dict[str, str]

@@ -96,7 +96,7 @@ class Rollout:
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"this host has the last healthy {name}, so it was not changed. The others still fail {error.problem}",
+                    f"this host has the last healthy {name}, so it was not changed. Its peers {error.problem}",
                     "repair another one, or remove it from the inventory, and run again",
                 ) from error
 

@@ -137,7 +137,7 @@ class World:
     def plan(self) -> dict[str, Any]:
         """The plan."""
         context = self.context
-        return cluster.make(context.inventory, context.facts, delegates=context.delegates)
+        return dict(cluster.make(context.inventory, context.facts, delegates=context.delegates))
 
 
 Change = Callable[[World], object]
