@@ -16,7 +16,6 @@ from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils.ansible_types import TaskVars
 
 from bench.validator import write_inventory
 from tools.collection_link import ensure_link
@@ -26,6 +25,7 @@ sys.path.insert(0, str(ensure_link()))
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import inventory_reader
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils.ansible_types import TaskVars
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, bare, living
 
 PLUGINS = Path(__file__).resolve().parent / "connection"

@@ -96,7 +96,7 @@ class Rollout:
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"this host has the last healthy {name}, so it was not changed. Its peers {error.problem}",
+                    f"this host has the last healthy {name}, so it was not changed. Its peers: {error.problem}",
                     "repair another one, or remove it from the inventory, and run again",
                 ) from error
 
@@ -115,7 +115,7 @@ class Rollout:
                 self._wait(partial(probe.run, since), timeout + probe.patience)
             except QuorumError as error:
                 fix = "correct the setting and run again; on a slow host, raise host_rollout_timeout"
-                raise QuorumError("E2440", f"the probe '{probe.name}' still fails {error.problem}", fix) from error
+                raise QuorumError("E2440", f"the probe '{probe.name}' {error.problem}", fix) from error
 
     def _wait(self, check: Callable[[], str], timeout: float) -> None:
         wait_until(

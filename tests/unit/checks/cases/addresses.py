@@ -59,8 +59,9 @@ WRONG = [
         "E1035",
         moved("w1", "10.0.0.77"),
         "w1 address",
-        "10.0.0.21 was configured when the node joined, but is not on any interface (the host has 10.0.0.77). Fix: assign"
-        " necessary as a secondary address, or remove the node (remove_node.yml) and add it again.",
+        "10.0.0.21 was configured when the node joined, but is not on any interface (the host has 10.0.0.77). Fix:"
+        " assign the address to the host again, if necessary as a secondary address, or remove the node"
+        " (remove_node.yml) and add it again.",
         living,
         fix=moved("w1", "10.0.0.21"),
     ),
@@ -84,8 +85,8 @@ WRONG = [
         "E1035",
         both(*(moved(f"cp{number}", f"10.0.7.{number}") for number in (1, 2, 3)), no_api),
         "cp3 address",
-        "10.0.0.13 was configured when the node joined, but is not on any interface (the host has 10.0.7.3). Fix: assign"
-        " necessary as a secondary address.",
+        "10.0.0.13 was configured when the node joined, but is not on any interface (the host has 10.0.7.3). Fix:"
+        " assign the address to the host again, if necessary as a secondary address.",
         living,
         fix=both(*(moved(f"cp{number}", f"10.0.0.1{number}") for number in (1, 2, 3)), repaired),
     ),
