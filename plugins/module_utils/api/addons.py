@@ -89,7 +89,7 @@ def _is_default(annotations: Mapping[str, str]) -> bool:
 
 
 def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, measured: Sequence[str] = ()) -> list[str]:
-    """Why an add-on is not ready. Metrics are required for the `measured` nodes, by default for all Ready nodes."""
+    """Why an add-on is not ready. Metrics are required for `measured`, by default for all Ready nodes."""
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
     all_nodes = kubectl.nodes()
     ready = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}
@@ -106,9 +106,9 @@ def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, mea
             unmet += health.rollout_missing(live[one], len(all_nodes) - len(ready))
     if "measures" in addon and not unmet:
         result = kubectl.raw(addon["measures"])
-        listed = {item["metadata"]["name"] for item in json.loads(result.stdout)["items"]} if result.ok else set()
+        with_metrics = {item["metadata"]["name"] for item in json.loads(result.stdout)["items"]} if result.ok else set()
         required = ready & set(measured or ready)
-        unmet = [f"{addon['measures']} has no metrics for {name} yet" for name in sorted(required - listed)]
+        unmet = [f"{addon['measures']} has no metrics for {name} yet" for name in sorted(required - with_metrics)]
     if "webhook" in addon and not unmet:
         result = kubectl.run(["create", "--dry-run=server", "-f", "-"], stdin=json.dumps(addon["webhook"]))
         unmet = [] if result.ok else [f"its admission webhook is not ready: {result.reason()}"]

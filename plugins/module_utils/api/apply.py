@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Server-side apply with a real diff, through kubectl."""
+"""Server-side apply and diff with kubectl."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from .kubectl import FIELD_MANAGER, Kubectl, is_not_found
 from .objects import in_output
 from .schema import Workload, of_kind
 
-# kubectl diff: 0 is no difference, 1 is a difference, more is an error.
+# kubectl diff exits with 1 if there are differences, and with a higher code on errors.
 RC_DIFFERENT = 1
 
 # A custom resource is served a few seconds after its definition was applied, and accepted once its webhook responds.
@@ -32,9 +32,9 @@ SERVER_SIDE = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MA
 
 
 def stream(objects: Sequence[Mapping[str, object]], manifests: Sequence[str]) -> str:
-    """One stream for kubectl: first the manifests (YAML or JSON), then the objects; "" if there are none."""
+    """Join the manifests (YAML or JSON) and then the objects into one YAML stream; "" if there are none."""
     parts = [text.strip("\n") for text in manifests if text.strip()]
-    # For a List kubectl would fetch the schemas of the whole API, which takes seconds in a new cluster.
+    # A List would make kubectl fetch all OpenAPI schemas, which takes seconds in a new cluster.
     parts += [json.dumps(one) for one in objects]
     return "".join(f"---\n{part}\n" for part in parts)
 
@@ -42,7 +42,7 @@ def stream(objects: Sequence[Mapping[str, object]], manifests: Sequence[str]) ->
 def difference(kubectl: Kubectl, text: str) -> str:
     """How the cluster would change, as diff(1) prints it; "" if nothing would.
 
-    kubectl cannot compare an object whose namespace or kind does not exist yet. The object is new then.
+    kubectl cannot compare an object whose namespace or kind does not exist yet. Such an object is reported as new.
     """
     result = kubectl.run(["diff", *SERVER_SIDE], stdin=text)
     if result.rc == RC_DIFFERENT and result.stdout:
@@ -60,7 +60,7 @@ def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
         return []
     result = kubectl.run(["apply", "--dry-run=server", "-o", "json", *SERVER_SIDE], stdin=stream(items, []))
     if not result.ok:
-        message = f"the API server rejects the change, and nothing was applied: {result.reason()}"
+        message = f"the API server rejected the dry run, so nothing was applied: {result.reason()}"
         raise QuorumError("E2765", message, "correct the objects and run again")
     return of_kind(in_output(result), Workload, "DaemonSet", "Deployment")
 
@@ -74,7 +74,7 @@ def apply(
 ) -> list[str]:
     """Apply the objects; return kubectl's output, one line ``kind/name action`` for each object.
 
-    It retries for `patience` seconds while a CustomResourceDefinition or a webhook is not served yet.
+    `patience` is how many seconds to retry while a CustomResourceDefinition or a webhook is not served yet.
     """
     deadline = clock() + patience
     while True:
@@ -88,4 +88,4 @@ def apply(
 
 def _not_served(result: Result) -> bool:
     text = result.stderr.lower()
-    return any(mark in text for mark in NOT_SERVED_YET)
+    return any(error in text for error in NOT_SERVED_YET)

@@ -35,7 +35,7 @@ KNOWN: dict[str, str] = {
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
 }
 #: The label of Secrets that Cilium's chart regenerates, with a new CA, unless `lookup` finds them.
-_GENERATED = "cilium.io/helm-template-non-idempotent"
+_NON_IDEMPOTENT_LABEL = "cilium.io/helm-template-non-idempotent"
 _DIGEST = re.compile(r"sha256:([0-9a-f]{64})")
 
 
@@ -56,9 +56,9 @@ def helm(url: str, checksum: str) -> Archive:
 def digest(archive: Archive) -> str:
     """The expected SHA-256 digest: the configured one, or that of a known release."""
     name = os.path.basename(archive.url)
-    found = _DIGEST.fullmatch(archive.checksum.lower())
-    known = next((digits for end, digits in KNOWN.items() if archive.url.endswith(f"/{end}")), "")
-    expected = found.group(1) if found else "" if archive.checksum else known
+    match = _DIGEST.fullmatch(archive.checksum.lower())
+    known = next((sha256 for suffix, sha256 in KNOWN.items() if archive.url.endswith(f"/{suffix}")), "")
+    expected = match.group(1) if match else "" if archive.checksum else known
     if not expected:
         malformed = f"the checksum {archive.checksum!r} is not sha256: followed by 64 hexadecimal digits"
         raise QuorumError(
@@ -85,8 +85,8 @@ def obtain(archive: Archive, directories: Sequence[str]) -> str:
             return os.path.join(directory, name)
     target = os.path.join(directories[-1], name)
     os.makedirs(directories[-1], mode=0o700, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=directories[-1]) as work:
-        download = os.path.join(work, "archive")
+    with tempfile.TemporaryDirectory(dir=directories[-1]) as scratch:
+        download = os.path.join(scratch, "archive")
         try:
             actual = fetch_digest(archive.url, download)
         except OSError as error:
@@ -95,7 +95,7 @@ def obtain(archive: Archive, directories: Sequence[str]) -> str:
         if actual != expected:
             message = f"{archive.url} has the digest sha256:{actual}, but sha256:{expected} is expected"
             raise QuorumError("E2752", message, "check the URL and the checksum; do not use the file until they match")
-        os.replace(_extract(download, archive.program, work) if archive.program else download, target)
+        os.replace(_extract(download, archive.program, scratch) if archive.program else download, target)
     return target
 
 
@@ -148,9 +148,9 @@ def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: 
     argv += ["--api-versions", ",".join(api_versions(kubectl))]
     values = json.dumps(release["values"])
     offline = runner.run(argv, stdin=values, timeout=120)
-    if offline.ok and _GENERATED not in offline.stdout:
+    if offline.ok and _NON_IDEMPOTENT_LABEL not in offline.stdout:
         return offline.stdout
-    # Without --is-upgrade helm refuses objects that exist and belong to no release.
+    # Without --is-upgrade, Helm rejects existing objects that are not part of a release.
     argv += ["--dry-run=server", "--is-upgrade", "--kubeconfig", release["kubeconfig"]]
     online = runner.run(argv, stdin=values, timeout=120)
     if not online.ok:
@@ -176,7 +176,7 @@ def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> No
         raise QuorumError(
             "E2766",
             f"{name} was not installed by this collection, and these settings would change: {'; '.join(changed)}",
-            "add the chart values that keep them to the inventory, or run with -e kube_overwrite_manual_changes=true",
+            "set the current values in the inventory, or run with -e kube_overwrite_manual_changes=true",
         )
 
 

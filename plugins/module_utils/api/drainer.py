@@ -52,7 +52,7 @@ class Drainer:
     _expected: Cordon | None = None
 
     def cordon(self) -> None:
-        """Cordon the node. Take over a cordon with the same purpose or from a killed run, and leave others alone."""
+        """Cordon the node. An existing cordon is taken over only if it has the same purpose or is from a killed run."""
         if self.purpose == eviction.MAINTENANCE:
             self._refuse_second_control_plane()
         self._expected = self._read_cordon()
@@ -64,15 +64,14 @@ class Drainer:
         self._patch(True, f"{self.purpose} {self.name}")
 
     def uncordon(self, own_only: bool) -> None:
-        """Uncordon the node. With `own_only`, leave a cordon with another purpose or from another drain alone."""
+        """Uncordon the node. With `own_only`, keep a cordon that has another purpose or belongs to another drain."""
         current = self._read_cordon()
-        is_own = current.purpose == self.purpose and self._expected in (None, current)
-        if current.unschedulable and (is_own or not own_only):
+        set_by_this_drain = current.purpose == self.purpose and self._expected in (None, current)
+        if current.unschedulable and (set_by_this_drain or not own_only):
             self.steps.append(f"uncordon {self.node}")
             self._patch(False, None)
 
     def delete_node(self) -> None:
-        """Delete the Node object if it exists."""
         if self.kubectl.node(self.node) is None:
             return
         self.steps.append(f"delete node {self.node}")
@@ -109,7 +108,7 @@ class Drainer:
         while True:
             if self._read_cordon() != self._expected:
                 message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
-                raise QuorumError("E2505", message, "find out who else is working on the cluster, then run again")
+                raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
             pods = eviction.to_evict(self._pods(), initial_uids)
             if not pods:
                 return list(evicted.values())
@@ -146,15 +145,15 @@ class Drainer:
             for node in self.kubectl.nodes()
             if nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"]
         }
-        others = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
-        if self.node in purposes and others:
-            message = f"{', '.join(others)} is in maintenance, and only one control plane may be out of service"
-            raise QuorumError("E2504", message, "end its maintenance first: run maintenance.yml with --tags end")
+        drained = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
+        if self.node in purposes and drained:
+            message = f"{', '.join(drained)} is in maintenance, and only one control plane may be out of service"
+            raise QuorumError("E2504", message, "finish that maintenance first: run maintenance.yml with --tags end")
 
     def _enforce_policy(self, pods: Sequence[Pod]) -> None:
         violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))
         if violations:
-            fix = "move or delete these pods, or set that variable, then run again"
+            fix = "move or delete these pods, or set the kube_drain_* variable shown, then run again"
             raise QuorumError("E2501", f"cannot drain {self.node}: {violations}", fix)
 
     def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
@@ -179,7 +178,7 @@ class Drainer:
     def _read_cordon(self) -> Cordon:
         node = self.kubectl.node(self.node)
         if node is None:
-            raise QuorumError("E2503", f"the cluster has no node {self.node}", "check its name with kubectl get nodes")
+            raise QuorumError("E2503", f"node {self.node} not found", "check its name with kubectl get nodes")
         return Cordon.of(node)
 
     def _patch(self, unschedulable: bool, annotation: str | None) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pure rules of a drain: which pods are evicted, which stay on the node, and what blocks an eviction.
+"""The rules of a drain: which pods are evicted, which stay on the node, and what blocks an eviction.
 
 They follow ``kubectl drain`` (k8s.io/kubectl/pkg/drain/filters.go). DaemonSet pods and static pods stay. Pods without a
 controller and pods with an emptyDir volume are evicted only if the policy allows it.
@@ -34,7 +34,7 @@ class Policy:
 
 @dataclass(frozen=True)
 class Cordon:
-    """Whether a node is cordoned, for which purpose, and by which drain. Both are "" for a manual cordon."""
+    """Whether a node is cordoned, for which purpose, and by which drain (both "" for a manual cordon)."""
 
     unschedulable: bool
     purpose: str
@@ -42,7 +42,7 @@ class Cordon:
 
     @classmethod
     def of(cls, node: Node) -> Cordon:
-        """Read a Node."""
+        """Read the cordon state of a Node."""
         annotations = (node.get("metadata") or {}).get("annotations") or {}
         unschedulable = bool((node.get("spec") or {}).get("unschedulable"))
         # kubectl uncordon leaves the annotation behind.
@@ -63,7 +63,6 @@ class Blocker:
 
 
 def full_name(item: Object) -> str:
-    """An object's namespace/name, for messages."""
     return f"{item['metadata'].get('namespace', '')}/{item['metadata'].get('name', '')}"
 
 
@@ -77,7 +76,7 @@ def _controller_kind(pod: Pod) -> str:
     return next((owner.get("kind", "") for owner in owners if owner.get("controller")), "")
 
 
-def _stays(pod: Pod) -> bool:
+def _is_exempt(pod: Pod) -> bool:
     """Whether this is a DaemonSet pod or the mirror pod of a static pod."""
     is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
     return is_mirror or (_controller_kind(pod) == "DaemonSet" and not is_finished(pod))
@@ -99,7 +98,7 @@ def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) ->
     return [
         pod
         for pod in pods
-        if not _stays(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
+        if not _is_exempt(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
     ]
 
 
@@ -108,12 +107,12 @@ def policy_violations(pods: Iterable[Pod], policy: Policy) -> list[Blocker]:
     running = [pod for pod in pods if not is_finished(pod) and not is_terminating(pod)]
     unmanaged = tuple(full_name(pod) for pod in running if not _controller_kind(pod))
     with_data = tuple(full_name(pod) for pod in running if _has_empty_dir(pod))
-    found = []
+    violations = []
     if unmanaged and not policy.unmanaged:
-        found.append(Blocker(unmanaged, "not managed by a controller (set kube_drain_unmanaged to evict anyway)"))
+        violations.append(Blocker(unmanaged, "not managed by a controller (set kube_drain_unmanaged to evict anyway)"))
     if with_data and not policy.empty_dir:
-        found.append(Blocker(with_data, "emptyDir data would be lost (set kube_drain_empty_dir to evict anyway)"))
-    return found
+        violations.append(Blocker(with_data, "emptyDir data would be lost (set kube_drain_empty_dir to evict anyway)"))
+    return violations
 
 
 def eviction(pod: Pod) -> Mapping[str, object]:
@@ -132,7 +131,7 @@ def blockers(pods: Sequence[Pod], errors: dict[str, str], budgets: Sequence[PodD
     for pod in pods:
         reason = _reason(pod, errors.get(uid(pod), ""), budgets_of(pod, budgets))
         by_reason.setdefault(reason, []).append(full_name(pod))
-    return [Blocker(tuple(names), why) for why, names in by_reason.items()]
+    return [Blocker(tuple(names), reason) for reason, names in by_reason.items()]
 
 
 def budgets_of(pod: Pod, budgets: Iterable[PodDisruptionBudget]) -> list[PodDisruptionBudget]:

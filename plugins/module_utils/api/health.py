@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pure health checks of a cluster. Each returns one short sentence for every requirement that is not met."""
+"""Cluster health checks, without I/O. Each returns one message for every unmet requirement."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Requirements:
     coredns: bool = False
     spread: bool = False  # not a condition: it only adds the CoreDNS pods to the observation
     daemon_sets: tuple[str, ...] = ()  # namespace/name
-    pod_network: str = ""  # the one of `daemon_sets` that must have pods
+    pod_network: str = ""  # the CNI DaemonSet among `daemon_sets`, which must have pods
     etcd: bool = False
     static_pods: bool = False
 
@@ -64,7 +64,6 @@ class Observation:
 
     @property
     def nodes(self) -> dict[str, Node]:
-        """The Nodes by name."""
         return {node["metadata"]["name"]: node for node in of_kind(self.objects or (), Node)}
 
     @property
@@ -74,18 +73,17 @@ class Observation:
 
 
 def missing(required: Requirements, state: Observation) -> list[str]:
-    """All requirements that are not met."""
     unmet = [f"the API server {name} is not ready: {reason}" for name, reason in state.apis.items() if reason]
     unmet += [*state.static_pods, *state.etcd]
     if required.needs_objects and state.objects is None:
         return [*unmet, f"the API query failed: {state.reason}"]
     unmet += _unready_nodes(required.nodes_ready, state.nodes)
     unmet += _missing_heartbeats(required, state)
-    unmet += _wrong_versions(required.versions, state.nodes)
+    unmet += _version_mismatches(required.versions, state.nodes)
     if required.coredns and not _awaits_cloud_provider(state):
-        unmet += _dns_missing(state, ignored_nodes(required, state))
+        unmet += _dns_problems(state, ignored_nodes(required, state))
     for daemon_set in state.workloads("DaemonSet"):
-        unmet += _daemon_set_missing(daemon_set, required, state)
+        unmet += _daemon_set_problems(daemon_set, required, state)
     return unmet
 
 
@@ -129,7 +127,7 @@ def _missing_heartbeats(required: Requirements, state: Observation) -> list[str]
     ]
 
 
-def _wrong_versions(versions: Sequence[tuple[str, str]], registered: Mapping[str, Node]) -> list[str]:
+def _version_mismatches(versions: Sequence[tuple[str, str]], registered: Mapping[str, Node]) -> list[str]:
     return [
         f"the kubelet version on {name} is {actual or 'unknown'}, not {version.lstrip('v')}"
         for name, version in versions
@@ -143,7 +141,7 @@ def _awaits_cloud_provider(state: Observation) -> bool:
     return bool(up) and all(any(taint.get("key") == UNINITIALIZED for taint in node["taints"]) for node in up)
 
 
-def _dns_missing(state: Observation, ignored: set[str]) -> list[str]:
+def _dns_problems(state: Observation, ignored: set[str]) -> list[str]:
     """Why the endpoints of the cluster DNS may still change. Pods on `ignored` nodes need not be ready."""
     terminating = [pod for pod in _all_dns_pods(state) if is_terminating(pod)]
     unmet = [
@@ -160,11 +158,11 @@ def _dns_missing(state: Observation, ignored: set[str]) -> list[str]:
     replicas = deployment["spec"].get("replicas", 1) - (len(pods) - len(awaited))
     status: WorkloadStatus = {**_status(deployment), "availableReplicas": sum(map(is_ready, awaited))}
     unmet += deployment_missing({**deployment, "spec": {"replicas": replicas}, "status": status}, "CoreDNS")
-    serves = any(is_ready(pod) and node_name(pod) not in state.down for pod in pods)
-    return unmet or ([] if serves else ["no CoreDNS pod is ready on a node that is up"])
+    has_ready_pod = any(is_ready(pod) and node_name(pod) not in state.down for pod in pods)
+    return unmet or ([] if has_ready_pod else ["no CoreDNS pod is ready on a node that is up"])
 
 
-def _daemon_set_missing(daemon_set: Workload, required: Requirements, state: Observation) -> list[str]:
+def _daemon_set_problems(daemon_set: Workload, required: Requirements, state: Observation) -> list[str]:
     """Why a DaemonSet is not ready on the nodes that are waited for.
 
     A node that is down counts against maxUnavailable and blocks a rollout, so ready pods of any revision then suffice.
@@ -188,7 +186,6 @@ def _daemon_set_missing(daemon_set: Workload, required: Requirements, state: Obs
 
 
 def coredns(deployments: Sequence[Workload]) -> Workload | None:
-    """Find the CoreDNS Deployment."""
     return next((one for one in deployments if one["metadata"]["name"] == COREDNS), None)
 
 
@@ -254,9 +251,9 @@ def pod_to_move(state: Observation) -> str | None:
     node that has just failed and is still Ready, so nothing is moved while there is such a node.
     """
     pods = dns_pods(state)
-    hosts = {node_name(pod) for pod in pods}
-    others = {name for name, node in state.nodes.items() if nodes.is_schedulable(node)} - hosts
-    if len(pods) < 2 or len(hosts) != 1 or "" in hosts or not others or others & state.stale:
+    current_nodes = {node_name(pod) for pod in pods}
+    other_nodes = {name for name, node in state.nodes.items() if nodes.is_schedulable(node)} - current_nodes
+    if len(pods) < 2 or len(current_nodes) != 1 or "" in current_nodes or not other_nodes or other_nodes & state.stale:
         return None
     unready = [pod for pod in pods if not is_ready(pod)]
     candidates = unready or sorted(pods, key=lambda pod: pod["metadata"].get("creationTimestamp", ""))

@@ -20,7 +20,7 @@ NAMESPACE = "kube-node-lease"
 POLL_SECONDS = 2.0
 LEASE_SECONDS = 40
 #: A kubelet renews its Lease four times per lease duration. The slack allows for delay and clock skew.
-RENEWALS, SLACK_SECONDS = 4, 5
+RENEWALS_PER_LEASE, SLACK_SECONDS = 4, 5
 
 
 class Monitor:
@@ -39,7 +39,7 @@ class Monitor:
     def observe(self, nodes: Iterable[Node]) -> tuple[frozenset[str], frozenset[str]]:
         """Return the nodes without a recent heartbeat, and the nodes that sent one since the first observation.
 
-        A new heartbeat counts as recent whatever its timestamp, so clock skew only makes the caller wait for it.
+        A new heartbeat counts as recent whatever its timestamp, so clock skew can only delay the result.
         """
         leases, stale, renewed = _leases(self._kubectl), set(), set()
         for node in nodes:
@@ -50,8 +50,8 @@ class Monitor:
             if beats != self._first.setdefault(name, beats):
                 renewed.add(name)
                 times.append(self._appeared.setdefault((name, beats), self._now()))
-            limit = lease.get("leaseDurationSeconds", LEASE_SECONDS) / RENEWALS + SLACK_SECONDS
-            if self._now() - max(times, default=0.0) > limit:
+            max_age = lease.get("leaseDurationSeconds", LEASE_SECONDS) / RENEWALS_PER_LEASE + SLACK_SECONDS
+            if self._now() - max(times, default=0.0) > max_age:
                 stale.add(name)
         return frozenset(stale), frozenset(renewed)
 
@@ -66,15 +66,15 @@ def expired(
 
     A node without a Lease is not included, because nothing proves that it is down.
     """
-    first = _leases(kubectl) if nodes else {}
-    waiting = {name for name in nodes if name in first}
+    initial = _leases(kubectl) if nodes else {}
+    waiting = {name for name in nodes if name in initial}
     started = clock()
     down: set[str] = set()
     while waiting:
         sleep(POLL_SECONDS)
         current = _leases(kubectl)
-        waiting = {name for name in waiting if current.get(name) == first[name]}
-        down |= {name for name in waiting if clock() - started >= first[name]["leaseDurationSeconds"]}
+        waiting = {name for name in waiting if current.get(name) == initial[name]}
+        down |= {name for name in waiting if clock() - started >= initial[name]["leaseDurationSeconds"]}
         waiting -= down
     return down
 

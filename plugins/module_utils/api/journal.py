@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The state of objects before a change that has not been verified yet, and how it is restored.
+"""The rollback journal: the state of objects before a change, stored until the change is verified.
 
-It is stored in a Secret: the objects may include Secrets, and the next run may work from another control plane.
+It is stored in a Secret: the objects may include Secrets, and the next run may use another control plane.
 """
 
 from __future__ import annotations
@@ -28,9 +28,9 @@ _SET_BY_SERVER = ("creationTimestamp", "generation", "resourceVersion", "uid")
 
 @dataclass
 class Journal:
-    """`previous` are the objects that existed, `created` those that did not, `workloads` those whose pods are replaced.
+    """The objects before a change (`previous`), the new ones (`created`), and the `workloads` that roll out.
 
-    `unready` has, by `str(workload)`, the nodes on which its pod was not ready before.
+    `unready` maps `str(workload)` to the nodes on which its pod was already not ready before the change.
     """
 
     previous: list[Json] = field(default_factory=list)
@@ -39,7 +39,7 @@ class Journal:
     unready: dict[str, list[str]] = field(default_factory=dict)
 
     def add(self, desired: Sequence[Json], live: Sequence[Json]) -> None:
-        """Record the state of objects that are about to be applied. What an interrupted run recorded stays."""
+        """Record the state of objects that are about to be applied. Entries of an interrupted run are kept."""
         for item in desired:
             if objects.find(item, [*self.previous, *(one.bare for one in self.created)]):
                 continue
@@ -56,19 +56,19 @@ def _content(item: Json) -> Json:
     return {**{key: value for key, value in item.items() if key != "status"}, "metadata": metadata}
 
 
-def _secret(name: str) -> str:
+def _secret_name(name: str) -> str:
     return f"quorum-rollback-{name}"
 
 
 def _is_forbidden(error: QuorumError) -> bool:
-    """Whether the kubeconfig may not use Secrets in kube-system. Then the journal lasts only as long as the module."""
+    """Whether access to Secrets in kube-system is forbidden. The journal is then kept only in memory."""
     return error.code != "E2011" and "forbidden" in error.problem.lower()
 
 
 def load(kubectl: Kubectl, name: str) -> Journal | None:
     """The journal of an interrupted change, None if there is none."""
     try:
-        secret = kubectl.get("secret", _secret(name), NAMESPACE)
+        secret = kubectl.get("secret", _secret_name(name), NAMESPACE)
     except QuorumError as error:
         if _is_forbidden(error):
             return None
@@ -85,7 +85,7 @@ def save(kubectl: Kubectl, name: str, journal: Journal) -> bool:
     data = zlib.compress(json.dumps(asdict(journal)).encode())
     if len(data) > MAX_BYTES:
         return False
-    secret = Reference("v1", "Secret", NAMESPACE, _secret(name)).bare
+    secret = Reference("v1", "Secret", NAMESPACE, _secret_name(name)).bare
     try:
         apply.apply(kubectl, apply.stream([{**secret, "data": {"journal": base64.b64encode(data).decode()}}], []))
     except QuorumError as error:
@@ -96,18 +96,17 @@ def save(kubectl: Kubectl, name: str, journal: Journal) -> bool:
 
 
 def discard(kubectl: Kubectl, name: str) -> None:
-    """Delete the stored journal."""
-    kubectl.delete("secret", [_secret(name)], NAMESPACE)
+    kubectl.delete("secret", [_secret_name(name)], NAMESPACE)
 
 
 def restore(kubectl: Kubectl, journal: Journal) -> None:
-    """Put the previous objects back, workloads last so that their new pods read the previous ConfigMaps."""
+    """Restore the previous objects. Workloads come last, so that their new pods read the previous ConfigMaps."""
     live = objects.existing(kubectl, [objects.reference(item) for item in journal.previous])
     for item in sorted(journal.previous, key=lambda item: objects.reference(item) in journal.workloads):
         found = objects.find(item, live)
         if found and _content(found) != item:
             # An apply would take over every field, and a replace conflicts with the controller's status updates.
-            # A patch becomes the manager of what it changes, so the previous managers follow in a second one.
+            # A patch takes ownership of the fields that it changes, so a second one restores managedFields.
             _patch(kubectl, item, _operations(_content(found), item))
             managers = item["metadata"].get("managedFields") or [{}]
             _patch(kubectl, item, [{"op": "add", "path": "/metadata/managedFields", "value": managers}])
@@ -117,20 +116,20 @@ def restore(kubectl: Kubectl, journal: Journal) -> None:
 def _operations(live: Json, previous: Json) -> list[Json]:
     """The JSON patch that gives an object its previous content, labels and annotations."""
 
-    def parts(item: Json) -> Json:
+    def fields(item: Json) -> Json:
         metadata = {f"metadata/{key}": item["metadata"].get(key) for key in ("labels", "annotations")}
         return {path: value for path, value in {**item, **metadata, "metadata": None}.items() if value is not None}
 
-    now, before = parts(live), parts(previous)
-    removed: list[Json] = [{"op": "remove", "path": f"/{path}"} for path in now if path not in before]
+    current, before = fields(live), fields(previous)
+    removed: list[Json] = [{"op": "remove", "path": f"/{path}"} for path in current if path not in before]
     return removed + [
-        {"op": "add", "path": f"/{path}", "value": one} for path, one in before.items() if now.get(path) != one
+        {"op": "add", "path": f"/{path}", "value": one} for path, one in before.items() if current.get(path) != one
     ]
 
 
 def _patch(kubectl: Kubectl, item: Json, operations: list[Json]) -> None:
-    one = objects.reference(item)
-    group, _slash, version = one.version.rpartition("/")
-    arguments = ["patch", f"{one.kind}.{version}.{group}", one.name, "--type=json", "--patch-file=/dev/stdin"]
+    ref = objects.reference(item)
+    group, _slash, version = ref.version.rpartition("/")
+    arguments = ["patch", f"{ref.kind}.{version}.{group}", ref.name, "--type=json", "--patch-file=/dev/stdin"]
     if operations:
-        kubectl.checked([*arguments, *(["-n", one.namespace] if one.namespace else [])], stdin=json.dumps(operations))
+        kubectl.checked([*arguments, *(["-n", ref.namespace] if ref.namespace else [])], stdin=json.dumps(operations))

@@ -137,11 +137,9 @@ class Kubectl:
         return [item for item in items if isinstance(item, dict)]
 
     def node(self, name: str) -> Node | None:
-        """A Node, or None if it does not exist."""
         return cast("Node | None", self.get("node", name))
 
     def config_map(self, name: str, namespace: str) -> ConfigMap | None:
-        """A ConfigMap, or None if it does not exist."""
         return cast("ConfigMap | None", self.get("configmap", name, namespace))
 
     def workload(self, resource: str, name: str, namespace: str) -> Workload | None:
@@ -153,15 +151,12 @@ class Kubectl:
         return cast("list[Workload]", self.list(resources, namespace, selector))
 
     def nodes(self) -> builtins.list[Node]:
-        """List all Nodes."""
         return cast("list[Node]", self.list("nodes"))
 
     def pods(self, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Pod]:
-        """List Pods."""
         return cast("list[Pod]", self.list("pods", namespace, selector, fields))
 
     def events(self, namespace: str = "", fields: str = "") -> builtins.list[Event]:
-        """List Events."""
         return cast("list[Event]", self.list("events", namespace, fields=fields))
 
     def services(self, fields: str) -> builtins.list[Service]:
@@ -169,7 +164,6 @@ class Kubectl:
         return cast("list[Service]", self.list("services", fields=fields))
 
     def leases(self, namespace: str) -> builtins.list[Lease]:
-        """List Leases."""
         return cast("list[Lease]", self.list("leases", namespace))
 
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
@@ -207,7 +201,7 @@ class Kubectl:
         self.checked([*arguments, "--patch-file=/dev/stdin", *_namespace(namespace)], stdin=json.dumps(patch))
 
     def delete(self, resource: str, names: Sequence[str], namespace: str = "", now: bool = False) -> None:
-        """Delete objects by name without waiting for finalizers. A missing object is no error.
+        """Delete objects by name without waiting for finalizers. Missing objects are ignored.
 
         With `now`, pods get a grace period of one second.
         """
@@ -218,14 +212,14 @@ class Kubectl:
 
 def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     """The error for a failed kubectl call, with a fix that fits the cause."""
-    what = " ".join(word for word in arguments[:3] if not word.startswith("-"))
+    command = " ".join(word for word in arguments[:3] if not word.startswith("-"))
     if is_connection_error(result) and "(Forbidden)" not in result.stderr:
         return QuorumError(
             "E2011",
-            f"kubectl {what} cannot reach the API server: {result.reason()}",
+            f"kubectl {command} cannot reach the API server: {result.reason()}",
             "check the kube-apiserver container on this host (crictl ps -a), then run again",
         )
-    return QuorumError("E2012", f"kubectl {what} failed: {result.reason()}")
+    return QuorumError("E2012", f"kubectl {command} failed: {result.reason()}")
 
 
 def _namespace(namespace: str) -> list[str]:

@@ -3,7 +3,7 @@
 
 """Pure functions that compute changes to a Node's labels, taints and cordon.
 
-Only the labels and taints in the inventory are set. All others stay, including those removed from the inventory.
+Only the labels and taints in the inventory are set. All others are kept, including those removed from the inventory.
 """
 
 from __future__ import annotations

@@ -37,7 +37,6 @@ class NodeSummary(TypedDict):
 
 
 def summary(node: Node) -> NodeSummary:
-    """Summarize a Node."""
     metadata, spec, status = node.get("metadata") or {}, node.get("spec") or {}, node.get("status") or {}
     labels = metadata.get("labels") or {}
     internal_ips = (one.get("address", "") for one in status.get("addresses") or [] if one.get("type") == "InternalIP")
@@ -56,7 +55,6 @@ def summary(node: Node) -> NodeSummary:
 
 
 def is_ready(node: Node) -> bool:
-    """Whether the node's Ready condition is True."""
     return condition(node.get("status"), "Ready").get("status") == "True"
 
 

@@ -45,20 +45,19 @@ class Reference(NamedTuple):
 
 
 def reference(item: Json | Object) -> Reference:
-    """The reference to an object."""
     metadata = item["metadata"]
     return Reference(item["apiVersion"], item["kind"], metadata.get("namespace", ""), metadata["name"])
 
 
-def find(item: Json | Object, others: Iterable[_Found]) -> _Found | None:
+def find(item: Json | Object, candidates: Iterable[_Found]) -> _Found | None:
     """Find an object in a list. A manifest may omit the namespace, or give one to a cluster-scoped object."""
     target = reference(item)
-    for other in others:
-        found = reference(other)
+    for candidate in candidates:
+        found = reference(candidate)
         if target.namespace and found.namespace and target.namespace != found.namespace:
             continue
         if target._replace(namespace="").identity == found._replace(namespace="").identity:
-            return other
+            return candidate
     return None
 
 
@@ -86,15 +85,15 @@ def in_output(result: Result) -> list[Json]:
 
 def existing(kubectl: Kubectl, references: Sequence[Reference]) -> list[Json]:
     """The referenced objects that exist, with their managedFields."""
-    return in_output(_on_served(kubectl, ["get", "-o", "json", "--show-managed-fields"], references))
+    return in_output(_run_on_served_kinds(kubectl, ["get", "-o", "json", "--show-managed-fields"], references))
 
 
 def delete(kubectl: Kubectl, references: Sequence[Reference]) -> None:
     """Delete objects in reverse order."""
-    _on_served(kubectl, ["delete", "--wait=false"], references[::-1])
+    _run_on_served_kinds(kubectl, ["delete", "--wait=false"], references[::-1])
 
 
-def _on_served(kubectl: Kubectl, command: Sequence[str], references: Sequence[Reference]) -> Result:
+def _run_on_served_kinds(kubectl: Kubectl, command: Sequence[str], references: Sequence[Reference]) -> Result:
     """Run a command on objects, skipping kinds that the API does not serve: no such object can exist."""
     remaining, arguments = list(references), [command[0], "--ignore-not-found", *command[1:], "-f", "-"]
     while remaining:

@@ -34,9 +34,9 @@ _STARTUP_REASONS = (
 
 
 class PodProblem(TypedDict, total=False):
-    """`pod` is the namespace/name of the pod or, if `owned`, of its controller. `said` is the reason.
+    """A pod that does not start or become ready. `pod` is its namespace/name or, if `owned`, that of its controller.
 
-    `runs` is set if the containers run and a probe fails.
+    `said` is the reason that Kubernetes reports. `runs` is set if the containers are running but a probe fails.
     """
 
     pod: str
@@ -47,7 +47,6 @@ class PodProblem(TypedDict, total=False):
 
 
 def is_ready(pod: Pod) -> bool:
-    """Whether the pod's Ready condition is True."""
     return condition(pod.get("status"), "Ready").get("status") == "True"
 
 
@@ -57,7 +56,6 @@ def is_finished(pod: Pod) -> bool:
 
 
 def is_terminating(pod: Pod) -> bool:
-    """Whether the pod is being deleted."""
     return bool(pod["metadata"].get("deletionTimestamp"))
 
 
@@ -89,8 +87,8 @@ def refused(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[Pod
     created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}
     return [
         PodProblem(pod=name, owned=True, node="", said=log_lines.sanitized(message.rpartition(" is forbidden: ")[2]))
-        for name, (at, message) in failed.items()
-        if at > max(now - RETRY_SECONDS, created.get(name, (0, ""))[0])
+        for name, (failed_at, message) in failed.items()
+        if failed_at > max(now - RETRY_SECONDS, created.get(name, (0, ""))[0])
     ][:MAX_REPORTED_PODS]
 
 
@@ -146,7 +144,6 @@ def _problem(pod: Pod, message: str) -> PodProblem:
 
 
 def _claims(pod: Pod) -> list[str]:
-    """The names of the pod's PersistentVolumeClaims."""
     volumes = (pod.get("spec") or {}).get("volumes") or []
     return [one["persistentVolumeClaim"]["claimName"] for one in volumes if one.get("persistentVolumeClaim")]
 
@@ -188,6 +185,8 @@ def _workload_name(kind: str | None, name: str) -> str:
 def last_event(events: Sequence[Event], metadata: Metadata) -> str:
     """The reason and message of an object's latest event, or "" if it has none."""
     key = (metadata["namespace"], metadata["name"])
-    own = [one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == key]
-    last = max(own, key=_time, default=Event())
+    related = [
+        one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == key
+    ]
+    last = max(related, key=_time, default=Event())
     return f"{last.get('reason', '')}: {last['message']}" if last.get("message") else ""

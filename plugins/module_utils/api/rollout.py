@@ -24,7 +24,7 @@ KINDS = (DAEMON_SET, DEPLOYMENT)
 INTERVAL_SECONDS = 1.0
 #: Each observation lists all nodes and pods, so a large cluster is queried less often.
 PODS_PER_SECOND = 50
-#: A container must keep failing for this long. One failed pull or one crash is retried by the kubelet.
+#: How long a container must fail before the rollout is aborted. The kubelet retries a failed pull or a crash.
 FAILING_SECONDS = 5.0
 #: After this long without progress, events are searched for the reason.
 STALLED_SECONDS = 30.0
@@ -45,7 +45,7 @@ _DEPLOYMENT_REVISION = "deployment.kubernetes.io/revision"
 
 @dataclass(frozen=True)
 class Replica:
-    """A pod of the workload. `updated`: it has the workload's current template. `node` is "" before it is scheduled."""
+    """A pod of the workload. It is `updated` if it has the current template. `node` is "" until it is scheduled."""
 
     item: Pod
     name: str
@@ -56,7 +56,6 @@ class Replica:
 
     @property
     def containers(self) -> list[ContainerStatus]:
-        """The statuses of its init containers and containers."""
         status = self.item.get("status") or {}
         return [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]
 
@@ -81,7 +80,7 @@ class State:
 
 
 def is_on_delete(workload: Workload) -> bool:
-    """Whether a DaemonSet's pods are only replaced when somebody deletes them."""
+    """Whether a DaemonSet's pods are replaced only when they are deleted."""
     return (workload["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
 
 
@@ -124,7 +123,7 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     newest = revisions[-1] if revisions else workload
     label = "controller-revision-hash" if workload["kind"] == DAEMON_SET else "pod-template-hash"
     current = (newest["metadata"].get("labels") or {}).get(label)
-    found = [
+    replicas = [
         Replica(
             item=one,
             name=one["metadata"]["name"],
@@ -137,7 +136,7 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
         if _is_owned(one, [workload, *revisions]) and not pods.is_finished(one)
     ]
     down = frozenset(node["metadata"]["name"] for node in kubectl.nodes() if is_down(node))
-    return State(workload, workload if workload["kind"] == DAEMON_SET else newest, found, down)
+    return State(workload, workload if workload["kind"] == DAEMON_SET else newest, replicas, down)
 
 
 def _is_owned(item: Object, owners: list[Workload]) -> bool:
@@ -153,8 +152,8 @@ def _revision(item: Workload) -> int:
 def _node(pod: Pod) -> str:
     """Until it is scheduled, a DaemonSet's pod names its node only in its affinity."""
     terms = _required_terms(pod["spec"])
-    named = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
-    return str(pod["spec"].get("nodeName") or next(iter(named), ""))
+    names = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
+    return str(pod["spec"].get("nodeName") or next(iter(names), ""))
 
 
 def failing_container(pod: Replica) -> ContainerStatus | None:
@@ -167,7 +166,7 @@ def failing_container(pod: Replica) -> ContainerStatus | None:
     return None
 
 
-def _failure(kubectl: Kubectl, pod: Replica, container: ContainerStatus) -> str:
+def _container_failure(kubectl: Kubectl, pod: Replica, container: ContainerStatus) -> str:
     """Why a container fails. The kubelet's CrashLoopBackOff message has no cause, so the log is read."""
     state, name = container["state"], container["name"]
     waiting = state.get("waiting") or {"reason": "CrashLoopBackOff"}
@@ -190,7 +189,7 @@ def missing(state: State, available: Collection[str], ignored: Collection[str] =
         present = {pod.node for pod in state.pods} | skipped
         absent = workload["status"].get("desiredNumberScheduled", 0) - len(present)
     else:
-        # Anti-affinity may leave a replica no other node than one that is down.
+        # With anti-affinity, the only node left for a replica may be one that is down.
         unscheduled = [pod for pod in live if pod.updated and not pod.node]
         if len(unscheduled) <= len(state.down) and any(pod.updated and pod.name in available for pod in live):
             live = [pod for pod in live if pod not in unscheduled]
@@ -205,7 +204,7 @@ def missing(state: State, available: Collection[str], ignored: Collection[str] =
 def blocked_pod(state: State, available: Collection[str], ignored: Collection[str] = ()) -> Replica | None:
     """The next pod to replace if nodes that are down use up a DaemonSet's maxUnavailable, which stalls its controller.
 
-    There is none while a pod on a node that is up is unavailable.
+    Returns None while any pod on a healthy node is unavailable.
     """
     workload = state.workload
     if workload["kind"] != DAEMON_SET or not state.observed:
@@ -213,19 +212,19 @@ def blocked_pod(state: State, available: Collection[str], ignored: Collection[st
     strategy = (workload["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}
     desired = workload["status"].get("desiredNumberScheduled", 0)
     limit = str(strategy.get("maxUnavailable", 1) or strategy.get("maxSurge", 1))
-    allowed = math.ceil(int(limit[:-1]) * desired / 100) if limit.endswith("%") else int(limit)
+    max_unavailable = math.ceil(int(limit[:-1]) * desired / 100) if limit.endswith("%") else int(limit)
     skipped = state.down | set(ignored)
     blocking = {pod.node for pod in state.pods if pod.node in skipped and (pod.terminating or not pod.ready)}
     live = [pod for pod in state.pods if pod.node not in skipped]
-    complete = len({pod.node for pod in state.pods} | skipped) >= desired
-    if len(blocking) < allowed or not complete or any(pod.name not in available for pod in live):
+    all_created = len({pod.node for pod in state.pods} | skipped) >= desired
+    if len(blocking) < max_unavailable or not all_created or any(pod.name not in available for pod in live):
         return None
     return max((pod for pod in live if not pod.updated), key=lambda pod: pod.node, default=None)
 
 
 @dataclass
 class _Timers:
-    """How long conditions have been true without interruption, by this host's clock: a node's may differ."""
+    """How long conditions have been true without interruption, by the local clock, as node clocks may differ."""
 
     clock: Callable[[], float]
     since: dict[str, float] = field(default_factory=dict)
@@ -238,7 +237,7 @@ class _Timers:
 
 
 def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str:
-    """The newest event of a pod that is not ready, else that of the object that cannot create pods."""
+    """The latest event of an unready pod, or else the failure event of the pods' controller."""
     events = kubectl.events(state.workload["metadata"]["namespace"])
     # Under anti-affinity a replica stays Pending until the starting one is ready, so report the starting one.
     for pod in sorted(waiting, key=lambda pod: not pod.node):
@@ -248,11 +247,11 @@ def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str
     return log_lines.sanitized(event) if event.startswith(_EVENT_FAILURES) else ""
 
 
-def _fatal(state: State, down_before: Collection[str]) -> str:
-    """What nodes that are down mean for the rollout, "" if it can continue without them."""
+def _node_failure(state: State, down_before: Collection[str]) -> str:
+    """Why a node that is down aborts the rollout, or "" if the rollout can continue."""
     recreates = (state.workload["spec"].get("strategy") or {}).get("type") == "Recreate"
     for pod in state.pods if state.observed else ():
-        # Continuing would take down one node after the other.
+        # Continuing would take down one node after another.
         if pod.node in state.down and pod.node not in down_before and pod.updated and pod.containers:
             return f"node {pod.node} became NotReady after its pod {pod.name} was updated"
         if pod.node in state.down and recreates and not pod.updated:
@@ -260,9 +259,9 @@ def _fatal(state: State, down_before: Collection[str]) -> str:
     return ""
 
 
-def _failed(subject: str, namespace: str, reason: str) -> QuorumError:
+def _rollout_error(subject: str, namespace: str, reason: str) -> QuorumError:
     return QuorumError(
-        "E2761", f"the rollout of {subject} failed: {reason}", f"see kubectl -n {namespace} describe pods"
+        "E2761", f"the rollout of {subject} failed: {reason}", f"run kubectl -n {namespace} describe pods"
     )
 
 
@@ -291,18 +290,18 @@ def await_rollout(
     while True:
         spec = state.workload["spec"]
         if spec.get("paused") or (is_on_delete(state.workload) and not canary):
-            return  # its administrator replaces the pods
+            return  # the administrator controls this rollout
         running = [pod.name for pod in state.pods if pod.ready and not pod.terminating]
         available = ready.held(running, spec.get("minReadySeconds", 0))
-        judged = [pod for pod in state.pods if pod.node not in state.down and pod.node not in ignored]
-        updated = [pod for pod in judged if state.observed and pod.updated and not pod.terminating]
+        monitored = [pod for pod in state.pods if pod.node not in state.down and pod.node not in ignored]
+        updated = [pod for pod in monitored if state.observed and pod.updated and not pod.terminating]
         waiting = [pod for pod in updated if pod.name not in available]
 
         failures = {pod.name: (pod, container) for pod in updated if (container := failing_container(pod))}
         failed = failing.held(failures, FAILING_SECONDS)
-        reason = _failure(kubectl, *failures[min(failed)]) if failed else _fatal(state, down_before)
+        reason = _container_failure(kubectl, *failures[min(failed)]) if failed else _node_failure(state, down_before)
         if reason:
-            raise _failed(subject, namespace, reason)
+            raise _rollout_error(subject, namespace, reason)
 
         if len(updated) - len(waiting) > most_updated:
             most_updated, progress_at = len(updated) - len(waiting), clock()
@@ -317,14 +316,14 @@ def await_rollout(
         stalled = clock() - progress_at
         if pending and stalled >= min(STALLED_SECONDS, timeout):
             reason = _stall_reason(kubectl, state, waiting)
-            if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in judged):
-                raise _failed(subject, namespace, reason)
+            if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in monitored):
+                raise _rollout_error(subject, namespace, reason)
             if stalled >= timeout:
                 reasons = "; ".join(filter(None, [*pending[:3], reason]))
                 raise QuorumError(
                     "E2762",
                     f"the rollout of {subject} made no progress for {timeout:g} s: {reasons}",
-                    f"see kubectl -n {namespace} describe pods",
+                    f"run kubectl -n {namespace} describe pods",
                 )
         sleep(INTERVAL_SECONDS * max(1, len(state.pods) // PODS_PER_SECOND))
         state = observe(kubectl, kind, namespace, name)

@@ -25,16 +25,16 @@ _NAME = re.compile(r"([a-z0-9-]+/)?[a-z0-9-]+")
 
 
 class Link(NamedTuple):
-    """A broken link: what is wrong, the fix, and the nodes concerned. With `anywhere`, any node may be the cause."""
+    """A broken link on the path to a Service. `nodes` are affected; with `anywhere`, any node may be the cause."""
 
-    wrong: str
+    problem: str
     fix: str
     nodes: tuple[str, ...] = ()
     anywhere: bool = False
 
 
 class Diagnosis(TypedDict, total=False):
-    """`way` describes the path to a working Service. Otherwise it is "", and the fields of `Link` are set."""
+    """`way` describes the path to a working Service. For a broken one it is "", and `wrong` states the problem."""
 
     name: str
     way: str
@@ -44,20 +44,20 @@ class Diagnosis(TypedDict, total=False):
     anywhere: bool
 
 
-def _broken(name: str, link: Link) -> Diagnosis:
-    return Diagnosis(name=name, way="", wrong=link.wrong, fix=link.fix, nodes=link.nodes, anywhere=link.anywhere)
+def _failure(name: str, link: Link) -> Diagnosis:
+    return Diagnosis(name=name, way="", wrong=link.problem, fix=link.fix, nodes=link.nodes, anywhere=link.anywhere)
 
 
 def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Diagnosis:
     """Diagnose the Service NAMESPACE/NAME."""
     if not _NAME.fullmatch(service):
-        return _broken(service, Link("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
+        return _failure(service, Link("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
     namespace, _slash, name = service.rpartition("/")
     namespace = namespace or "default"
     service, items = f"{namespace}/{name}", kubectl.list(KINDS, namespace)
     services = {one["metadata"]["name"]: one for one in of_kind(items, Service)}
     if name not in services:
-        return _broken(service, _not_found(namespace, name, list(services), kubectl.services(f"metadata.name={name}")))
+        return _failure(service, _not_found(namespace, name, list(services), kubectl.services(f"metadata.name={name}")))
     spec, full_name = services[name]["spec"], f"{name}.{namespace}.svc.{domain}"
     backends = [one for one in of_kind(items, Pod) if _selects(spec.get("selector"), one)]
     endpoints = _endpoints(name, of_kind(items, EndpointSlice))
@@ -70,19 +70,19 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
     )
     if link and spec.get("selector") and not backends:
         for one in pods.refused(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
-            problem = f"{link.wrong}; the API server rejects the pods of {one['pod']}: {one['said']}"
-            link = Link(problem, f"fix what the API server rejects, or {link.fix}")
+            problem = f"{link.problem}; the API server rejects the pods of {one['pod']}: {one['said']}"
+            link = Link(problem, f"resolve the rejection, or {link.fix}")
     if link:
-        return _broken(service, link)
+        return _failure(service, link)
     ready = f"{sum(map(pods.is_ready, backends))} of {len(backends)} pods are ready" if backends else ""
     path = full_name, spec.get("clusterIP") or spec.get("externalName"), ready or ", ".join(endpoints[:MAX_NAMES_SHOWN])
     return {"name": service, "way": ", ".join(filter(None, path))}
 
 
-def _not_found(namespace: str, name: str, neighbors: Sequence[str], elsewhere: Sequence[Service]) -> Link:
+def _not_found(namespace: str, name: str, in_namespace: Sequence[str], in_other_namespaces: Sequence[Service]) -> Link:
     """Suggest a Service of the same name in another namespace, or one with a similar name."""
-    same_name = [f"{one['metadata']['namespace']}/{name}" for one in elsewhere]
-    similar = same_name or difflib.get_close_matches(name, neighbors, 1) or list(neighbors)[:MAX_NAMES_SHOWN]
+    same_name = [f"{one['metadata']['namespace']}/{name}" for one in in_other_namespaces]
+    similar = same_name or difflib.get_close_matches(name, in_namespace, 1) or list(in_namespace)[:MAX_NAMES_SHOWN]
     hint = f"did you mean {', '.join(similar)}?" if similar else f"namespace {namespace} has no Services"
     return Link(f"the Service does not exist; {hint}", "correct the name that clients use, or create the Service")
 
@@ -102,7 +102,7 @@ def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable
     backends = [pod for pod in all_pods if _selects(selector, pod)]
     if not backends:
         labels = (pod["metadata"].get("labels") or {} for pod in all_pods)
-        existing = sorted({f"{key}={own[key]}" for own in labels for key in selector if key in own})
+        existing = sorted({f"{key}={label_set[key]}" for label_set in labels for key in selector if key in label_set})
         hint = f"; pods in the namespace have {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
         problem = f"no pod matches its selector {', '.join(f'{key}={selector[key]}' for key in selector)}{hint}"
         return Link(problem, "correct the Service's selector or the pods' labels, or start the pods")
@@ -121,8 +121,8 @@ def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable
 
 def _endpoints(name: str, slices: Sequence[EndpointSlice]) -> list[str]:
     """The addresses of the Service's ready endpoints."""
-    own = [one for one in slices if (one["metadata"].get("labels") or {}).get("kubernetes.io/service-name") == name]
-    endpoints = [endpoint for one in own for endpoint in one.get("endpoints") or []]
+    owned = [one for one in slices if (one["metadata"].get("labels") or {}).get("kubernetes.io/service-name") == name]
+    endpoints = [endpoint for one in owned for endpoint in one.get("endpoints") or []]
     ready = [one for one in endpoints if (one.get("conditions") or {}).get("ready") is not False]
     return [address for one in ready for address in one["addresses"]]
 

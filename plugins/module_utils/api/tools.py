@@ -20,14 +20,14 @@ COMPLETION_FILES = {f"{COMPLETIONS}/{name}": f"source <({name} completion bash)\
 
 def is_unmanaged(disk: Disk) -> bool:
     """Whether Helm was installed by something other than this collection."""
-    return disk.exists(LINK) and not _target(disk).startswith(f"{TOOLS}/")
+    return disk.exists(LINK) and not _symlink_target(disk).startswith(f"{TOOLS}/")
 
 
 def install(disk: Disk, archive: charts.Archive, check_mode: bool) -> list[str]:
     """Install this Helm release and remove other releases. Return the steps."""
     binary = f"{TOOLS}/{charts.stored_name(archive)}"
     steps = [f"write {path}" for path, text in COMPLETION_FILES.items() if disk.read(path) != text]
-    if not disk.exists(binary) or _target(disk) != binary:
+    if not disk.exists(binary) or _symlink_target(disk) != binary:
         steps.append(f"install {LINK}")
     if steps and not check_mode:
         files.make_directory(disk.path(TOOLS))
@@ -56,7 +56,7 @@ def remove(disk: Disk, check_mode: bool) -> list[str]:
     return [f"remove {path}" for path in existing]
 
 
-def _target(disk: Disk) -> str:
+def _symlink_target(disk: Disk) -> str:
     try:
         return os.readlink(disk.path(LINK))
     except OSError:

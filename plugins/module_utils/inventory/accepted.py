@@ -25,14 +25,14 @@ class Kind(NamedTuple):
     types: tuple[type, ...]
 
 
-_TIME = Kind("a duration", "30s, 4m or 24h", _DURATION, (str,))
+_DURATION_KIND = Kind("a duration", "30s, 4m or 24h", _DURATION, (str,))
 KINDS = {
     "": Kind("text", "text", r"(.|\n)*", (str,)),
     "bool": Kind("true or false", "true or false", r"(?i:true|false|t|f)|1|0", (bool,)),
     "int": Kind("a whole number", "10", r"[+-]?\d+(\.0)?", (int, float)),
     "float": Kind("a number", "0.5", r"[+-]?\d+(\.\d+)?", (int, float)),
-    "duration": _TIME,
-    "duration?": _TIME,
+    "duration": _DURATION_KIND,
+    "duration?": _DURATION_KIND,
     "quantity": Kind("a quantity", "500Mi or 2Gi", _QUANTITY, (str, int, float)),
     "size": Kind("a quantity", "500Mi or 2Gi", _QUANTITY, (str,)),
     "threshold": Kind("a quantity or a percentage", "500Mi or 10%", rf"{_QUANTITY}%?", (str,)),
@@ -42,10 +42,10 @@ KINDS = {
 
 def is_kind(kind: str, value: object) -> bool:
     """Whether a YAML value is of this kind. Alternatives are separated by `|`."""
-    return any(_is_one(KINDS[name], value) for name in kind.split("|"))
+    return any(_matches_kind(KINDS[name], value) for name in kind.split("|"))
 
 
-def _is_one(kind: Kind, value: object) -> bool:
+def _matches_kind(kind: Kind, value: object) -> bool:
     has_type = isinstance(value, kind.types) and isinstance(value, bool) == (kind.types == (bool,))
     return has_type and bool(re.fullmatch(kind.form, str(value)))
 
@@ -60,23 +60,23 @@ def accepted(line: str) -> Table:
 
 def replay(changes: Mapping[str, Mapping[str, str]], line: str) -> dict[str, dict[str, str]]:
     """Apply each release's changes in order, up to and including `line`."""
-    found: dict[str, dict[str, str]] = {}
+    table: dict[str, dict[str, str]] = {}
     for release, sections in changes.items() if line in changes else ():
-        for section, words in sections.items():
-            names = found.setdefault(section, {})
-            for word in words.split():
-                name, _colon, kind = word.partition(":")
+        for section, entries in sections.items():
+            names = table.setdefault(section, {})
+            for entry in entries.split():
+                name, _colon, kind = entry.partition(":")
                 if name.startswith("-"):
                     del names[name[1:]]
                 else:
                     names[name] = kind
         if release == line:
             break
-    return {section: names for section, names in found.items() if names}
+    return {section: names for section, names in table.items() if names}
 
 
 def removed_in(section: str, name: str) -> str:
     """The minor release that removed a name, "" if none did."""
-    from .kubernetes import CHANGES  # as above
+    from .kubernetes import CHANGES  # imported lazily because of its size
 
     return next((line for line, sections in CHANGES.items() if f"-{name}" in sections.get(section, "").split()), "")

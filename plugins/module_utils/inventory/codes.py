@@ -58,7 +58,6 @@ def override(code: str) -> str:
 
 
 def title(code: str) -> str:
-    """The title of a check."""
     return check_titles()[code]
 
 

@@ -22,7 +22,6 @@ def _is_secret(mapping: Mapping[object, object], key: object) -> bool:
 
 
 def find(value: object, is_secret: bool = False) -> Iterator[object]:
-    """Every credential in a value."""
     if isinstance(value, Mapping):
         for key, item in value.items():
             yield from find(item, _is_secret(value, key))

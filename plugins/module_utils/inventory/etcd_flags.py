@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-_WORDS = """
+_FLAG_SPECS = """
 advertise-client-urls auth-token auth-token-ttl:int auto-compaction-mode auto-compaction-retention auto-tls:bool
 backend-batch-interval:duration backend-batch-limit:int backend-bbolt-freelist-type bcrypt-cost:int
 bootstrap-defrag-threshold-megabytes:int cert-file cipher-suites client-cert-allowed-hostname client-cert-auth:bool
@@ -45,5 +45,5 @@ tls-min-version trusted-ca-file unsafe-no-fsync:bool v v2-deprecation version:bo
 warning-apply-duration:duration warning-unary-request-duration:duration watch-progress-notify-interval:duration
 """
 
-FLAGS = dict(word.partition(":")[::2] for word in _WORDS.split())
+FLAGS = dict(spec.partition(":")[::2] for spec in _FLAG_SPECS.split())
 """Name -> one of the kinds in accepted.py. checks/etcd.py knows which release removed a flag."""

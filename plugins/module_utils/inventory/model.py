@@ -18,8 +18,8 @@ from .variables import HOST, VARIABLES, default_of
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
-# When an error stops a run. A value that is suspicious for a new cluster is harmless in one that already runs with it.
-# The last two differ only when the inventory is validated alone, so that it is unknown whether a cluster exists.
+# These say when an error stops a run. Some settings are rejected for a new cluster but accepted in a running one.
+# The last two differ only if the inventory is validated without facts, when it is unknown whether a cluster exists.
 ALWAYS = "always"
 UNLESS_CLUSTER_EXISTS = "unless the cluster exists"
 IF_CLUSTER_IS_NEW = "if the cluster is new"
@@ -63,10 +63,7 @@ def parse_networks(text: str) -> tuple[IPNetwork, ...]:
 
 
 class Unread(NamedTuple):
-    """A part of the inventory that Ansible skipped.
-
-    `line` is 0 for a whole file.
-    """
+    """A part of the inventory that Ansible skipped. `line` is 0 for a whole file, and `wrong` states the problem."""
 
     file: str
     line: int
@@ -97,7 +94,7 @@ class Deferred(TypedDict, total=False):
     """The result of validate_inventory that later tasks of the run need."""
 
     operation: str
-    findings: list[Json]  # the fields of each waived Finding
+    findings: list[Json]  # each Finding that did not stop the run, as a dict
     invalid: dict[str, list[str]]  # the hosts on which each variable is invalid
 
 
@@ -127,7 +124,7 @@ class RawInventory:
     occupied: dict[str, str] = field(default_factory=dict)
     """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
     orphans: tuple[Orphan, ...] = ()
-    """Variables in group_vars and host_vars that no host gets."""
+    """Variables in group_vars and host_vars that apply to no host."""
     hidden: set[str] = field(default_factory=lambda: {name for name in VARIABLES if VARIABLES[name].secret})
     """Variables whose values no message shows: secrets, encrypted values, and values derived from them."""
     stored_confirmations: dict[str, dict[str, str]] = field(default_factory=dict)
@@ -172,7 +169,7 @@ class Inventory:
         self.workers = tuple(host for host in self.groups.get("kube_node", ()) if host not in self._control_plane_set)
         self.nodes = self.control_planes + self.workers
         self.hosts = tuple(dict.fromkeys(self.nodes + self.load_balancers + self.etcd_hosts))
-        """Every host of these groups once, in their order."""
+        """All hosts of these groups, in order and without duplicates."""
         self.today = today
         """The date for end-of-life checks."""
         self.secrets: Mapping[str, Sequence[object]] = secrets or {}
@@ -190,7 +187,7 @@ class Inventory:
         return Inventory(self.groups, values, *rest)
 
     def has(self, host: str, name: str) -> bool:
-        """Whether the host has a usable value of its own for the variable."""
+        """Whether the inventory sets a valid value of the variable for this host."""
         return name in self.values.get(host, {})
 
     def host_value(self, host: str, name: str) -> object:
@@ -199,7 +196,7 @@ class Inventory:
         return values[name] if name in values else default_of(name)
 
     def deciding_host(self, name: str) -> str:
-        """The host whose value counts for the whole cluster: the first one that has it, "" if none has."""
+        """The first host that sets the variable, whose value applies to the whole cluster; "" if none does."""
         return self._deciding_hosts.get(name, "")
 
     def value(self, name: str, host: str = "") -> object:
@@ -208,24 +205,20 @@ class Inventory:
         return self.host_value(host, name) if host else default_of(name)
 
     def text(self, name: str, host: str = "") -> str:
-        """A variable of kind str."""
         return str(self.value(name, host))
 
     def number(self, name: str) -> int:
-        """A variable of kind int."""
         value = self.value(name)
         return value if isinstance(value, int) else 0
 
     def flag(self, name: str, host: str = "") -> bool:
-        """A variable of kind bool."""
         return self.value(name, host) is True
 
     def holders(self, name: str) -> tuple[str, ...]:
-        """The hosts whose values count: all nodes, or "" if the cluster has one value."""
+        """The hosts to read a variable from: all nodes, or only "" for a cluster-wide variable."""
         return self.nodes if VARIABLES[name].scope == HOST else ("",)
 
     def strings(self, name: str, host: str = "") -> list[str]:
-        """A variable of kind list."""
         value = self.value(name, host)
         return [str(item) for item in value] if isinstance(value, list) else []
 
@@ -235,7 +228,6 @@ class Inventory:
         return [dict(item) for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
     def mapping(self, name: str, host: str = "") -> dict[str, object]:
-        """A variable of kind dict."""
         value = self.value(name, host)
         return dict(value) if isinstance(value, dict) else {}
 
@@ -256,7 +248,6 @@ class Inventory:
         return "" if value is None else str(value)
 
     def node_name(self, host: str) -> str:
-        """The name of the host's Node object."""
         return self.text("kube_node_name", host) or host
 
     def takes_pods(self, host: str) -> bool:
@@ -264,7 +255,6 @@ class Inventory:
         return host in self._pod_hosts
 
     def is_control_plane(self, host: str) -> bool:
-        """Whether the host is in kube_control_plane."""
         return host in self._control_plane_set
 
     def declared_addresses(self, host: str) -> list[str]:
@@ -281,9 +271,7 @@ class Inventory:
         return []
 
     def pod_networks(self) -> tuple[IPNetwork, ...]:
-        """The pod CIDRs."""
         return parse_networks(self.text("kube_pod_subnet"))
 
     def service_networks(self) -> tuple[IPNetwork, ...]:
-        """The service CIDRs."""
         return parse_networks(self.text("kube_service_subnet"))

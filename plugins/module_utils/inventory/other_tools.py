@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What other tools call the settings of this collection. The checks and docs/coming-from.md use these tables."""
+"""Other tools' names for this collection's settings. The checks and docs/coming-from.md use these tables."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ SETTINGS: dict[str, dict[str, str]] = {
         "kube_node_name": "k8s_nodename",
     },
 }
-"""Tool -> variable of this collection -> what the tool calls it: variables, flags and configuration fields."""
+"""For each tool, the variables, flags and configuration fields that correspond to each kube_* variable."""
 
 _API = "kube_apiserver_extra_args"
 _VOLUME = "with apiServer.extraVolumes in kube_cluster_configuration"
@@ -143,17 +143,17 @@ FEATURES: dict[str, str] = {
     ),
     "helm_enabled": "add helm to kube_tools",
     "lb_vip vip virtual_ip api_vip apiserver_vip control_plane_vip keepalived_vip keepalived_virtual_ip k8s_vip": (
-        "set kube_api_vip with hosts in load_balancer, or kube_api_endpoint for a load balancer of your own"
+        "set kube_api_vip with hosts in load_balancer, or kube_api_endpoint for an external load balancer"
     ),
 }
-"""Variables of kubespray and tutorials that cannot be renamed -> what to do instead. The first match counts."""
+"""Advice for variables of kubespray and tutorials that have no direct equivalent. The first match is used."""
 
 GROUPS: dict[str, str] = {
     "kube_control_plane": "control_plane master server controller",
     "kube_node": "worker node agent minion",
     "load_balancer": "lb ex_lb",
 }
-"""Group of this collection -> common synonyms. A tool's name may precede them, and "nodes" or "s" may follow."""
+"""Common synonyms of each inventory group. A tool's name may precede them, and "nodes" or "s" may follow."""
 
 CARRIERS = (
     "extra_server_args",
@@ -167,7 +167,7 @@ CARRIERS = (
     "networking",
     "proxy_env",
 )
-"""Variables of other tools that hold such settings as flags or configuration fields."""
+"""Variables of other tools that embed settings as flags or configuration fields."""
 
 DECISIVE = frozenset(
     (
@@ -191,13 +191,13 @@ DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")
 """With one of these, kubespray uses its variables that end in _ipv6."""
 
 _RUNTIMES = ("containermanager", "containerruntime", "cri")
-_TOOL = re.compile(r"^(kubernetes|kubeadm|kube|k8s|k3s|rke2)+")
+_TOOL_PREFIX = re.compile(r"^(kubernetes|kubeadm|kube|k8s|k3s|rke2)+")
 _FLAG = re.compile(r"""(?:--|^\s*)([a-z][a-z-]+)[=:\s]+["']?([^\s"'-][^\s"']*)""", re.MULTILINE)
 _HOST_PORT = re.compile(r"([\w-]+(?:\.[\w-]+)+|\[[0-9a-f:]+\])(?::(\d+))?", re.IGNORECASE)
 
 
 class Setting(NamedTuple):
-    """Another tool's variable `name` and our equivalent, `ours`. `inside` is the flag or field if it holds several."""
+    """Another tool's variable `name` and its kube_* equivalent, `ours`. `inside` names an embedded flag or field."""
 
     name: str
     ours: str
@@ -212,37 +212,42 @@ def plain(name: str) -> str:
 
 def group_meant(name: str) -> str:
     """The group of this collection that has this name in other tools, "" if there is none."""
-    short = re.sub("(?<=.)(node|host|server)$", "", _TOOL.sub("", plain(name)).rstrip("s"))
-    return next((ours for ours, names in GROUPS.items() if short in map(plain, names.split())), "")
+    short = re.sub("(?<=.)(node|host|server)$", "", _TOOL_PREFIX.sub("", plain(name)).rstrip("s"))
+    return next((equivalent for equivalent, names in GROUPS.items() if short in map(plain, names.split())), "")
 
 
-_MEANINGS: dict[str, dict[str, None]] = {}
-_VARIABLES: set[str] = set()
+_EQUIVALENTS: dict[str, dict[str, None]] = {}
+_FOREIGN_VARIABLES: set[str] = set()
 for _table in SETTINGS.values():
-    for _ours, _names in _table.items():
+    for _equivalent, _names in _table.items():
         for _name in _names.split():
-            _MEANINGS.setdefault(plain(_name), {})[_ours] = None
+            _EQUIVALENTS.setdefault(plain(_name), {})[_equivalent] = None
             if _name.islower() and not _name.startswith("--"):
-                _VARIABLES.add(plain(_name))
-_RANKS = {name: place for place, name in enumerate(_MEANINGS)}
-for _name in VARIABLES:  # k8s_node_labels
-    _MEANINGS.setdefault(_TOOL.sub("", plain(_name)), {_name: None})
+                _FOREIGN_VARIABLES.add(plain(_name))
+_PRECEDENCE = {name: index for index, name in enumerate(_EQUIVALENTS)}
+for _name in VARIABLES:  # so that k8s_node_labels maps to kube_node_labels
+    _EQUIVALENTS.setdefault(_TOOL_PREFIX.sub("", plain(_name)), {_name: None})
 
 
-@lru_cache(maxsize=8192)  # every host has the same names
+@lru_cache(maxsize=8192)  # the same names are looked up for every host
 def meanings(name: str) -> tuple[str, ...]:
     """The variables of this collection that a name may correspond to.
 
-    `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. With a tool's name as prefix, flags, fields and names of
-    this collection count too.
+    `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. After a prefix such as `k8s_`, the names of flags, fields
+    and kube_* variables match too.
     """
-    normalised = plain(name)
-    short = _TOOL.sub("", normalised)
+    lookup = plain(name)
+    short = _TOOL_PREFIX.sub("", lookup)
     if name in VARIABLES:
         return ()
-    if name.startswith("kube_") or short == normalised:
-        return tuple(ours for one in dict.fromkeys((normalised, short)) if one in _VARIABLES for ours in _MEANINGS[one])
-    return tuple(_MEANINGS.get(normalised) or _MEANINGS.get(short, {}))
+    if name.startswith("kube_") or short == lookup:
+        return tuple(
+            equivalent
+            for one in dict.fromkeys((lookup, short))
+            if one in _FOREIGN_VARIABLES
+            for equivalent in _EQUIVALENTS[one]
+        )
+    return tuple(_EQUIVALENTS.get(lookup) or _EQUIVALENTS.get(short, {}))
 
 
 @lru_cache(maxsize=8192)
@@ -250,7 +255,7 @@ def replacement(name: str) -> str:
     """What to do instead of setting a variable in `FEATURES`, "" for other names."""
     if name in VARIABLES or meanings(name):
         return ""
-    return next((how for names, how in FEATURES.items() if any(fnmatchcase(name, one) for one in names.split())), "")
+    return next((fix for names, fix in FEATURES.items() if any(fnmatchcase(name, one) for one in names.split())), "")
 
 
 @lru_cache(maxsize=8192)
@@ -261,37 +266,37 @@ def matters(name: str) -> bool:
 
 def chooses_runtime(name: str) -> bool:
     """Whether a variable with this name chooses the container runtime, which is always containerd here."""
-    return _TOOL.sub("", plain(name)) in _RUNTIMES
+    return _TOOL_PREFIX.sub("", plain(name)) in _RUNTIMES
 
 
 def settings(variables: Mapping[str, object]) -> list[Setting]:
     """Translate a host's variables of other tools into settings of this collection.
 
-    Values that do not fit are skipped. If several names are equivalent, the first one in the tables is used.
+    Values in the wrong format are skipped. If several names are equivalent, the first one in the tables is used.
     """
     has_ipv6 = any(variables.get(name) for name in DUAL_STACK)
-    found: dict[str, Setting] = {}
-    for name in sorted(variables, key=lambda name: _RANKS.get(plain(name), len(_RANKS))):
+    by_equivalent: dict[str, Setting] = {}
+    for name in sorted(variables, key=lambda name: _PRECEDENCE.get(plain(name), len(_PRECEDENCE))):
         value, is_ipv6 = variables[name], name.endswith("_ipv6")
         if not value or (is_ipv6 and not has_ipv6):
             continue
         for setting in _embedded_settings(name, value) if name in CARRIERS else _setting(name, meanings(name), value):
-            first = found.setdefault(setting.ours, setting)
+            first = by_equivalent.setdefault(setting.ours, setting)
             if is_ipv6 and first is not setting:  # dual-stack CIDRs are one comma-separated variable here
-                found[setting.ours] = first._replace(value=f"{first.value},{setting.value}")
-    return list(found.values())
+                by_equivalent[setting.ours] = first._replace(value=f"{first.value},{setting.value}")
+    return list(by_equivalent.values())
 
 
-def _setting(name: str, found: Iterable[str], value: object, inside: str = "") -> Iterator[Setting]:
-    usable = ((ours, _usable(ours, value)) for ours in found)
-    yield from [Setting(name, ours, one, inside) for ours, one in usable if one][:1]
+def _setting(name: str, candidates: Iterable[str], value: object, inside: str = "") -> Iterator[Setting]:
+    usable = ((equivalent, _converted(equivalent, value)) for equivalent in candidates)
+    yield from [Setting(name, equivalent, one, inside) for equivalent, one in usable if one][:1]
 
 
 def _embedded_settings(name: str, value: object) -> Iterator[Setting]:
     for path, inner in _leaves((name,), value):
-        ends = (_TOOL.sub("", plain("".join(path[start:]))) for start in range(len(path)))
-        found = next((_MEANINGS[end] for end in ends if end in _MEANINGS), ())
-        yield from _setting(name, _EMBEDDABLE & set(found), inner, path[-1])
+        suffixes = (_TOOL_PREFIX.sub("", plain("".join(path[start:]))) for start in range(len(path)))
+        candidates = next((_EQUIVALENTS[suffix] for suffix in suffixes if suffix in _EQUIVALENTS), ())
+        yield from _setting(name, _EMBEDDABLE & set(candidates), inner, path[-1])
 
 
 def _leaves(path: tuple[str, ...], value: object) -> Iterator[tuple[tuple[str, ...], object]]:
@@ -303,19 +308,19 @@ def _leaves(path: tuple[str, ...], value: object) -> Iterator[tuple[tuple[str, .
         yield path, value
     else:
         text = " ".join(map(str, value)) if isinstance(value, list) else str(value)
-        yield from (((*path, flag), given) for flag, given in _FLAG.findall(text))
+        yield from (((*path, flag), flag_value) for flag, flag_value in _FLAG.findall(text))
 
 
-def _usable(ours: str, value: object) -> object:
-    """The value in the format of our variable; None if it does not fit, so the name means something else."""
-    if ours == "kube_api_endpoint":
+def _converted(equivalent: str, value: object) -> object:
+    """Convert a value for the `equivalent` kube_* variable. None means that it has an unrelated format."""
+    if equivalent == "kube_api_endpoint":
         return _endpoint(value)
     text = str(value)
-    if ours == "kube_node_ip":
+    if equivalent == "kube_node_ip":
         return text if parse_address(text) else None
-    if ours in ("kube_pod_subnet", "kube_service_subnet"):
+    if equivalent in ("kube_pod_subnet", "kube_service_subnet"):
         return text if parse_networks(text) else None
-    return None if ours == "kube_cluster_name" and "." in text else value
+    return None if equivalent == "kube_cluster_name" and "." in text else value
 
 
 def _endpoint(value: object) -> str | None:

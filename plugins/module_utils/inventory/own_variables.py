@@ -29,7 +29,6 @@ ALWAYS_READ = frozenset(f"kube_{name}" for name in _FIRST_RELEASE.split())
 
 
 def listed(raw: RawInventory) -> frozenset[str]:
-    """The names in kube_own_variables."""
     return frozenset(name for values in raw.values.values() for name in strings(values, "kube_own_variables"))
 
 

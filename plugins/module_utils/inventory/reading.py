@@ -22,21 +22,21 @@ def inventory_of(raw: RawInventory, today: date) -> Inventory:
     """
     invalid = {(host, name) for name, hosts in raw.deferred.get("invalid", {}).items() for host in hosts}
     values = {
-        host: _usable({name: host_vars[name] for name in host_vars if invalid.isdisjoint({(host, name), ("", name)})})
+        host: _valid({name: host_vars[name] for name in host_vars if invalid.isdisjoint({(host, name), ("", name)})})
         for host, host_vars in raw.values.items()
     }
     groups = _with_children(raw.groups)
     for misspelt, intended in misspelt_groups(groups, own_groups(raw)).items():
         if not may_be_unrelated(misspelt, intended):
             groups[intended] = list(dict.fromkeys([*groups.get(intended, []), *groups[misspelt]]))
-    others = {
+    unknown_vars = {
         host: {name: host_vars[name] for name in host_vars if name not in VARIABLES}
         for host, host_vars in raw.values.items()
     }
-    plain = {host: {**others.get(host, {}), **host_vars} for host, host_vars in raw.plain.items()}
+    ansible_vars = {host: {**unknown_vars.get(host, {}), **host_vars} for host, host_vars in raw.plain.items()}
     all_vars = (*raw.values.values(), *raw.plain.values())
     secrets = {name: [host_vars[name] for host_vars in all_vars if name in host_vars] for name in raw.hidden}
-    return Inventory(groups, values, raw.origins, plain, today, secrets, raw.addons, raw.deferred)
+    return Inventory(groups, values, raw.origins, ansible_vars, today, secrets, raw.addons, raw.deferred)
 
 
 def _with_children(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
@@ -63,7 +63,7 @@ def strings(host_vars: Mapping[str, object], name: str) -> list[str]:
     return [str(item) for item in found] if isinstance(found, list) else []
 
 
-def _usable(host_vars: Mapping[str, object]) -> dict[str, object]:
+def _valid(host_vars: Mapping[str, object]) -> dict[str, object]:
     usable: dict[str, object] = {}
     for name, value in host_vars.items():
         variable = VARIABLES.get(name)

@@ -18,9 +18,9 @@ CONTROL_PLANE, WORKER = "control_plane", "worker"
 #: Settings whose kube_* variable other roles also read.
 SHARED = ("cluster_name", "pod_subnet", "dns_domain", "api_port", "proxy_mode")
 _CLUSTER_SETTINGS = tuple(name.removeprefix("kube_") for name, variable in VARIABLES.items() if variable.in_role)
-_REPLACING = {CONTROL_PLANE: (*_CLUSTER_SETTINGS, "kubelet_extra_args"), WORKER: ("kubelet_extra_args",)}
+_OVERRIDABLE = {CONTROL_PLANE: (*_CLUSTER_SETTINGS, "kubelet_extra_args"), WORKER: ("kubelet_extra_args",)}
 NAMES: dict[str, str] = {
-    f"{role}_{name}": f"kube_{name}" for role, names in _REPLACING.items() for name in (*names, "timeouts", "version")
+    f"{role}_{name}": f"kube_{name}" for role, names in _OVERRIDABLE.items() for name in (*names, "timeouts", "version")
 }
 """The kube_* variable that each role variable overrides."""
 
@@ -29,31 +29,31 @@ def apply(raw: RawInventory) -> None:
     """Override kube_* variables with those in `raw.plain`. Cluster-wide values come from the first control plane."""
     for name in own_variables.listed(raw) & NAMES.keys():
         raw.forget(name)
-    for host, name, public in _overrides(raw):
-        variable = VARIABLES[public]
+    for host, name, kube_name in _overrides(raw):
+        variable = VARIABLES[kube_name]
         value, file = raw.plain[host][name], raw.origins[host].get(name, "")
         for target in [host] if variable.scope == HOST else raw.values:
-            if name.endswith(SHARED) and str(raw.values[target].get(public, variable.default)) != str(value):
+            if name.endswith(SHARED) and str(raw.values[target].get(kube_name, variable.default)) != str(value):
                 raw.partly_applied[name] = file
-            raw.values[target][public] = value
-            raw.broken.get(target, {}).pop(public, None)
-            raw.origins[target][public] = f"{name} in {file}" if file else name
+            raw.values[target][kube_name] = value
+            raw.broken.get(target, {}).pop(kube_name, None)
+            raw.origins[target][kube_name] = f"{name} in {file}" if file else name
         if name in raw.hidden:
-            raw.hidden.add(public)
+            raw.hidden.add(kube_name)
 
 
 def _overrides(raw: RawInventory) -> Iterator[tuple[str, str, str]]:
     control_planes = raw.groups.get("kube_control_plane", [])
     for host in dict.fromkeys([*control_planes, *raw.groups.get("kube_node", [])]):
         role = CONTROL_PLANE if host in control_planes else WORKER
-        for setting in _REPLACING[role]:
-            name, public = f"{role}_{setting}", f"kube_{setting}"
-            if name in raw.plain.get(host, {}) and (VARIABLES[public].scope == HOST or host == control_planes[0]):
-                yield host, name, public
+        for setting in _OVERRIDABLE[role]:
+            name, kube_name = f"{role}_{setting}", f"kube_{setting}"
+            if name in raw.plain.get(host, {}) and (VARIABLES[kube_name].scope == HOST or host == control_planes[0]):
+                yield host, name, kube_name
 
 
 def timeouts(inventory: Inventory, host: str) -> dict[str, object]:
-    """kubeadm's timeouts on a host. kube_timeouts is the same for all hosts, but each role may have its own."""
+    """kubeadm's timeouts on a host. kube_timeouts is the same for all hosts, but a role variable may override it."""
     role = CONTROL_PLANE if inventory.is_control_plane(host) else WORKER
-    own = inventory.plain.get(host, {}).get(f"{role}_timeouts")
-    return dict(own) if isinstance(own, dict) else inventory.mapping("kube_timeouts")
+    role_timeouts = inventory.plain.get(host, {}).get(f"{role}_timeouts")
+    return dict(role_timeouts) if isinstance(role_timeouts, dict) else inventory.mapping("kube_timeouts")

@@ -20,11 +20,11 @@ _KUBERNETES = re.compile(
 
 
 def closest(name: str, candidates: Iterable[str], likeness: float = _VARIABLE_SIMILARITY) -> str:
-    """The most similar candidate, "" if none is similar enough. Case and full-width letters make no difference."""
-    plain = unicodedata.normalize("NFKC", name).casefold()
-    by_plain = {candidate.casefold(): candidate for candidate in candidates}
-    found = difflib.get_close_matches(plain, list(by_plain), n=1, cutoff=likeness)
-    return by_plain[found[0]] if found else ""
+    """The most similar candidate, "" if none is similar enough. Case and character width are ignored."""
+    folded = unicodedata.normalize("NFKC", name).casefold()
+    by_folded = {candidate.casefold(): candidate for candidate in candidates}
+    matches = difflib.get_close_matches(folded, list(by_folded), n=1, cutoff=likeness)
+    return by_folded[matches[0]] if matches else ""
 
 
 def did_you_mean(suggestion: str) -> str:
@@ -32,32 +32,32 @@ def did_you_mean(suggestion: str) -> str:
     return f" (did you mean {suggestion}?)" if suggestion else ""
 
 
-def misspelt_groups(groups: Mapping[str, Sequence[str]], own: frozenset[str]) -> dict[str, str]:
+def misspelt_groups(groups: Mapping[str, Sequence[str]], unrelated_groups: frozenset[str]) -> dict[str, str]:
     """Map each misspelt group whose hosts would be ignored to its intended name.
 
     A group is skipped if all its hosts are also in the intended group, for example as its child. A generic name such as
     `workers` or `nodes` only counts if the intended group is empty and it has hosts besides the control planes.
     """
     control_planes = set(groups.get("kube_control_plane", ()))
-    found: dict[str, str] = {}
+    misspelt: dict[str, str] = {}
     for name, members in groups.items():
-        if name in GROUPS or name in own or name in ("all", "ungrouped"):
+        if name in GROUPS or name in unrelated_groups or name in ("all", "ungrouped"):
             continue
         synonym_of = other_tools.group_meant(name)
-        right = next((right for right in GROUPS if _plain(name) == _plain(right)), "")
-        if right or not synonym_of:
-            right = right or closest(name, GROUPS, _GROUP_SIMILARITY)
-            if right and set(members) - set(groups.get(right, ())):
-                found[name] = right
+        intended = next((intended for intended in GROUPS if _singular(name) == _singular(intended)), "")
+        if intended or not synonym_of:
+            intended = intended or closest(name, GROUPS, _GROUP_SIMILARITY)
+            if intended and set(members) - set(groups.get(intended, ())):
+                misspelt[name] = intended
         elif not groups.get(synonym_of) and set(members) - control_planes:
-            found[name] = synonym_of
-    return found
+            misspelt[name] = synonym_of
+    return misspelt
 
 
-def may_be_unrelated(name: str, right: str) -> bool:
+def may_be_unrelated(name: str, intended: str) -> bool:
     """Whether a group that `misspelt_groups` lists merely has a generic name, such as `agents`."""
-    is_common = _plain(name) != _plain(right) and bool(other_tools.group_meant(name))
-    return is_common and right != "kube_control_plane"
+    is_synonym = _singular(name) != _singular(intended) and bool(other_tools.group_meant(name))
+    return is_synonym and intended != "kube_control_plane"
 
 
 def is_about_kubernetes(name: str) -> bool:
@@ -65,7 +65,7 @@ def is_about_kubernetes(name: str) -> bool:
     return bool(_KUBERNETES.search(name.lower()))
 
 
-def _plain(name: str) -> str:
+def _singular(name: str) -> str:
     return other_tools.plain(name).rstrip("s")
 
 

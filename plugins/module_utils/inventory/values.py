@@ -16,14 +16,14 @@ _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})")
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
-_LOGIN = re.compile(r"://[^\s/]+@")
+_URL_CREDENTIALS = re.compile(r"://[^\s/]+@")
 _COMMA_SEPARATED = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
 _STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Misread(str):
-    """Source text that YAML parses as a date or as another number, `read`: 06443 as 3363, or 1.30 as 1.3."""
+    """Source text that YAML parses as a date or as a different number (`read`), such as 06443 as 3363."""
 
     read: int | float | None
 
@@ -34,7 +34,7 @@ class Misread(str):
 
 
 class WrongType(Exception):
-    """A value of the wrong type: `wrong` says what is wrong, `fix` what to write instead."""
+    """A value of the wrong type: `wrong` states the problem, and `fix` the correction."""
 
     def __init__(self, wrong: str, fix: str) -> None:
         super().__init__(wrong)
@@ -45,7 +45,7 @@ class WrongType(Exception):
 def show(value: object, limit: int = 60) -> str:
     """A value for a message: text in quotes, on one line, at most `limit` characters, no credentials."""
     value = masked(value)
-    shown = _LOGIN.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
+    shown = _URL_CREDENTIALS.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
     shown = " ".join(shown.split())
     return shown if len(shown) <= limit else shown[: limit - 3] + "..."
 
@@ -65,15 +65,15 @@ def typed(variable: Variable, value: object) -> object:
     """
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
         raise WrongType(f"expects a string, {_got(value)}", f"write '{','.join(map(str, value))}'")
-    read = _CONVERTERS[variable.kind](value)
+    converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
-        return re.sub(r"^v(?=[0-9])", "", str(read))
-    return re.sub(r"\s*(^|,|$)\s*", r"\1", str(read)) if variable.name in RANGES else read
+        return re.sub(r"^v(?=[0-9])", "", str(converted))
+    return re.sub(r"\s*(^|,|$)\s*", r"\1", str(converted)) if variable.name in RANGES else converted
 
 
-def not_a_choice(variable: Variable, usable: object) -> object:
+def not_a_choice(variable: Variable, value: object) -> object:
     """The value, or the first item of a list, that is not among the choices; None if all are valid."""
-    items = usable if isinstance(usable, list) else [usable]
+    items = value if isinstance(value, list) else [value]
     return next((item for item in items if variable.choices and item not in variable.choices), None)
 
 
@@ -109,7 +109,7 @@ def _as_numbers(value: object, key: str) -> object:
 
 
 def _keeps_its_value(number: Misread) -> bool:
-    if re.fullmatch(r"[-+]?0[xob]\w+", number):  # the base is written out
+    if re.fullmatch(r"[-+]?0[xob]\w+", number):  # an explicit base prefix
         return True
     try:
         return Decimal(number.replace("_", "")) == Decimal(str(number.read))
@@ -123,9 +123,11 @@ def _got(value: object) -> str:
 
 def _text(value: object) -> str:
     if isinstance(value, bool):
-        raise WrongType(f"expects a string, {_got(value)}", "write it in quotes: yes, no, on and off are booleans")
+        raise WrongType(
+            f"expects a string, {_got(value)}", "quote the value: YAML reads yes, no, on and off as booleans"
+        )
     if isinstance(value, (list, dict)) or value is None:
-        raise WrongType(f"expects a string, {_got(value)}", "write a string in quotes, or remove the line")
+        raise WrongType(f"expects a string, {_got(value)}", "use a quoted string, or remove the variable")
     return str(value)
 
 
@@ -144,8 +146,8 @@ def _boolean(value: object) -> bool:
         return value
     if isinstance(value, str) and value.lower() in _BOOLEANS:
         return _BOOLEANS[value.lower()]
-    meant = _BOOLEANS.get(str(value).strip(" '\"").lower())
-    fix = "write true or false" if meant is None else f"write {str(meant).lower()}"
+    intended = _BOOLEANS.get(str(value).strip(" '\"").lower())
+    fix = "use true or false" if intended is None else f"use {str(intended).lower()}"
     raise WrongType(f"expects true or false, {_got(value)}", fix)
 
 
@@ -158,20 +160,20 @@ def _strings(value: object) -> list[str]:
             raise WrongType(f"expects a list of strings, {_got(value)}", fix)
         return parts
     if not isinstance(value, list):
-        raise WrongType(f"expects a list of strings, {_got(value)}", "write a list of strings")
+        raise WrongType(f"expects a list of strings, {_got(value)}", "use a list of strings")
     for item in value:
         if isinstance(item, (bool, list, dict)) or item is None:
             raise WrongType(f"expects a list of strings, but has the {type_name(item)} {show(item)}", "quote each item")
     return [str(item) for item in value]
 
 
-def _records(value: object, keys: frozenset[str], form: str) -> list[dict[str, object]]:
+def _records(value: object, keys: frozenset[str], shape: str) -> list[dict[str, object]]:
     if not isinstance(value, list):
-        raise WrongType(f"expects a list of {form}, {_got(value)}", f"write a list of {form} in a YAML file")
+        raise WrongType(f"expects a list of {shape}, {_got(value)}", f"define it in a YAML file as a list of {shape}")
     result: list[dict[str, object]] = []
     for item in value:
         if not isinstance(item, dict) or not set(item) <= keys:
-            raise WrongType(f"expects a list of {form}, but has {show(item)}", f"write each item as {form}")
+            raise WrongType(f"expects a list of {shape}, but has {show(item)}", f"write each item as {shape}")
         result.append({str(key): part for key, part in item.items()})
     return result
 
@@ -182,7 +184,7 @@ def _args(value: object) -> list[dict[str, object]]:
         if not isinstance(record.get("name"), str) or "value" not in record:
             raise WrongType(f"has {show(record)} without name or value", "write each item as {name: flag, value: text}")
         if isinstance(record["value"], (list, dict)) or record["value"] is None:
-            raise WrongType(f"has a value that is not a string in {show(record)}", "write the value as a string")
+            raise WrongType(f"has a value that is not a string in {show(record)}", "use a quoted string as the value")
     return [{"name": record["name"], "value": str(record["value"])} for record in records]
 
 
@@ -197,7 +199,7 @@ def _taints(value: object) -> list[dict[str, object]]:
 
 def _mapping(value: object) -> dict[str, object]:
     if not isinstance(value, Mapping):
-        raise WrongType(f"expects a dict, {_got(value)}", "write key: value pairs in a YAML file")
+        raise WrongType(f"expects a dict, {_got(value)}", "define it in a YAML file as key: value pairs")
     return {str(key): item for key, item in value.items()}
 
 

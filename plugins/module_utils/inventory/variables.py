@@ -33,7 +33,7 @@ class Variable(NamedTuple):
     required: bool = False
     secret: bool = False
     minimum: int | None = None
-    needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: hosts may also disagree
+    needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: values may differ
     only_with: Literal["external_etcd", "load_balancers", "local_haproxy"] | None = None  # otherwise it has no effect
     path_on: Literal["controller", "hosts"] | None = None  # the value is an absolute path there
     in_role: bool = False  # the control_plane role has a variable of the same name, which overrides it
@@ -121,8 +121,8 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_network_plugin",
             "str",
             "flannel",
-            "CNI plugin. flannel ignores NetworkPolicies, Calico and Cilium enforce them. With `manifests` you bring "
-            "your own, with `none` you install one later.",
+            "CNI plugin. flannel ignores NetworkPolicies, Calico and Cilium enforce them. `manifests` applies "
+            "`kube_network_manifests`, and `none` installs no CNI plugin.",
             choices=("flannel", "calico", "cilium", "manifests", "none"),
         ),
         Variable(
@@ -187,7 +187,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Add-ons, such as `[metrics-server, local-storage]`. Those removed from the list are uninstalled.",
         ),
-        Variable("kube_load_balancer_addresses", "list", [], "Unused node network IPs for LoadBalancer Services."),
+        Variable("kube_load_balancer_addresses", "list", [], "Free IPs in the node network for LoadBalancer Services."),
         Variable("kube_addons_mirror", "str", "", "Mirror of the [add-on manifests](offline.md#what-to-set)."),
         Variable("kube_tools", "list", [], "Command line tools to install on control planes.", choices=("helm",)),
     ),
@@ -256,7 +256,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_confirm_rejoin",
             "str",
             "",
-            "Comma-separated control planes whose etcd data a minority may replace (E1038). Pass it with `-e`.",
+            "Comma-separated control planes that may discard their etcd data and rejoin (E1038). Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(
@@ -450,7 +450,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_etcd_snapshot_keep",
             "int",
             24,
-            "Number of scheduled snapshots that each host keeps. upgrade.yml keeps as many of its own.",
+            "Number of scheduled snapshots that each host keeps. Also applies to pre-upgrade snapshots.",
             minimum=1,
         ),
         Variable(
@@ -605,7 +605,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
 }
 """Public variables by section of docs/variables.md. The kube_allow_* variables are in codes.OVERRIDES."""
 
-_OVERRIDES = tuple(Variable(name, "bool", False, meaning, needed_by=None) for name, meaning in OVERRIDES.items())
+_OVERRIDES = tuple(Variable(name, "bool", False, text, needed_by=None) for name, text in OVERRIDES.items())
 
 VARIABLES: dict[str, Variable] = {
     variable.name: variable for section in (*SECTIONS.values(), _OVERRIDES) for variable in section

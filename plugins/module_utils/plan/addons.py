@@ -15,9 +15,9 @@ from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
 from .endpoint_move import stored_sans
 
-#: The kubelet setting that requests a serving certificate which the cluster's CA signs.
+#: The kubelet setting that requests a serving certificate from the cluster CA.
 SIGNED = "serverTLSBootstrap"
-_SIGNED_FLAG = "rotate-server-certificates"
+_TLS_BOOTSTRAP_FLAG = "rotate-server-certificates"
 
 
 def chosen(inventory: Inventory) -> dict[str, Mapping[str, object]]:
@@ -35,7 +35,7 @@ def requests_certificates(inventory: Inventory) -> bool:
     if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SIGNED) is True:
         return True
     flags = (flag for host in inventory.nodes for flag in inventory.records("kube_kubelet_extra_args", host))
-    return any(flag.get("name") == _SIGNED_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)
+    return any(flag.get("name") == _TLS_BOOTSTRAP_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)
 
 
 def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
@@ -45,14 +45,15 @@ def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
     return (80, 443) if uses_host_ports and inventory.takes_pods(host) else ()
 
 
-def groups(inventory: Inventory, host: str, own: HostFacts | None, is_first: bool) -> dict[str, bool]:
+def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_first: bool) -> dict[str, bool]:
     """The host's membership in the groups that manage tools, add-ons and the approval of kubelet certificates."""
-    has_tools = bool(inventory.strings("kube_tools") or (own and own.tools))
+    has_tools = bool(inventory.strings("kube_tools") or (host_facts and host_facts.tools))
     return {
         "tools": has_tools and inventory.is_control_plane(host),
-        "addons": is_first and bool(inventory.strings("kube_addons") or (own and own.stored_config.addons)),
+        "addons": is_first
+        and bool(inventory.strings("kube_addons") or (host_facts and host_facts.stored_config.addons)),
         "kubelet_certificates": inventory.is_control_plane(host)
-        and (bool(own and own.kubelet_certificates) or requests_certificates(inventory)),
+        and (bool(host_facts and host_facts.kubelet_certificates) or requests_certificates(inventory)),
     }
 
 
@@ -62,22 +63,22 @@ def kubelets(
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
     `addresses` returns a host's node IPs. If there are none (the node is unreachable or not in the inventory), its
-    InternalIP is used. A kubelet writes that field itself, so it counts only if it identifies nothing else.
+    InternalIP is used. A kubelet can forge that field, so it must not belong to another host, a Service or the API.
     """
     if not requests_certificates(inventory):
         return {}
-    known = {inventory.node_name(host): addresses(host) for host in inventory.nodes}
-    reported = {node["name"]: node["internal_ip"] for node in (first.cluster_nodes if first else [])}
+    inventory_ips = {inventory.node_name(host): addresses(host) for host in inventory.nodes}
+    internal_ips = {node["name"]: node["internal_ip"] for node in (first.cluster_nodes if first else [])}
     reserved = _api_names(inventory, first) | {canonical(one) for host in inventory.hosts for one in addresses(host)}
-    claims = Counter(map(canonical, reported.values()))
-    found = {
+    nodes_per_ip = Counter(map(canonical, internal_ips.values()))
+    trusted = {
         name: [address]
-        for name, address in reported.items()
-        if claims[canonical(address)] == 1
-        and _is_free_address(inventory, address, reserved)
-        and (name in known or _is_free_name(inventory, name, reserved))
+        for name, address in internal_ips.items()
+        if nodes_per_ip[canonical(address)] == 1
+        and _is_claimable_address(inventory, address, reserved)
+        and (name in inventory_ips or _is_claimable_name(inventory, name, reserved))
     }
-    return found | {name: own for name, own in known.items() if own}
+    return trusted | {name: ips for name, ips in inventory_ips.items() if ips}
 
 
 def _api_names(inventory: Inventory, first: HostFacts | None) -> set[str]:
@@ -90,7 +91,7 @@ def _api_names(inventory: Inventory, first: HostFacts | None) -> set[str]:
     return {canonical(name) for name in names if name}
 
 
-def _is_free_address(inventory: Inventory, address: str, reserved: Collection[str]) -> bool:
+def _is_claimable_address(inventory: Inventory, address: str, reserved: Collection[str]) -> bool:
     parsed = parse_address(address)
     # Go treats an IPv4-mapped address as that IPv4 address.
     if parsed is None or parsed.is_loopback or parsed.is_unspecified or getattr(parsed, "ipv4_mapped", None):
@@ -98,7 +99,7 @@ def _is_free_address(inventory: Inventory, address: str, reserved: Collection[st
     return str(parsed) not in reserved and not any(parsed in network for network in inventory.service_networks())
 
 
-def _is_free_name(inventory: Inventory, name: str, reserved: Collection[str]) -> bool:
+def _is_claimable_name(inventory: Inventory, name: str, reserved: Collection[str]) -> bool:
     """Whether a node's name is not an address, and not a name of the API or of a Service."""
     patterns = (*reserved, "*.svc", f"*.svc.{inventory.text('kube_dns_domain')}")
     return parse_address(name) is None and not any(fnmatchcase(name, pattern) for pattern in patterns)

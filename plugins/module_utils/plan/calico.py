@@ -11,7 +11,7 @@ NODE_ADDRESS = "kubernetes-internal-ip"
 
 
 def autodetection(inventory: Inventory, first: HostFacts | None) -> str:
-    """Calico's IP_AUTODETECTION_METHOD, "" for its own default. `first` is the first control plane.
+    """Calico's IP_AUTODETECTION_METHOD, "" for Calico's default. `first` is the first control plane.
 
     That default takes the last interface, which may be a storage network or a VPN. But a running Calico keeps its
     method, because a change may move its traffic to another network.

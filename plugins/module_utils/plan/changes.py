@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which hosts cluster.yml has to change because their settings differ from the inventory; pure."""
+"""Which hosts cluster.yml has to change because their settings differ from the inventory."""
 
 from __future__ import annotations
 
@@ -15,28 +15,27 @@ from ..kubeadm.documents import ETCD_CLIENT_PKI
 from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
 
-#: In place of a part: an interrupted change has to be verified or rolled back.
+#: Listed instead of a component if an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
 
 
-def has_unmanaged_etcd(inventory: Inventory, kept: Mapping[str, object]) -> bool:
-    """Whether the cluster uses external etcd of somebody else, which stays as it is.
+def has_unmanaged_etcd(inventory: Inventory, stored: Mapping[str, object]) -> bool:
+    """Whether the cluster uses an external etcd that this collection does not manage.
 
-    `kept` is the stored ClusterConfiguration. etcd of this collection has its certificates in a place of its own.
+    `stored` is the stored ClusterConfiguration. A managed etcd has its CA file under ETCD_CLIENT_PKI.
     """
-    authority = str(_external_etcd(kept).get("caFile") or "")
-    return not inventory.etcd_hosts and bool(authority) and not authority.startswith(ETCD_CLIENT_PKI)
+    ca_file = str(_external_etcd(stored).get("caFile") or "")
+    return not inventory.etcd_hosts and bool(ca_file) and not ca_file.startswith(ETCD_CLIENT_PKI)
 
 
-def etcd_servers(inventory: Inventory, members: Sequence[Mapping[str, str]], kept: Mapping[str, object]) -> list[str]:
-    """The URLs of external etcd for the API servers: those of all members.
+def etcd_servers(inventory: Inventory, members: Sequence[Mapping[str, str]], stored: Mapping[str, object]) -> list[str]:
+    """The client URLs of all external etcd members, for the API servers.
 
-    If the address of a member is not known, or etcd is somebody else's, the URLs in the stored ClusterConfiguration
-    stay.
+    If a member's address is unknown or etcd is unmanaged, the URLs in the stored ClusterConfiguration are kept.
     """
-    if all(member["address"] for member in members) and not has_unmanaged_etcd(inventory, kept):
+    if all(member["address"] for member in members) and not has_unmanaged_etcd(inventory, stored):
         return [member["client_url"] for member in members]
-    return list(_external_etcd(kept).get("endpoints") or ())
+    return list(_external_etcd(stored).get("endpoints") or ())
 
 
 def _external_etcd(configuration: Mapping[str, object]) -> Json:
@@ -48,23 +47,23 @@ def _external_etcd(configuration: Mapping[str, object]) -> Json:
 def hosts(
     inventory: Inventory, facts: Mapping[str, HostFacts], first: str, documents: Sequence[Json]
 ) -> dict[str, list[str]]:
-    """Hosts whose settings have to change, with the parts that do.
+    """The components to reconfigure, by host.
 
-    If the stored configuration is not known, only interrupted changes are.
+    If the stored configuration is unknown, only interrupted changes are listed.
     """
-    kept = facts[first].stored_config if first in facts else Configuration()
+    stored = facts[first].stored_config if first in facts else Configuration()
     nodes = {
         host: facts[host].running_config for host in inventory.nodes if host in facts and facts[host].state == COMPLETE
     }
-    changing = {host: [UNVERIFIED] for host, own in nodes.items() if own.unverified and first}
-    if not (kept.cluster and kept.kubelet):
+    changing = {host: [UNVERIFIED] for host, running in nodes.items() if running.unverified and first}
+    if not (stored.cluster and stored.kubelet):
         return changing
-    asked, overwrite = drift.of_documents(documents), inventory.flag(manual_changes.OVERWRITE)
-    for host, own in nodes.items():
-        for part in manual_changes.host_changes(own, kept, _for_host(inventory, host, asked), overwrite):
-            changing.setdefault(host, []).append(part)
+    desired, overwrite = drift.of_documents(documents), inventory.flag(manual_changes.OVERWRITE)
+    for host, running in nodes.items():
+        for component in manual_changes.host_changes(running, stored, _for_host(inventory, host, desired), overwrite):
+            changing.setdefault(host, []).append(component)
     # The first control plane updates the stored configuration, even if nothing else changes there.
-    if drift.stored_changes(kept, asked):
+    if drift.stored_changes(stored, desired):
         changing.setdefault(first, [])
     return changing
 
@@ -81,24 +80,24 @@ def control_plane_order(inventory: Inventory, facts: Mapping[str, HostFacts]) ->
 def kubelet_canary(
     inventory: Inventory, facts: Mapping[str, HostFacts], changing: Mapping[str, Collection[str]]
 ) -> list[str]:
-    """The worker that tries new kubelet settings before any other node, if there is one.
+    """The worker that gets new kubelet settings before any other node, if there is one.
 
-    None does while a control plane needs repair: that goes first, and the worker could not renew its Lease.
+    There is no canary while a control plane needs repair, because the worker might be unable to renew its Lease.
     """
     servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
-    if any(not own.api_ready or own.running_config.unverified for own in servers):
+    if any(not server.api_ready or server.running_config.unverified for server in servers):
         return []
     workers = [host for host in inventory.nodes if host in changing and not inventory.is_control_plane(host)]
-    found = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changing[host])]
-    return sorted(found, key=lambda host: UNVERIFIED not in changing[host])[:1]
+    candidates = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changing[host])]
+    return sorted(candidates, key=lambda host: UNVERIFIED not in changing[host])[:1]
 
 
-def _for_host(inventory: Inventory, host: str, asked: Configuration) -> Configuration:
-    return replace(asked, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
+def _for_host(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
+    return replace(desired, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
 
 
 def snapshot_hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """Hosts of etcd that save snapshots at set times, or that still have a timer which is no longer wanted."""
-    wanted_now = bool(inventory.text("kube_etcd_snapshot_schedule"))
+    """The etcd hosts that need a snapshot timer, or that have one which must be removed."""
+    has_schedule = bool(inventory.text("kube_etcd_snapshot_schedule"))
     members = inventory.etcd_hosts or inventory.control_planes
-    return [host for host in members if host in facts and (wanted_now or facts[host].snapshot_timer)]
+    return [host for host in members if host in facts and (has_schedule or facts[host].snapshot_timer)]

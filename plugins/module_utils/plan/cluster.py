@@ -42,30 +42,30 @@ def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> 
     With dual stack the second one is the only address of the other family on the same interface. The list is empty if
     there is no address, or if there are several to choose from.
     """
-    chosen = inventory.declared_addresses(host) or _detected_address(inventory, host, facts)
+    node_ips = inventory.declared_addresses(host) or _detected_address(inventory, host, facts)
     families = {network.version for network in inventory.pod_networks()}
-    if facts is None or len(chosen) != 1 or len(families) != 2:
-        return chosen
-    primary = facts.interface_of(chosen[0])
-    others = [
+    if facts is None or len(node_ips) != 1 or len(families) != 2:
+        return node_ips
+    primary = facts.interface_of(node_ips[0])
+    other_family = [
         address.address
         for address in facts.addresses or ()
-        if primary and address.interface == primary.interface and (":" in address.address) != (":" in chosen[0])
+        if primary and address.interface == primary.interface and (":" in address.address) != (":" in node_ips[0])
     ]
-    others = [address for address in others if _is_routable(address)]
-    return chosen + (others if len(others) == 1 else [])
+    other_family = [address for address in other_family if _is_routable(address)]
+    return node_ips + (other_family if len(other_family) == 1 else [])
 
 
 def _detected_address(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
     if facts is None:
         return []
     vip = parse_address(inventory.text("kube_api_vip"))
-    own = [address.address for address in facts.addresses or () if _is_routable(address.address) and address.ip != vip]
+    ips = [address.address for address in facts.addresses or () if _is_routable(address.address) and address.ip != vip]
     for name in (inventory.plain_text(host, "ansible_host"), host):
-        found = [address for address in (facts.resolved or {}).get(name, ()) if address in own]
+        found = [address for address in (facts.resolved or {}).get(name, ()) if address in ips]
         if found:
             return found[:1]
-    return own if len(own) == 1 else []
+    return ips if len(ips) == 1 else []
 
 
 def _is_routable(address: str) -> bool:
@@ -87,22 +87,27 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
     first = next((facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None)
     if first is None:
         return dict(facts)
-    known = _node_names(first)
+    registered = _node_names(first)
     result = {}
-    for host, own in facts.items():
-        name = own.node_name or inventory.node_name(host)
-        gone = []
-        if name not in known and name not in _node_names(own):
-            gone.append("its Node object is gone")
-        if own.role == CONTROL_PLANE and _lost_membership(own, name, first):
-            gone.append("its etcd member is gone")
-        if gone and not own.waited and own.state == COMPLETE and own.ca_sha256 == first.ca_sha256:
-            own = replace(own, state=PARTIAL, reasons=(*own.reasons, *gone), leftovers=())
-        result[host] = own
+    for host, host_facts in facts.items():
+        name = host_facts.node_name or inventory.node_name(host)
+        missing = []
+        if name not in registered and name not in _node_names(host_facts):
+            missing.append("its Node object is gone")
+        if host_facts.role == CONTROL_PLANE and _lost_membership(host_facts, name, first):
+            missing.append("its etcd member is gone")
+        if (
+            missing
+            and not host_facts.waited
+            and host_facts.state == COMPLETE
+            and host_facts.ca_sha256 == first.ca_sha256
+        ):
+            host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *missing), leftovers=())
+        result[host] = host_facts
     return result
 
 
-def _lost_membership(own: HostFacts, name: str, first: HostFacts) -> bool:
+def _lost_membership(host_facts: HostFacts, name: str, first: HostFacts) -> bool:
     """Whether the etcd members agree that this control plane is not one of them.
 
     With external etcd no control plane is a member, so the first control plane must be one itself.
@@ -111,13 +116,13 @@ def _lost_membership(own: HostFacts, name: str, first: HostFacts) -> bool:
     return (
         agreed
         and _has_member(first, first.node_name, first)
-        and not (_has_member(first, name, own) or _has_member(own, name, own))
+        and not (_has_member(first, name, host_facts) or _has_member(host_facts, name, host_facts))
     )
 
 
-def _has_member(view: HostFacts, name: str, of: HostFacts) -> bool:
-    """Whether `view` lists an etcd member of the host `of`, by name or by peer URL."""
-    urls = {etcd_peer_url(one.address) for one in of.addresses or ()}
+def _has_member(view: HostFacts, name: str, host_facts: HostFacts) -> bool:
+    """Whether `view` lists an etcd member for the host with `host_facts`, by name or by peer URL."""
+    urls = {etcd_peer_url(one.address) for one in host_facts.addresses or ()}
     return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in view.etcd_members)
 
 
@@ -191,11 +196,15 @@ def _etcd(
     }
 
 
-def older_kubelet(inventory: Inventory, own: HostFacts | None) -> str:
+def older_kubelet(inventory: Inventory, host_facts: HostFacts | None) -> str:
     """The node's kubelet version if it is older than the cluster's. Only upgrade.yml drains and upgrades a node."""
     desired = versions.parse(inventory.text("kube_version"))
-    found = versions.parse((own.versions or {}).get("kubelet", "")) if own and own.state == COMPLETE else None
-    return str(found) if found and desired and found < desired else ""
+    kubelet = (
+        versions.parse((host_facts.versions or {}).get("kubelet", ""))
+        if host_facts and host_facts.state == COMPLETE
+        else None
+    )
+    return str(kubelet) if kubelet and desired and kubelet < desired else ""
 
 
 def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]]) -> list[str]:
@@ -206,7 +215,7 @@ def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]])
 def make(
     inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool = True, delegates: Collection[str] = ()
 ) -> Plan:
-    """The plan. `builds` says whether the playbook carries out the hosts' actions.
+    """The plan. `builds` is true if the playbook initializes, joins and reconfigures hosts.
 
     `facts` come from `correct_states`. Unreachable hosts have none: their state is `unknown` and they have no action.
     `delegates` are excluded by --limit: they have facts, but are not changed.
@@ -305,12 +314,12 @@ class _Planner:
         return node_addresses(self.inventory, host, self.facts.get(host))
 
     def _host(self, host: str) -> HostPlan:
-        inventory, own = self.inventory, self.facts.get(host)
+        inventory, host_facts = self.inventory, self.facts.get(host)
         addresses, action, is_node = self._node_ips(host), self._action(host), host in inventory.nodes
-        interfaces = [own.interface_of(address) for address in addresses] if own else []
+        interfaces = [host_facts.interface_of(address) for address in addresses] if host_facts else []
         images = self.images["control_plane" if inventory.is_control_plane(host) else "worker"] if is_node else []
         # A host with leftovers of a finished join is a healthy member and must not be cleaned.
-        clean = own is not None and own.state == PARTIAL and not own.leftovers and is_node
+        clean = host_facts is not None and host_facts.state == PARTIAL and not host_facts.leftovers and is_node
         roles = {
             "control_plane": inventory.is_control_plane(host),
             "worker": host in inventory.workers,
@@ -324,23 +333,26 @@ class _Planner:
             "roles": [role for role, has_role in roles.items() if has_role],
             "is_node": is_node,
             "has_load_balancer": host in self.haproxy_hosts,
-            "state": own.state if own else UNKNOWN,
+            "state": host_facts.state if host_facts else UNKNOWN,
             "action": action,
             "groups": self._groups(host, action),
             "clean": clean,
-            "forget_member": self.initialized and own is not None and (clean or own.state == NONE),
+            "forget_member": self.initialized and host_facts is not None and (clean or host_facts.state == NONE),
             "schedulable": inventory.takes_pods(host),
-            "version": older_kubelet(inventory, own) if self.builds else "",
-            "os": {"id": own.os["id"] if own.os else "", "codename": own.os["codename"] if own.os else ""}
-            if own
+            "version": older_kubelet(inventory, host_facts) if self.builds else "",
+            "os": {
+                "id": host_facts.os["id"] if host_facts.os else "",
+                "codename": host_facts.os["codename"] if host_facts.os else "",
+            }
+            if host_facts
             else {},
-            "router_interfaces": list(own.router_interfaces or ()) if own else [],
+            "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
             "packages": packages.wanted(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
-            "allow_downgrade": packages.allows_downgrade(own),
+            "allow_downgrade": packages.allows_downgrade(host_facts),
             "sysctls": packages.sysctls(inventory, self.facts, host),
             "images": images,
-            "missing_images": missing_images(images, (own and own.images) or ()),
+            "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
             "rollout": cast("HostRollout", self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.networks, self.endpoint.host),
@@ -363,8 +375,8 @@ class _Planner:
         return self.configuration if host in self.changing else []
 
     def _groups(self, host: str, action: str) -> list[str]:
-        own = self.facts.get(host)
-        has_drained_backends = bool(own and own.load_balancer and own.load_balancer["drained"])
+        host_facts = self.facts.get(host)
+        has_drained_backends = bool(host_facts and host_facts.load_balancer and host_facts.load_balancer["drained"])
         may_have_drained = not self.builds or has_drained_backends
         groups = {
             action: self.builds,
@@ -373,19 +385,19 @@ class _Planner:
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": host in self.etcd["snapshot_hosts"],
-            **addons.groups(self.inventory, host, own, host == self.first),
+            **addons.groups(self.inventory, host, host_facts, host == self.first),
             "move_control_plane": self.builds and host in self.stale_kubeconfigs,
             "old_endpoint": self.builds and host in self.stale_listeners,
             "replaced": self.builds and host in self.replaced,
             "join_together": self.builds and self._joins_together(action),
-            "repair": self.needs_repair and own is not None,
+            "repair": self.needs_repair and host_facts is not None,
         }
         return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
 
     def _joins_together(self, action: str) -> bool:
         """Whether the host joins at the same time as the control planes of a new cluster."""
-        others = [host for host in self.inventory.control_planes if host in self.facts and host != self.first]
-        return self.is_new and bool(others) and action in (JOIN_CONTROL_PLANE, JOIN_WORKER)
+        peers = [host for host in self.inventory.control_planes if host in self.facts and host != self.first]
+        return self.is_new and bool(peers) and action in (JOIN_CONTROL_PLANE, JOIN_WORKER)
 
     def _starts_keepalived_last(self, host: str) -> bool:
         """Whether keepalived starts only after its peers are configured, so that no two hosts hold the virtual IP."""

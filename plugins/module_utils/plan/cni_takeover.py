@@ -42,17 +42,17 @@ def changes(inventory: Inventory, cni: UnmanagedCni) -> list[Change]:
     return found
 
 
-def described(found: list[Change]) -> str:
+def described(pending: list[Change]) -> str:
     """The settings with their current values."""
-    return ", ".join(f"{one.setting}={one.running}" for one in found)
+    return ", ".join(f"{change.setting}={change.running}" for change in pending)
 
 
-def advice(found: list[Change]) -> str:
-    """The inventory lines that keep the settings."""
-    if not all(one.variable for one in found):
+def advice(pending: list[Change]) -> str:
+    """The fix for a message: the inventory variables that preserve the current settings."""
+    if not all(one.variable for one in pending):
         return "set kube_network_plugin: none to leave the CNI unmanaged"
     variables: dict[str, object] = {}
-    for change in found:
+    for change in pending:
         value = change.value
         for key in reversed((change.variable, *change.path)):
             value = {key: value}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Pass the inventory's settings to the builder of kubeadm's configuration."""
+"""Builds the kubeadm configuration from the inventory."""
 
 from __future__ import annotations
 

@@ -63,12 +63,12 @@ def _etcd(inventory: Inventory) -> list[File]:
     return _archives(url, checksum, lambda arch: release.KNOWN_DIGESTS.get((version, arch), ""))
 
 
-def _archives(url: str, checksum: str, known: Callable[[str], str]) -> list[File]:
-    """An archive for each architecture, because no host is queried for its own.
+def _archives(url: str, checksum: str, known_digest: Callable[[str], str]) -> list[File]:
+    """An archive for each architecture, because the hosts' architectures are not known here.
 
     There is only one archive if the inventory sets a checksum, or a URL without `{arch}`.
     """
-    found = [File(url.replace("{arch}", arch), known(arch)) for arch in _ARCHITECTURES]
+    found = [File(url.replace("{arch}", arch), known_digest(arch)) for arch in _ARCHITECTURES]
     if not checksum and "{arch}" in url:
         return found
     pinned = _sha256(url, checksum) if checksum else ""

@@ -36,7 +36,7 @@ class BadPort(ValueError):
 def split_host_port(value: str) -> tuple[str, int]:
     """Parse ``name:6443``, ``10.0.0.1:6443`` or ``[fd00::1]:6443``.
 
-    Raises BadPort for an invalid port, and ValueError for anything else that is wrong.
+    Raises BadPort for an invalid port, and ValueError for any other error.
     """
     if "/" in value:
         raise ValueError("must be host:port, without a scheme or path")
@@ -86,16 +86,16 @@ def haproxy_port(inventory: Inventory, kind: str) -> int:
     return inventory.number("kube_local_load_balancer_port" if kind == LOCAL else "kube_load_balancer_port")
 
 
-def admin_host(inventory: Inventory, reached: Container[str]) -> str:
+def admin_host(inventory: Inventory, reachable: Container[str]) -> str:
     """The control plane from which the admin kubeconfig is fetched, "" if none was reached.
 
-    It is the first in the group, even if that one has yet to join, so that every run fetches the same file.
+    It is the first in the group, even if it has not joined yet, so that every run fetches the same file.
     """
-    return next((host for host in inventory.control_planes if host in reached), "")
+    return next((host for host in inventory.control_planes if host in reachable), "")
 
 
 def for_admin(inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str) -> Endpoint:
-    """The endpoint in the admin kubeconfig: the cluster's, unless that one is local to every node."""
+    """The endpoint in the admin kubeconfig: the cluster's, unless that is the node-local haproxy."""
     if endpoint.kind != LOCAL:
         return endpoint
     return Endpoint(DIRECT, addresses.get(host, ""), inventory.number("kube_api_port"))
@@ -111,6 +111,5 @@ def backends(inventory: Inventory, addresses: Mapping[str, str]) -> list[Backend
 
 
 def is_loopback(host: str) -> bool:
-    """Whether the host of an endpoint is a loopback name or address."""
     address = parse_address(host)
     return host == "localhost" or (address is not None and address.is_loopback)

@@ -24,7 +24,9 @@ from .model import Listeners
 
 def former(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     """Old endpoints that the cluster still refers to, as host:port. The move is complete when there are none."""
-    in_use = {one for own in facts.values() if own.state == COMPLETE for one in own.endpoints.values()}
+    in_use = {
+        one for host_facts in facts.values() if host_facts.state == COMPLETE for one in host_facts.endpoints.values()
+    }
     return sorted(in_use - {str(desired)}) if desired.host else []
 
 
@@ -56,35 +58,35 @@ def before(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> d
     """The old ports and virtual IPs of each host with haproxy. They stay until the endpoint has moved."""
     port = haproxy_port(inventory, kind)
     vip = parse_address(inventory.text("kube_api_vip"))
-    found: dict[str, Listeners] = {}
+    old: dict[str, Listeners] = {}
     for host in (host for host in load_balancer.hosts(inventory, kind) if host in facts):
         current = listeners(facts[host])
-        found[host] = {
+        old[host] = {
             "binds": [bind for bind in current["binds"] if not bind.endswith(f":{port}")],
             "addresses": [line for line in current["addresses"] if parse_address(line.partition("/")[0]) != vip],
         }
     for host in (host for host in inventory.load_balancers if vip and host in facts):
         if not _has_vips(facts[host]):
-            peers = [found[peer] for peer in inventory.load_balancers if peer in found and _has_vips(facts[peer])]
-            found[host] = _with_peers(inventory, host, facts[host], [found[host], *peers])
-    return {host: one for host, one in found.items() if any(one.values())}
+            peers = [old[peer] for peer in inventory.load_balancers if peer in old and _has_vips(facts[peer])]
+            old[host] = _with_peers(inventory, host, facts[host], [old[host], *peers])
+    return {host: one for host, one in old.items() if any(one.values())}
 
 
-def _has_vips(own: HostFacts) -> bool:
-    return bool(listeners(own)["addresses"])
+def _has_vips(host_facts: HostFacts) -> bool:
+    return bool(listeners(host_facts)["addresses"])
 
 
-def _with_peers(inventory: Inventory, host: str, own: HostFacts, served: Sequence[Listeners]) -> Listeners:
+def _with_peers(inventory: Inventory, host: str, host_facts: HostFacts, served: Sequence[Listeners]) -> Listeners:
     """A new load balancer also gets the old listeners of its peers, because it may become VRRP master at once."""
-    taken = {
-        *(own.ports or ()),
+    used_ports = {
+        *(host_facts.ports or ()),
         *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else []),
     }
-    binds = [bind for one in served for bind in one["binds"] if bind.rpartition(":")[2] not in taken]
+    binds = [bind for one in served for bind in one["binds"] if bind.rpartition(":")[2] not in used_ports]
     addresses = []
     for cidr in dict.fromkeys(line.split()[0] for one in served for line in one["addresses"]):
         interfaces = [
-            one.interface for one in own.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)
+            one.interface for one in host_facts.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)
         ]
         addresses.append(f"{cidr} dev {interfaces[0]}" if interfaces else cidr)
     return {"binds": list(dict.fromkeys([*served[0]["binds"], *binds])), "addresses": addresses}
@@ -99,26 +101,30 @@ def still_resolved(inventory: Inventory, facts: Mapping[str, HostFacts], desired
     """The listeners (address:port) that kube_api_endpoint resolves to, and that the inventory would remove."""
     if desired.kind != USER:
         return []
-    targets = {canonical(one) for own in facts.values() for one in (own.resolved or {}).get(desired.host, ())}
+    targets = {
+        canonical(one) for host_facts in facts.values() for one in (host_facts.resolved or {}).get(desired.host, ())
+    }
     targets.add(canonical(desired.host))
     vip = canonical(inventory.text("kube_api_vip"))
     keeps_port = inventory.number("kube_load_balancer_port") == desired.port
     dropped = set()
-    for host, own in facts.items():
-        vips = {_address(line) for line in listeners(own)["addresses"]}
-        binds = [bind for bind in listeners(own)["binds"] if not bind.startswith("127.")]
+    for host, host_facts in facts.items():
+        vips = {_address(line) for line in listeners(host_facts)["addresses"]}
+        binds = [bind for bind in listeners(host_facts)["binds"] if not bind.startswith("127.")]
         if any(bind.endswith(f":{desired.port}") for bind in binds):
             stays = keeps_port and host in inventory.load_balancers
-            dropped |= vips - {vip} if stays else vips | {canonical(one.address) for one in own.addresses or ()}
+            dropped |= vips - {vip} if stays else vips | {canonical(one.address) for one in host_facts.addresses or ()}
     if keeps_port and inventory.load_balancers:
-        dropped.discard(vip)  # the load balancers of the inventory serve it
+        dropped.discard(vip)  # the inventory's load balancers still serve it
     return [join_host_port(address, desired.port) for address in sorted(targets & dropped)]
 
 
 def uninspected_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
     """Nodes whose kubeconfigs this run has not read: unreachable, excluded by --limit, or not in the inventory."""
-    known = {inventory.node_name(host) for host in inventory.nodes} | {own.node_name for own in facts.values()}
-    in_cluster = {node["name"] for own in facts.values() for node in own.cluster_nodes}
+    known = {inventory.node_name(host) for host in inventory.nodes} | {
+        host_facts.node_name for host_facts in facts.values()
+    }
+    in_cluster = {node["name"] for host_facts in facts.values() for node in host_facts.cluster_nodes}
     return [host for host in inventory.nodes if host not in facts] + sorted(in_cluster - known)
 
 
@@ -131,10 +137,10 @@ def unneeded(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) ->
     """The managed haproxy and keepalived services that the desired endpoint does not need, by host."""
     vip_hosts = inventory.load_balancers if inventory.text("kube_api_vip") else ()
     haproxy_hosts = set(load_balancer.hosts(inventory, kind))
-    found: dict[str, list[str]] = {}
-    for host, own in facts.items():
-        if _has_vips(own) and host not in vip_hosts:
-            found[host] = ["keepalived"]
-        if listeners(own)["binds"] and host not in haproxy_hosts:
-            found.setdefault(host, []).append("haproxy")
-    return found
+    services: dict[str, list[str]] = {}
+    for host, host_facts in facts.items():
+        if _has_vips(host_facts) and host not in vip_hosts:
+            services[host] = ["keepalived"]
+        if listeners(host_facts)["binds"] and host not in haproxy_hosts:
+            services.setdefault(host, []).append("haproxy")
+    return services

@@ -22,15 +22,15 @@ def interface(inventory: Inventory, addresses: Mapping[str, str], first: HostFac
     """The value of flannel's --iface, "" for the interface with the default route.
 
     The default route may go through a NAT that gives all hosts the same address. But a running flannel that uses the
-    default route keeps it, because another argument would restart all its pods, unless nodes share the address.
+    default route keeps it unless nodes share an address, because a new argument would restart all its pods.
     `addresses` are the hosts' first node IPs, `first` is the first control plane.
     """
-    chosen = inventory.text("kube_flannel_interface")
+    configured = inventory.text("kube_flannel_interface")
     # With dual stack, flannel looks up an interface by its IPv4 address alone.
     by_ipv6 = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
-    if chosen or by_ipv6:
-        return chosen
+    if configured or by_ipv6:
+        return configured
     running = installed(first)
-    used = [node["flannel_ip"] for node in (first.cluster_nodes if first else ()) if node["flannel_ip"]]
+    public_ips = [node["flannel_ip"] for node in (first.cluster_nodes if first else ()) if node["flannel_ip"]]
     uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in running.arguments)
-    return "" if uses_default_route and len(used) == len(set(used)) else OWN_ADDRESS
+    return "" if uses_default_route and len(public_ips) == len(set(public_ips)) else OWN_ADDRESS

@@ -14,10 +14,10 @@ from ..kubeadm.host_state import COMPLETE
 from .model import Handover, Node
 
 
-def nodes(inventory: Inventory, reached: Container[str]) -> list[Node]:
-    """The desired labels and taints of the nodes that this run reached. The others may have no Node object."""
+def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
+    """The desired labels and taints of the nodes that this run reached. Others may have no Node object."""
     result = []
-    for host in (host for host in inventory.nodes if host in reached):
+    for host in (host for host in inventory.nodes if host in reachable):
         labels = {key: str(value) for key, value in inventory.mapping("kube_node_labels", host).items()}
         node = Node(name=inventory.node_name(host), labels=labels, taints=inventory.records("kube_node_taints", host))
         if inventory.is_control_plane(host):
@@ -29,7 +29,7 @@ def nodes(inventory: Inventory, reached: Container[str]) -> list[Node]:
 def remaining(
     desired: Sequence[Node], changed: list[str], first: HostFacts | None, admin: HostFacts | None, is_new: bool
 ) -> Handover:
-    """The steps that this run needs. `first` is the first control plane, `admin` has the admin kubeconfig."""
+    """The final steps that are needed. `first` is the first control plane, `admin` has the admin kubeconfig."""
     may_have_tokens = not (first and first.cluster) or first.cluster.tokens != []
     current = {node["name"]: _labels_and_taints(node) for node in (first.cluster_nodes if first else ())}
     if is_new:

@@ -38,7 +38,7 @@ def _cilium(inventory: Inventory) -> list[str]:
     return found
 
 
-def _on_some_nodes(inventory: Inventory) -> list[str]:
+def _on_demand_images(inventory: Inventory) -> list[str]:
     """The CNI images that a node pulls only when such a pod is scheduled on it."""
     plugin, version = inventory.text("kube_network_plugin"), inventory.text("kube_cilium_version")
     if plugin == "calico":
@@ -67,8 +67,8 @@ def _setting(inventory: Inventory, variable: str, path: str) -> str:
 
 def sandbox(inventory: Inventory, components: versions.Components) -> str:
     """The pause image. containerd and kubeadm must use the same one."""
-    chosen = inventory.text("kube_sandbox_image")
-    return chosen or f"{repository(inventory)}/pause:{components.pause}"
+    configured = inventory.text("kube_sandbox_image")
+    return configured or f"{repository(inventory)}/pause:{components.pause}"
 
 
 def repository(inventory: Inventory) -> str:
@@ -98,7 +98,7 @@ def wanted(inventory: Inventory) -> Images:
     if version is None or components is None:
         return {"control_plane": [], "worker": []}
     registry = repository(inventory)
-    everywhere = [
+    common = [
         f"{registry}/kube-proxy:v{version}",
         sandbox(inventory, components),
         _coredns(inventory, components),
@@ -109,12 +109,12 @@ def wanted(inventory: Inventory) -> Images:
     ]
     if not inventory.etcd_hosts:
         control_plane.append(_etcd(inventory, components))
-    return {"control_plane": control_plane + everywhere, "worker": everywhere}
+    return {"control_plane": control_plane + common, "worker": common}
 
 
 def everything(inventory: Inventory) -> list[str]:
     """All Kubernetes and CNI images, without duplicates."""
-    found = [*wanted(inventory)["control_plane"], *_pod_network(inventory), *_on_some_nodes(inventory)]
+    found = [*wanted(inventory)["control_plane"], *_pod_network(inventory), *_on_demand_images(inventory)]
     return list(dict.fromkeys(found))
 
 
@@ -122,18 +122,17 @@ def unknown(inventory: Inventory) -> list[str]:
     """Where to look up the images that `everything` lacks because their version is unknown."""
     plugin, kubernetes = inventory.text("kube_network_plugin"), inventory.text("kube_version")
     calico, cilium = inventory.text("kube_calico_version"), inventory.text("kube_cilium_version")
-    found = []
+    hints = []
     if not wanted(inventory)["worker"]:
-        found.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
+        hints.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
     if plugin == "calico" and not calico.startswith("3.32."):
-        found.append(f"Calico {calico}: its manifest")
+        hints.append(f"Calico {calico}: its manifest")
     if plugin == "cilium" and cilium not in _CILIUM_ENVOY:
-        found.append(f"Cilium {cilium}: the values of its chart")
-    return found
+        hints.append(f"Cilium {cilium}: the values of its chart")
+    return hints
 
 
 def component_versions(inventory: Inventory) -> Versions:
-    """The versions of all components."""
     version = versions.parse(inventory.text("kube_version"))
     components = versions.components(version) if version else None
     return {

@@ -14,7 +14,7 @@ from .model import Listeners, LoadBalancer, VipHost
 
 _HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes failover fast
 # The configuration sections that this collection manages.
-_MANAGED = (
+_MANAGED_SECTIONS = (
     "frontend kube_api_clients",
     "frontend kube_api",
     "backend kube_api",
@@ -24,13 +24,13 @@ _MANAGED = (
 
 
 def hosts(inventory: Inventory, kind: str) -> list[str]:
-    """Hosts with haproxy: the load balancers, or every node if each has its own."""
+    """Hosts with haproxy: the load balancers, or all nodes with a node-local endpoint."""
     return list(inventory.nodes if kind == endpoint.LOCAL else inventory.load_balancers)
 
 
-def listeners(own: HostFacts | None) -> Listeners:
+def listeners(host_facts: HostFacts | None) -> Listeners:
     """The ports and virtual IPs on which a host serves the API now."""
-    current = own.load_balancer if own else None
+    current = host_facts.load_balancer if host_facts else None
     return {"binds": current["binds"] if current else [], "addresses": current["addresses"] if current else []}
 
 
@@ -43,18 +43,20 @@ def unmanaged_sections(inventory: Inventory, facts: Mapping[str, HostFacts], hos
 
     def is_api(name: str) -> bool:
         section = setup.haproxy.get(name, HaproxySection())
-        if name in _MANAGED or not (section.servers or section.uses):
-            return name in _MANAGED or section.stats
+        if name in _MANAGED_SECTIONS or not (section.servers or section.uses):
+            return name in _MANAGED_SECTIONS or section.stats
         return servers.issuperset(section.servers) and all(is_api(f"backend {backend}") for backend in section.uses)
 
-    found = {"haproxy": [name for name in setup.haproxy if not is_api(name)]}
+    sections = {"haproxy": [name for name in setup.haproxy if not is_api(name)]}
     vip = inventory.text("kube_api_vip")
     if vip and host in inventory.load_balancers:
-        others = [
-            name for name, addresses in setup.keepalived.items() if name not in _MANAGED and list(addresses) != [vip]
+        instances = [
+            name
+            for name, addresses in setup.keepalived.items()
+            if name not in _MANAGED_SECTIONS and list(addresses) != [vip]
         ]
-        found["keepalived"] = others
-    return {program: names for program, names in found.items() if names}
+        sections["keepalived"] = instances
+    return {program: names for program, names in sections.items() if names}
 
 
 def _api_servers(inventory: Inventory, facts: Mapping[str, HostFacts]) -> set[str]:
@@ -116,10 +118,10 @@ def vrrp_address(inventory: Inventory, host: str, address: str, facts: HostFacts
     """
     vip = parse_address(inventory.text("kube_api_vip"))
     interface, _prefix = vip_interface(inventory, host, address, facts)
-    found = [one for one in (facts and facts.addresses) or () if one.interface == interface]
+    on_interface = [one for one in (facts and facts.addresses) or () if one.interface == interface]
     vips = [line.partition("/")[0] for line in listeners(facts)["addresses"]]
-    others = [one.address for one in found if one.ip and not one.ip.is_link_local and one.address not in vips]
-    for candidate in (address, *inventory.declared_addresses(host), *others):
+    extra = [one.address for one in on_interface if one.ip and not one.ip.is_link_local and one.address not in vips]
+    for candidate in (address, *inventory.declared_addresses(host), *extra):
         parsed = parse_address(candidate)
         if vip and parsed and parsed.version == vip.version and parsed != vip:
             return candidate

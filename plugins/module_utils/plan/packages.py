@@ -23,24 +23,24 @@ def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> 
     return {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {}
 
 
-def wanted(inventory: Inventory, balancers: Collection[str], host: str) -> list[Package]:
+def wanted(inventory: Inventory, haproxy_hosts: Collection[str], host: str) -> list[Package]:
     """The additional packages of a host. reset.yml needs nftables to remove kube-proxy's tables."""
     needed = {
-        "haproxy": host in balancers,
+        "haproxy": host in haproxy_hosts,
         "keepalived": bool(inventory.text("kube_api_vip")) and host in inventory.load_balancers,
         "nftables": host in inventory.nodes and inventory.text("kube_proxy_mode") == "nftables",
     }
     return [{"name": name} for name, is_needed in needed.items() if is_needed]
 
 
-def installed(own: HostFacts | None, package: str) -> versions.Version | None:
+def installed(host_facts: HostFacts | None, package: str) -> versions.Version | None:
     """The upstream version of an installed package."""
-    return versions.parse_package(own.packages.get(package, "")) if own else None
+    return versions.parse_package(host_facts.packages.get(package, "")) if host_facts else None
 
 
-def allows_downgrade(own: HostFacts | None) -> bool:
+def allows_downgrade(host_facts: HostFacts | None) -> bool:
     """Whether packages may be downgraded: only on a host without any cluster state."""
-    return own is not None and own.state == NONE
+    return host_facts is not None and host_facts.state == NONE
 
 
 def containerd_pattern(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> str:
@@ -56,22 +56,22 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: 
     """
     if inventory.has(host, CONTAINERD_VARIABLE):
         return ""
-    own = retained_containerd(inventory, facts, host)
-    if own:
-        return f"{own.line}.*"
-    for other in (*inventory.control_planes, *inventory.workers):  # workers: after the loss of all control planes
-        found = retained_containerd(inventory, facts, other)
-        if found and facts[other].state == COMPLETE and not versions.containerd_end_of_life(found, inventory.today):
-            return f"{found.line}.*"
+    retained = retained_containerd(inventory, facts, host)
+    if retained:
+        return f"{retained.line}.*"
+    for other in (*inventory.control_planes, *inventory.workers):  # all control planes may be lost
+        version = retained_containerd(inventory, facts, other)
+        if version and facts[other].state == COMPLETE and not versions.containerd_end_of_life(version, inventory.today):
+            return f"{version.line}.*"
     return ""
 
 
 def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> versions.Version | None:
     """The installed containerd.io, if the inventory pins no version and the desired Kubernetes supports it."""
-    own, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
-    found = installed(own, CONTAINERD)
-    if own and own.state == COMPLETE and not own.packages:  # dpkg-query failed, which is no reason for an upgrade
-        found = versions.parse_package((own.versions or {}).get("containerd", ""))
+    host_facts, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
+    found = installed(host_facts, CONTAINERD)
+    if host_facts and host_facts.state == COMPLETE and not host_facts.packages:  # dpkg-query failed
+        found = versions.parse_package((host_facts.versions or {}).get("containerd", ""))
     if found is None or kubernetes is None or inventory.has(host, CONTAINERD_VARIABLE):
         return None
     is_supported = found.major >= versions.CONTAINERD_CONFIG_MAJOR and versions.containerd_accepted(kubernetes, found)
@@ -79,20 +79,25 @@ def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], ho
 
 
 def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> bool:
-    """Whether the node needs `apparmor.RESTRICTION` at 0, because its containerd may have the old profile.
+    """Whether the node needs `apparmor.RESTRICTION` at 0, as containerd's profile may lack stacked labels.
 
-    Once disabled, it stays so: the old profile remains loaded after an upgrade, and a second run must change nothing.
+    It stays disabled: the old profile remains loaded after an upgrade, and a second run must change nothing.
     """
-    own = facts.get(host)
-    if own is None or not own.machine or not own.machine["apparmor"] or host not in inventory.nodes:
+    host_facts = facts.get(host)
+    if (
+        host_facts is None
+        or not host_facts.machine
+        or not host_facts.machine["apparmor"]
+        or host not in inventory.nodes
+    ):
         return False
-    if own.machine["apparmor"] == apparmor.DISABLED:
+    if host_facts.machine["apparmor"] == apparmor.DISABLED:
         return True
-    pattern, present = containerd_pattern(inventory, facts, host), installed(own, CONTAINERD)
-    possible = [present] if present else []
-    if not fnmatchcase(own.packages.get(CONTAINERD, ""), pattern) or not present:
+    pattern, current = containerd_pattern(inventory, facts, host), installed(host_facts, CONTAINERD)
+    candidates = [current] if current else []
+    if not fnmatchcase(host_facts.packages.get(CONTAINERD, ""), pattern) or not current:
         matched = versions.pattern_range(pattern)
         if matched is None:
             return True
-        possible.append(matched[0])
-    return not all(map(versions.containerd_allows_stacked_labels, possible))
+        candidates.append(matched[0])
+    return not all(map(versions.containerd_allows_stacked_labels, candidates))

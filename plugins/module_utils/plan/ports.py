@@ -14,7 +14,7 @@ CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load ba
 
 
 class Flow(NamedTuple):
-    """Hosts of one kind listen, and hosts of other kinds connect.
+    """A port that must be open: the kind of host that listens on it, and the kinds that connect to it.
 
     `port` is a number or the name of a variable; 0 for VRRP, which has no ports. If `addon` is set, the flow exists
     only with that add-on.
@@ -45,7 +45,6 @@ FLOWS = (
 
 
 def kinds(inventory: Inventory) -> dict[str, tuple[str, ...]]:
-    """The hosts of each kind."""
     return {
         CONTROL_PLANES: inventory.control_planes,
         NODES: inventory.nodes,

@@ -21,17 +21,17 @@ def networks(addresses: Iterable[str]) -> set[IPNetwork]:
 
 
 def no_proxy(
-    inventory: Inventory, host: str, own: Iterable[Address | None], others: Collection[IPNetwork], endpoint: str
+    inventory: Inventory, host: str, ips: Iterable[Address | None], subnets: Collection[IPNetwork], endpoint: str
 ) -> str:
     """The value of `no_proxy` on this host, "" if it has no proxy: the cluster's addresses, and kube_no_proxy.
 
-    `own` are the host's node IPs. Subnets are listed instead of hosts, because containerd restarts when the value
+    `ips` are the host's node IPs. Subnets are listed instead of hosts, because containerd restarts when the value
     changes, and that must not happen for every new node.
     """
     if not (inventory.text("kube_http_proxy", host) or inventory.text("kube_https_proxy", host)):
         return ""
-    own_subnets = [ipaddress.ip_network((one.address, one.prefix), strict=False) for one in own if one]
-    cidrs = [*own_subnets, *others, *inventory.pod_networks(), *inventory.service_networks()]
+    host_subnets = [ipaddress.ip_network((one.address, one.prefix), strict=False) for one in ips if one]
+    cidrs = [*host_subnets, *subnets, *inventory.pod_networks(), *inventory.service_networks()]
     ipv4 = ipaddress.collapse_addresses(one for one in cidrs if isinstance(one, ipaddress.IPv4Network))
     ipv6 = ipaddress.collapse_addresses(one for one in cidrs if isinstance(one, ipaddress.IPv6Network))
     merged = [*map(str, ipv4), *map(str, ipv6)]

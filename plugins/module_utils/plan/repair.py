@@ -14,9 +14,9 @@ from ..kubeadm.host_state import COMPLETE
 from .model import Repair
 
 
-def is_locked_out(own: HostFacts) -> bool:
+def is_locked_out(host_facts: HostFacts) -> bool:
     """Whether the API server denies access to admin.conf. Other missing objects cannot be detected then."""
-    return own.cluster is not None and cluster_objects.is_forbidden([own.cluster.failed.get("nodes", "")])
+    return host_facts.cluster is not None and cluster_objects.is_forbidden([host_facts.cluster.failed.get("nodes", "")])
 
 
 def disabled(inventory: Inventory) -> list[str]:
@@ -31,21 +31,21 @@ def has_unmanaged_network(inventory: Inventory) -> bool:
 
 def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first: str) -> list[ClusterObject]:
     """The objects to restore, according to the first control plane. An incomplete kubeadm init creates them itself."""
-    own = facts.get(first)
-    if own is None or own.state != COMPLETE:
+    host_facts = facts.get(first)
+    if host_facts is None or host_facts.state != COMPLETE:
         return []
-    if is_locked_out(own):
+    if is_locked_out(host_facts):
         return [ADMIN_BINDING]
-    absent = (own.cluster.missing or ()) if own.cluster else ()
+    absent = (host_facts.cluster.missing or ()) if host_facts.cluster else ()
     return cluster_objects.to_restore(
-        absent, disabled(inventory), has_unmanaged_network(inventory), _joins(inventory, facts)
+        absent, disabled(inventory), has_unmanaged_network(inventory), _has_joining_nodes(inventory, facts)
     )
 
 
 def options(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Repair:
     """The options of kubeadm_repair, other than the kubeadm configuration."""
-    return {"unmanaged_network": has_unmanaged_network(inventory), "joins": _joins(inventory, facts)}
+    return {"unmanaged_network": has_unmanaged_network(inventory), "joins": _has_joining_nodes(inventory, facts)}
 
 
-def _joins(inventory: Inventory, facts: Mapping[str, HostFacts]) -> bool:
+def _has_joining_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> bool:
     return any(facts[host].state != COMPLETE for host in inventory.nodes if host in facts)

@@ -20,7 +20,7 @@ _SERVICES = ((1, 443), (10, 53))
 
 @dataclass(frozen=True)
 class Rollout:
-    """`addresses` are the node addresses. `balancers` have haproxy. `moving` also serve a former endpoint."""
+    """Plans the rollout. `balancers` are the hosts with haproxy; those in `moving` also serve an old endpoint."""
 
     inventory: Inventory
     facts: Mapping[str, HostFacts]
@@ -29,15 +29,17 @@ class Rollout:
     moving: Collection[str] = ()
 
     def in_service(self, host: str) -> bool:
-        """Whether the host has something to lose. All others are prepared at once."""
-        own = self.facts.get(host)
-        return own is not None and (own.state == COMPLETE or (self._has_nodes and self._balances(host)))
+        """Whether the host is a running node or load balancer. All other hosts are set up in parallel."""
+        host_facts = self.facts.get(host)
+        return host_facts is not None and (
+            host_facts.state == COMPLETE or (self._has_nodes and self._is_balancer(host))
+        )
 
     def step(self, host: str) -> str:
-        """What host_setup does while all hosts are prepared.
+        """What host_setup does in the parallel phase: `stage` the change for the rollout, `apply` it now, or `none`.
 
-        Some changes cannot go host by host. keepalived ignores a peer with other virtual IPs or another router ID, so
-        all of them change together. After the loss of all control planes, no host works until init is done.
+        Some changes cannot be rolled out. keepalived ignores a peer with other virtual IPs or another router ID, so
+        all peers change together. After the loss of all control planes, no host works until init is done.
         """
         if not self.in_service(host):
             return "none"
@@ -45,7 +47,7 @@ class Rollout:
 
     @cached_property
     def is_recovering(self) -> bool:
-        """Whether workers are left of a cluster that has lost all control planes."""
+        """Whether the cluster has lost all control planes but still has workers."""
         states = (self.facts[host].state for host in self.inventory.control_planes if host in self.facts)
         return self._has_nodes and COMPLETE not in states
 
@@ -57,7 +59,7 @@ class Rollout:
         return host in self.moving or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
 
     def order(self) -> list[str]:
-        """Workers, load balancers, control planes. The holder of the virtual IP is the last of its group."""
+        """The rollout order: workers, load balancers, control planes. The virtual IP holder is last in its group."""
         hosts = [host for host in self.inventory.hosts if self.in_service(host)]
         return sorted(
             hosts,
@@ -72,21 +74,21 @@ class Rollout:
         if self.facts[host].state == COMPLETE:
             probes.update(node_name=self.inventory.node_name(host), services=self._services)
         if host in self._api_servers:
-            probes.update(api_server=self._api_servers[host], api_server_peers=_others(self._api_servers, host))
+            probes.update(api_server=self._api_servers[host], api_server_peers=_peer_addresses(self._api_servers, host))
         if host in self._load_balancers and self.step(host) == "stage":
-            probes["load_balancer_peers"] = _others(self._load_balancers, host)
-        # A restore neither stops for manual changes of a worker's containerd, nor discards them.
+            probes["load_balancer_peers"] = _peer_addresses(self._load_balancers, host)
+        # During a restore, manual changes to a worker's containerd are kept and do not stop the run.
         keeps_runtime = self.is_recovering and self.facts[host].state == COMPLETE
         return {"step": self.step(host), "tier": self._tier(host), "probes": probes, "keeps_runtime": keeps_runtime}
 
     @cached_property
     def _has_nodes(self) -> bool:
-        return any(own.state == COMPLETE for own in self.facts.values())
+        return any(host_facts.state == COMPLETE for host_facts in self.facts.values())
 
-    def _balances(self, host: str) -> bool:
-        own = self.facts[host]
-        configured = (own.load_balancer and own.load_balancer["binds"]) or (
-            own.existing_setup and own.existing_setup.haproxy
+    def _is_balancer(self, host: str) -> bool:
+        host_facts = self.facts[host]
+        configured = (host_facts.load_balancer and host_facts.load_balancer["binds"]) or (
+            host_facts.existing_setup and host_facts.existing_setup.haproxy
         )
         return host in self.inventory.load_balancers and bool(configured)
 
@@ -118,16 +120,16 @@ class Rollout:
 
     @cached_property
     def _load_balancers(self) -> dict[str, str]:
-        """The same for load balancers, at the port that each serves now."""
-        found = {}
+        """The load balancers that clients rely on, each with its current port."""
+        endpoints = {}
         for host in self.inventory.load_balancers:
-            if self.addresses[host] and (host not in self.facts or self._balances(host)):
+            if self.addresses[host] and (host not in self.facts or self._is_balancer(host)):
                 balancer = self.facts[host].load_balancer if host in self.facts else None
                 binds = balancer["binds"] if balancer else []
                 port = binds[0].rpartition(":")[2] if binds else self.inventory.number("kube_load_balancer_port")
-                found[host] = join_host_port(self.addresses[host], port)
-        return found
+                endpoints[host] = join_host_port(self.addresses[host], port)
+        return endpoints
 
 
-def _others(addresses: Mapping[str, str], host: str) -> list[str]:
+def _peer_addresses(addresses: Mapping[str, str], host: str) -> list[str]:
     return [address for other, address in addresses.items() if other != host]
