@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Find out from its last log lines why a process exited. Logs are untrusted input, so they are sanitized."""
+"""Extract the reason why a process exited from its log. Logs are untrusted input, so they are sanitized."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _KLOG = re.compile(r"^[IWEF]\d{4} [\d:.]+ +\d+ \S+:\d+\] ")
 
 def printable(text: str) -> str:
     """Replace non-printable characters with spaces, so that the text cannot send escape sequences to a terminal."""
-    return "".join(one if one.isprintable() else " " for one in text)
+    return "".join(char if char.isprintable() else " " for char in text)
 
 
 def sanitized(text: str, longest: int = MAX_LENGTH) -> str:

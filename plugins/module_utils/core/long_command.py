@@ -41,7 +41,7 @@ _LONG_HEX = re.compile(r"(?<!sha256:)\b[0-9a-f]{64}\b")
 _PREFLIGHT = re.compile(r"^\s*\[ERROR ([^\]]+)\]: (.*)$")
 _PHASE = re.compile(r"^error execution phase ([^:]+): ")
 _STACK_TRACE_HINT = "To see the stack trace of this error"
-# systemd's result of a command that exited with a non-zero status.
+# The result that systemd reports for a command that exited with a non-zero status.
 FAILED = "exit-code"
 REASON_LENGTH = 600
 
@@ -59,7 +59,7 @@ class Outcome:
         return self.result == "success"
 
 
-def _unfinished(problem: str) -> QuorumError:
+def _timeout_error(problem: str) -> QuorumError:
     fix = "check what it is waiting for (journalctl -u kubelet, crictl ps -a), then run again to keep waiting"
     return QuorumError("E2102", problem, fix)
 
@@ -86,7 +86,7 @@ class LongCommand:
         self.config_path = os.path.join(directory, f"run-{os.getpid()}.json")
         self._output_path = os.path.join(directory, f"run-{os.getpid()}.log")
         self._result_path = os.path.join(directory, f"run-{os.getpid()}.result")
-        self._end_path = os.path.join(directory, f"run-{os.getpid()}.end")
+        self._cleanup_script = os.path.join(directory, f"run-{os.getpid()}.end")
 
     def running(self) -> bool:
         """Whether a long command is running on this host, started by this run or by an earlier one."""
@@ -127,7 +127,7 @@ class LongCommand:
             except BlockingIOError:
                 waited = True
             if self._clock() > deadline:
-                raise _unfinished(f"another playbook run is still using kubeadm on this host after {timeout:g} s")
+                raise _timeout_error(f"another playbook run is still using kubeadm on this host after {timeout:g} s")
             self._sleep(POLL_SECONDS)
 
     def run(
@@ -151,7 +151,7 @@ class LongCommand:
             self._wait(timeout + GRACE_SECONDS, meanwhile)
         finally:
             if not self.running():
-                remove_files([self.config_path, self._end_path])
+                remove_files([self.config_path, self._cleanup_script])
         return self._outcome()
 
     def _prepare(self, config: str) -> None:
@@ -160,11 +160,11 @@ class LongCommand:
         # No command is running, so these files are from runs that were killed before their unit started.
         remove_files(glob.glob(os.path.join(self._directory, "run-*")))
         write_private(self._output_path, "")
-        # A script, because systemd 252 cannot read `;` and `$` of a transient unit again after a daemon-reload, which
-        # kubeadm causes. systemd sets $SERVICE_RESULT. Remove the configuration first, so that it is gone as soon as
-        # there is a result.
-        cleanup = f"rm -f {self.config_path} {self._end_path}"
-        write_private(self._end_path, f"{cleanup}\numask 077\necho $SERVICE_RESULT >{self._result_path}\n")
+        # Use a script: systemd 252 misparses `;` and `$` in a transient unit after a daemon-reload, which kubeadm
+        # triggers. systemd sets $SERVICE_RESULT. Remove the configuration first, so that it is gone by the time
+        # the result file appears.
+        cleanup = f"rm -f {self.config_path} {self._cleanup_script}"
+        write_private(self._cleanup_script, f"{cleanup}\numask 077\necho $SERVICE_RESULT >{self._result_path}\n")
         if config:
             write_private(self.config_path, config)
 
@@ -174,7 +174,7 @@ class LongCommand:
             f"RuntimeMaxSec={int(timeout)}",
             f"StandardOutput=append:{self._output_path}",
             f"StandardError=append:{self._output_path}",
-            f"ExecStopPost=/bin/sh {self._end_path}",
+            f"ExecStopPost=/bin/sh {self._cleanup_script}",
         ]
         options = ["systemd-run", f"--unit={UNIT}", f"--description=quorum.kubernetes: {title}", "--collect", "--quiet"]
         return [*options, *(f"--property={value}" for value in properties), "--", *argv]
@@ -189,7 +189,7 @@ class LongCommand:
             if polls % POLLS_PER_UNIT_CHECK == 0 and not self.running():
                 return
             if self._clock() > deadline:
-                raise _unfinished(f"{UNIT} is still running after {timeout:g} s")
+                raise _timeout_error(f"{UNIT} is still running after {timeout:g} s")
             meanwhile()
             self._sleep(POLL_SECONDS)
 

@@ -11,7 +11,7 @@ from typing import Any, Callable, Protocol, cast
 from .errors import QuorumError
 
 Json = dict[str, Any]
-"""Foreign JSON or YAML that has not been given a type yet, or a user's settings that pass through."""
+"""Untyped JSON or YAML from an external source, or user settings that are passed through unchanged."""
 
 Result = dict[str, object]
 """What a module returns. It is only written, never read back."""

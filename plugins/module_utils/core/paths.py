@@ -7,7 +7,7 @@ from __future__ import annotations
 
 KUBERNETES = "/etc/kubernetes"
 PKI = f"{KUBERNETES}/pki"
-KUBEADM_SCRATCH = f"{KUBERNETES}/tmp"  # noqa: S108 - kubeadm's own directory, not the shared one
+KUBEADM_SCRATCH = f"{KUBERNETES}/tmp"  # noqa: S108 - kubeadm's directory, not /tmp
 MANIFESTS = f"{KUBERNETES}/manifests"
 ETCD_DATA = "/var/lib/etcd"
 KUBELET = "/var/lib/kubelet"
@@ -39,7 +39,7 @@ KUBEADM_MANIFESTS = (*COMPONENT_MANIFESTS, ETCD_MANIFEST)
 CONTROL_PLANE_CONFS = tuple(f"{KUBERNETES}/{name}.conf" for name in ("admin", "controller-manager", "scheduler"))
 SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
 
-# Without the keys of CAs, because a cluster may keep them elsewhere ("external CA" in kubeadm's documentation).
+# CA keys are not listed, because a cluster may keep them elsewhere ("external CA" in kubeadm's documentation).
 WORKER_FILES = (KUBELET_CONF, CA_CERTIFICATE, KUBELET_CONFIG, KUBELET_CERTIFICATE)
 # Leaf certificates, which kubeadm can regenerate from its CAs at any time.
 LEAVES = ("apiserver", "apiserver-kubelet-client", "front-proxy-client")
@@ -47,12 +47,12 @@ LOCAL_ETCD_LEAVES = ("apiserver-etcd-client", "etcd/server", "etcd/peer", "etcd/
 CONTROL_PLANE_FILES = (
     *WORKER_FILES,
     *CONTROL_PLANE_CONFS,
-    *(f"{PKI}/{name}{end}" for name in LEAVES for end in (".crt", ".key")),
+    *(f"{PKI}/{name}{suffix}" for name in LEAVES for suffix in (".crt", ".key")),
     *(f"{PKI}/{name}" for name in ("front-proxy-ca.crt", "sa.key", "sa.pub")),
 )
 LOCAL_ETCD_FILES = (
     f"{STACKED_ETCD_PKI}/ca.crt",
-    *(f"{PKI}/{name}{end}" for name in LOCAL_ETCD_LEAVES for end in (".crt", ".key")),
+    *(f"{PKI}/{name}{suffix}" for name in LOCAL_ETCD_LEAVES for suffix in (".crt", ".key")),
 )
 ALL_FILES = tuple(
     dict.fromkeys(

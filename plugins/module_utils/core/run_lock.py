@@ -51,9 +51,9 @@ def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> Quorum
     )
 
 
-def clock(moment: float) -> str:
+def clock(timestamp: float) -> str:
     """Format epoch seconds as a UTC date and time."""
-    return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(moment))
+    return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(timestamp))
 
 
 class LockFile:
@@ -67,12 +67,12 @@ class LockFile:
         """The stored lock."""
         return parse(Disk().read(self._path))
 
-    def take(self, lock: Lock, over: Lock | None) -> None:
-        """Replace `over`, the lock that the caller read, with a new one. Raises QuorumError if it has changed since."""
+    def take(self, lock: Lock, previous: Lock | None) -> None:
+        """Replace `previous`, the lock that the caller read. Raises QuorumError if it has changed since."""
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         with open(self._path + ".guard", "w") as guard:
             fcntl.flock(guard, fcntl.LOCK_EX)
-            if self.held() != over:
+            if self.held() != previous:
                 raise QuorumError("E2251", "another run has just acquired the cluster lock", "wait for it to finish")
             write_private(self._path, json.dumps(asdict(lock)))
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Run independent probes concurrently. A probe that fails or times out has a reason, which callers report."""
+"""Run independent probes concurrently. Failures and timeouts are returned as messages, not raised."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from .errors import QuorumError
 
 
 class Probed(NamedTuple):
-    """Results by probe name. A failed probe has None, its reason in `failed`, and may be in `timed_out`."""
+    """Results by probe name. The result of a failed probe is None, and `failed` has its error message."""
 
     results: dict[str, Any]
     failed: dict[str, str]

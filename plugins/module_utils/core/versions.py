@@ -32,7 +32,7 @@ class Version(NamedTuple):
 
     @property
     def line(self) -> str:
-        """The release line, for example ``1.37``."""
+        """The release line (major.minor), for example ``1.37``."""
         return f"{self.major}.{self.minor}"
 
 
@@ -89,7 +89,7 @@ def _version(text: str) -> Version:
 
 
 # The Kubernetes support matrix in containerd's RELEASES.md. Newer Kubernetes releases use the last row.
-# For 1.37 containerd recommends 2.3 or 2.4, because 2.2 has reached its end of life; W0514 warns of that.
+# For 1.37 containerd recommends 2.3 or 2.4, because 2.2 has reached its end of life; W0514 warns about that.
 _CONTAINERD: dict[str, tuple[str, ...]] = {
     "1.33": ("1.7.24", "2.0.4", "2.1.0"),
     "1.34": ("1.7.28", "2.0.6", "2.1.3"),
@@ -190,8 +190,8 @@ def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
 
 def containerd_end_of_life(containerd: Version, today: date) -> date | None:
     """The end of life of this containerd's line, if that day has passed."""
-    ended = CONTAINERD_END_OF_LIFE.get(containerd.line)
-    return ended if ended is not None and today > ended else None
+    end_of_life = CONTAINERD_END_OF_LIFE.get(containerd.line)
+    return end_of_life if end_of_life is not None and today > end_of_life else None
 
 
 def containerd_allows_stacked_labels(containerd: Version) -> bool:
@@ -260,8 +260,8 @@ def upgrade_path(current: Version, target: Version) -> list[str]:
     has that version. Raises ValueError for a downgrade or another major version.
     """
     if target.major != current.major or target < current:
-        raise ValueError(f"there is no upgrade path from {current} to {target}: downgrades are not supported")
+        raise ValueError(f"no upgrade path from {current} to {target}: downgrades are not supported")
     if target == current:
         return []
-    between = range(current.minor + 1, target.minor)
-    return [f"{target.major}.{minor}" for minor in between] + [str(target)]
+    intermediate_minors = range(current.minor + 1, target.minor)
+    return [f"{target.major}.{minor}" for minor in intermediate_minors] + [str(target)]

@@ -45,7 +45,7 @@ USE_ANOTHER_BACKUP = "use another backup, or the version of this collection that
 # The cluster's PKI, and the client PKI of external etcd.
 PKI_DIRECTORIES: tuple[str, ...] = (paths.PKI, paths.EXTERNAL_ETCD_PKI)
 
-# Names in the encrypted part: the cluster CA, and the CA of stacked or external etcd.
+# File names in the encrypted archive: the cluster CA, and the CA of stacked or external etcd.
 CA_CERTIFICATE = paths.CA_CERTIFICATE.lstrip("/")
 ETCD_CA_CERTIFICATES = tuple(f"{pki}/ca.crt".lstrip("/") for pki in (paths.STACKED_ETCD_PKI, paths.EXTERNAL_ETCD_PKI))
 
@@ -110,30 +110,28 @@ def parse_manifest(text: str, cluster: str, expected_format: str = FORMAT) -> Ma
     """Parse a manifest. Raises QuorumError if it is corrupt, has another format, or belongs to another cluster."""
     try:
         manifest: Manifest = json.loads(text)
-        kind, name, _digest = manifest["format"], manifest["cluster"], manifest["snapshot"]["sha256"]
+        actual_format, name, _digest = manifest["format"], manifest["cluster"], manifest["snapshot"]["sha256"]
     except (ValueError, KeyError, TypeError) as error:
         raise QuorumError("E2353", "the backup's manifest is corrupt", USE_ANOTHER_BACKUP) from error
-    if kind != expected_format:
-        raise QuorumError("E2353", f"the backup has the unsupported format {kind!r}", USE_ANOTHER_BACKUP)
+    if actual_format != expected_format:
+        raise QuorumError("E2353", f"the backup has the unsupported format {actual_format!r}", USE_ANOTHER_BACKUP)
     if name != cluster:
         raise QuorumError("E2354", f"the backup belongs to the cluster {name}, not to {cluster}")
     return manifest
 
 
 def require_same_ca(pem: str, ca_cert_hash: str) -> None:
-    """Raise QuorumError if the running cluster has another CA. Names do not suffice: most clusters use the default."""
+    """Raise QuorumError if the running cluster has another CA. Cluster names are often not unique."""
     if ca_cert_hash and x509.ca_cert_hash(pem) != ca_cert_hash:
         problem = "the backup belongs to another cluster with the same name: its CA differs from this cluster's CA"
-        raise QuorumError("E2354", problem, "Use a backup of this cluster that was taken after its CA was created.")
+        raise QuorumError("E2354", problem, "use a backup of this cluster that was taken after its CA was created")
 
 
 def require_same_etcd_ca(source: str, etcd_ca: str | None, pems: Sequence[str]) -> None:
     """Raise QuorumError unless ``etcd_ca`` is the hash of one of the backup's CAs (``pems``)."""
     if etcd_ca not in [x509.ca_cert_hash(pem) for pem in pems]:
         problem = f"the backup and {source} belong to different etcd clusters: their etcd CAs differ"
-        raise QuorumError(
-            "E2354", problem, "Use a backup of this cluster that was taken after its etcd CA was created."
-        )
+        raise QuorumError("E2354", problem, "use a backup of this cluster that was taken after its etcd CA was created")
 
 
 def text_digest(text: str) -> str:
@@ -168,7 +166,7 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
         with tarfile.open(path, mode="r:") as archive:
             members = {member.name: member for member in archive.getmembers()}
             if set(members) == set(SNAPSHOT_PARTS) != set(parts):
-                fix = "Use it as the snapshot, together with an earlier backup of the cluster."
+                fix = "pass it as the snapshot to restore, together with an earlier backup of the cluster"
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)
             if set(members) != set(parts) or not all(member.isfile() for member in members.values()):
                 raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: it contains {sorted(members)}")
@@ -176,7 +174,7 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
                 _extract(archive, members[name], os.path.join(directory, name))
     except (tarfile.TarError, OSError, EOFError) as error:
         if isinstance(error, OSError) and error.errno == errno.ENOSPC:
-            raise QuorumError("E2346", f"not enough space in {directory} to unpack {path}", "Free up space.") from error
+            raise QuorumError("E2346", f"not enough space in {directory} to unpack {path}", "free up space") from error
         raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: {error}") from error
 
 

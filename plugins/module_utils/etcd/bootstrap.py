@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How an etcd member starts: with its data, as part of a new cluster, or by joining an existing one. Pure.
+"""How an etcd member starts: with its data, as part of a new cluster, or by joining an existing one.
 
 Starting a member without data is dangerous. It could bootstrap a second cluster beside the running one, or vote under
 its old ID without the Raft entries that it has acknowledged. So a new cluster is bootstrapped only if no member has
@@ -33,7 +33,7 @@ class MemberSpec(TypedDict, total=False):
 def peer_url(member: MemberSpec) -> str:
     """A member's peer URL. By default it is built from its address."""
     if not member.get("name") or not (member.get("peer_url") or member.get("address")):
-        raise QuorumError("E2330", f"the member {dict(member)} has no name, or neither peer_url nor address")
+        raise QuorumError("E2330", f"etcd member {dict(member)} needs a name and either peer_url or address")
     return str(member.get("peer_url") or etcd_peer_url(str(member["address"])))
 
 
@@ -47,7 +47,7 @@ def member_named(members: Sequence[MemberSpec], name: str) -> MemberSpec:
     for member in members:
         if member.get("name") == name:
             return member
-    raise QuorumError("E2334", f"{name} is not in the list of etcd members", "Add it to the members option.")
+    raise QuorumError("E2334", f"{name} is not in the list of etcd members", "add it to the members option")
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ class Start:
 
 
 def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: ClusterView, in_use: bool = False) -> Start:
-    """How a member without data starts. ``view`` is what the other members report. QuorumError if that is unknown.
+    """Decide how a member without data starts. ``view`` is the cluster status that the other members report.
 
     ``in_use`` means that a Kubernetes cluster uses this etcd. With an empty etcd its kubelets would stop their pods.
     """
@@ -70,7 +70,7 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
         raise QuorumError(
             "E2338",
             "no etcd member has data, but the control planes of the cluster still exist",
-            "Mount the data disks if they are not mounted. If the data is lost, use restore.yml.",
+            "mount the etcd data disks, or run restore.yml if the data is lost",
         )
     if nobody_has_data:
         return Start("form")
@@ -78,20 +78,20 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
         raise QuorumError(
             "E2331",
             f"this etcd member has no data, and the members that have data are unreachable: {view.error}",
-            "Start the members that have data first; if all data is lost, use restore.yml.",
+            "start the members that have data first; if all data is lost, run restore.yml",
         )
-    own = view.find(own_peer_url) or view.find(own_name)
-    if own is None:
+    local_member = view.find(own_peer_url) or view.find(own_name)
+    if local_member is None:
         return Start("join")
-    if own.responds and own_peer_url not in own.peer_urls:
-        urls = ", ".join(own.peer_urls)
-        raise QuorumError("E2332", f"another etcd member is already named {own_name} ({urls})", "Choose another name.")
-    if own.client_urls:
+    if local_member.responds and own_peer_url not in local_member.peer_urls:
+        urls = ", ".join(local_member.peer_urls)
+        raise QuorumError("E2332", f"another etcd member is already named {own_name} ({urls})", "choose another name")
+    if local_member.client_urls:
         return Start("join", lost=True)
     # Listed but unstarted. Either an interrupted run added it as a learner, or the cluster is still bootstrapping.
     # Without a leader the others are waiting for this member, so it must start with the same flags as they did.
-    has_leader = any(one.leader for one in view.views)
-    return Start("join" if own.learner or has_leader else "resume")
+    has_leader = any(status.leader for status in view.views)
+    return Start("join" if local_member.learner or has_leader else "resume")
 
 
 def environment(cluster: str, state: str, token: str) -> str:

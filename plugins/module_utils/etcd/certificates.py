@@ -25,7 +25,7 @@ from ..host import files as host_files
 USAGES: dict[str, str] = {"server": "serverAuth", "client": "clientAuth"}
 _USAGE_NAMES = {"TLS Web Server Authentication": "server", "TLS Web Client Authentication": "client"}
 
-# Our own configuration, because the host's openssl.cnf may differ.
+# A minimal openssl configuration, so that the result does not depend on the host's openssl.cnf.
 _CONFIG = """\
 [req]
 distinguished_name = dn
@@ -145,7 +145,7 @@ class Pki:
 
     def openssl(self, *arguments: str, stdin: str = "") -> str:
         """Run openssl and return its output."""
-        fix = "Install openssl on this host, or check the file in the message."
+        fix = "install openssl on this host, or check the file in the message"
         return run_checked(self._runner, ["openssl", *arguments], "E2320", fix, stdin=stdin, timeout=60).stdout
 
     def new_key(self) -> str:
@@ -185,7 +185,7 @@ class Pki:
             return self.openssl(*arguments, "-subj", f"/CN={common_name}", "-days", str(CA_DAYS), "-sha256")
 
     def sign(self, request: str, usages: Sequence[str], names: Sequence[str], days: int) -> str:
-        """A certificate for the key and subject of the request, with our extensions, as PEM."""
+        """A certificate for the key and subject of the request, with the given usages and SANs, as PEM."""
         with _temporary(extensions(usages, names)) as extension_file:
             arguments = ["x509", "-req", "-CA", self.path("ca.crt"), "-CAkey", self.path("ca.key"), "-sha256"]
             arguments += ["-set_serial", str(secrets.randbits(127)), "-days", str(days)]

@@ -51,7 +51,7 @@ LONG_TIMEOUTS = {HASHKV: 600.0, SNAPSHOT: 60.0}
 # The gateway writes one message of a stream per line. etcd sends a snapshot in base64-encoded chunks of 32 KiB.
 MAX_LINE = 16 * 1024 * 1024
 
-CHECK_LOGS = "Check the etcd logs on the members' hosts."
+CHECK_LOGS = "check the etcd logs on the members' hosts"
 
 # A flag in a static pod manifest. kubeadm writes one flag per line.
 _ETCD_FLAG = re.compile(r"^\s*-\s*[\"']?--(etcd-[a-z]+)=(.*?)[\"']?\s*$", re.MULTILINE)
@@ -139,7 +139,7 @@ def client_context(credentials: Credentials) -> ssl.SSLContext:
     except OSError as error:
         problem = f"the etcd client certificate cannot be loaded ({credentials.cert}, {credentials.ca}): {error}"
         raise QuorumError(
-            "E2303", problem, "Use the PEM files of a client certificate signed by the etcd CA."
+            "E2303", problem, "use the PEM files of a client certificate signed by the etcd CA"
         ) from error
     return context
 
@@ -152,14 +152,14 @@ def split_endpoint(endpoint: str) -> tuple[str, int]:
     except ValueError:
         parts, host, port = urlsplit(""), None, 0
     if parts.scheme != "https" or not host:
-        raise QuorumError("E2304", f"{endpoint!r} is not an etcd endpoint", "Use the form https://ADDRESS:2379.")
+        raise QuorumError("E2304", f"{endpoint!r} is not an etcd endpoint", "use the form https://ADDRESS:2379")
     return host, port
 
 
 def unreachable(endpoint: str, reason: object) -> QuorumError:
     """The error for a member that does not respond."""
     detail = str(reason) or type(reason).__name__
-    return QuorumError("E2301", f"etcd at {endpoint} did not respond: {detail}", "Check the member's log.")
+    return QuorumError("E2301", f"etcd at {endpoint} did not respond: {detail}", "check the member's log")
 
 
 def error_message(body: bytes) -> str:
@@ -210,13 +210,13 @@ def query_cluster(gateway: Gateway, endpoints: Sequence[str]) -> ClusterView:
 
     Unreachable members are in the result, with the error.
     """
-    listed = _first_response(read_members, gateway, endpoints)
-    if isinstance(listed, str) or not listed:
-        return ClusterView((), str(listed or "etcd returned an empty member list"))
-    started = [member for member in listed if member.client_urls]
+    members = _first_response(read_members, gateway, endpoints)
+    if isinstance(members, str) or not members:
+        return ClusterView((), str(members or "etcd returned an empty member list"))
+    started = [member for member in members if member.client_urls]
     with ThreadPoolExecutor(max_workers=max(1, len(started))) as pool:
         responses = list(pool.map(lambda member: _first_response(read_status, gateway, member.client_urls), started))
-    return merge(listed, {member.member_id: response for member, response in zip(started, responses)})
+    return merge(members, {member.member_id: response for member, response in zip(started, responses)})
 
 
 def _first_response(read: Callable[[Gateway, str], Response], gateway: Gateway, urls: Sequence[str]) -> Response | str:
@@ -232,15 +232,15 @@ def _first_response(read: Callable[[Gateway, str], Response], gateway: Gateway, 
 
 def local_member(gateway: Gateway, endpoint: str) -> Member:
     """Query only the member at this URL. Raises QuorumError if it is unreachable or a learner."""
-    view = read_status(gateway, endpoint)
-    listed = [one for one in view.members or () if one.member_id == view.member_id]
-    if not listed:
+    status = read_status(gateway, endpoint)
+    matching = [member for member in status.members or () if member.member_id == status.member_id]
+    if not matching:
         raise QuorumError("E2340", f"the etcd member at {endpoint} is a learner, which may not have all data yet")
-    return merge(listed, {view.member_id: view}).members[0]
+    return merge(matching, {status.member_id: status}).members[0]
 
 
 def describe(endpoints: Sequence[str], credentials: Credentials, timeout: float = 3.0) -> ClusterStatus:
-    """The status of the cluster. Never raises, because it gathers facts."""
+    """The status of the cluster. Errors are part of the result, so that fact gathering never fails."""
     try:
         return query_cluster(HttpGateway(credentials, timeout), endpoints).as_dict()
     except QuorumError as error:
@@ -262,8 +262,8 @@ def cluster_uid(gateway: Gateway, endpoint: str, prefix: str = "/registry") -> s
     """
     body = {"key": _base64(f"{prefix}/namespaces/kube-system"), "serializable": True}
     for entry in _range(gateway, endpoint, body):
-        found = _UID.search(base64.b64decode(entry["value"]))
-        return found.group().decode() if found else ""
+        match = _UID.search(base64.b64decode(entry["value"]))
+        return match.group().decode() if match else ""
     return ""
 
 

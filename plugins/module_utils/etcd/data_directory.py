@@ -44,16 +44,16 @@ _LOST_AND_FOUND = "lost+found"
 # System and Kubernetes directories, including everything below them. The etcd unit's sandbox hides some of them.
 _SYSTEM_TREES = (
     *("/bin", "/boot", "/dev", "/etc", "/home", "/lib", "/lib32", "/lib64", "/libx32", "/proc", "/root", "/run"),
-    *("/sbin", "/sys", "/tmp", "/usr", "/var/run", "/var/tmp"),  # noqa: S108 - they are refused
+    *("/sbin", "/sys", "/tmp", "/usr", "/var/run", "/var/tmp"),  # noqa: S108 - listed only to be rejected
     *("/var/lib/cni", CONTAINERD.data_directory, "/var/lib/kube-proxy", "/var/lib/kubelet", "/var/log/containers"),
     "/var/log/pods",
 )
 # Shared directories. etcd may have its own directory below them.
-_SHARED = (
+_SHARED_DIRECTORIES = (
     *("/", "/var", "/var/backups", "/var/cache", "/var/lib", "/var/local", "/var/lock", "/var/log", "/var/mail"),
     *("/var/opt", "/var/spool"),
 )
-# These are shared too, unless a disk is mounted there. Only the host knows that.
+# These count as shared too unless a disk is mounted there, which can be checked only on the host.
 _MOUNT_POINTS = ("/media", "/mnt", "/opt", "/srv")
 
 
@@ -64,20 +64,20 @@ class DataFacts(TypedDict):
     copies: dict[str, int]
 
 
-def normal(path: str) -> str:
+def normalize(path: str) -> str:
     """An absolute path without repeated or trailing slashes."""
     return posixpath.normpath("/" + path.lstrip("/"))
 
 
 def is_inside(path: str, directory: str) -> bool:
     """Whether a path is the directory or is below it."""
-    inner, outer = normal(path), normal(directory)
+    inner, outer = normalize(path), normalize(directory)
     return inner == outer or inner.startswith(outer.rstrip("/") + "/")
 
 
 def is_system_directory(path: str) -> bool:
     """Whether this is a system directory, which cannot be a data directory on any host."""
-    return normal(path) in _SHARED or any(is_inside(path, tree) for tree in _SYSTEM_TREES)
+    return normalize(path) in _SHARED_DIRECTORIES or any(is_inside(path, tree) for tree in _SYSTEM_TREES)
 
 
 def managed_entries(names: Iterable[str]) -> list[str]:
@@ -87,8 +87,8 @@ def managed_entries(names: Iterable[str]) -> list[str]:
 
 def managed_entry_of(path: str, directory: str) -> str:
     """The entry of the data directory that contains this path, if `managed_entries` accepts it. Otherwise ""."""
-    root = normal(directory)
-    name = posixpath.relpath(normal(path), root).split("/")[0]
+    root = normalize(directory)
+    name = posixpath.relpath(normalize(path), root).split("/")[0]
     return posixpath.join(root, name) if managed_entries([name]) else ""
 
 
@@ -107,7 +107,7 @@ def create_for(directory: str, owner: str) -> None:
     if is_owned_by(directory, user.pw_uid):
         return
     require_dedicated(directory)
-    host_files.make_directory(directory)  # the user must be able to reach it
+    host_files.make_directory(directory)  # the owner needs access to its parent directories
     os.chown(directory, user.pw_uid, user.pw_gid)
     os.chmod(directory, 0o700)
 
@@ -115,13 +115,13 @@ def create_for(directory: str, owner: str) -> None:
 def require_dedicated(directory: str) -> None:
     """Raise QuorumError unless this directory can be dedicated to etcd. It need not exist yet."""
     real = os.path.realpath(directory)  # it may be a link
-    label = directory if real == normal(directory) else f"{directory}, which is {real},"
+    label = directory if real == normalize(directory) else f"{directory} (resolves to {real})"
     if is_system_directory(real) or (real in _MOUNT_POINTS and not os.path.ismount(real)):
         _refuse(f"{label} is a system directory")
     names = sorted(os.listdir(real)) if os.path.isdir(real) else []
-    unrelated = [name for name in names if name not in (*managed_entries(names), _LOST_AND_FOUND)]
-    if unrelated:
-        _refuse(f"{label} contains non-etcd files: {', '.join(unrelated[:3])}{' ...' if unrelated[3:] else ''}")
+    unmanaged = [name for name in names if name not in (*managed_entries(names), _LOST_AND_FOUND)]
+    if unmanaged:
+        _refuse(f"{label} contains non-etcd files: {', '.join(unmanaged[:3])}{' ...' if unmanaged[3:] else ''}")
 
 
 def refuse_in_use(directory: str) -> None:
@@ -174,7 +174,7 @@ def set_aside(disk: Disk, directory: str) -> str:
 def facts(disk: Disk) -> DataFacts:
     """Inspect the data directory of this host's member, stacked or external."""
     external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
-    directory = normal(external[1]) if external else ETCD_DATA
+    directory = normalize(external[1]) if external else ETCD_DATA
     copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(OLD_DATA_PREFIX)]
     return {
         "has_data": disk.size(f"{directory}/{MEMBER}") > 0,
@@ -182,6 +182,6 @@ def facts(disk: Disk) -> DataFacts:
     }
 
 
-def _refuse(why: str) -> None:
+def _refuse(problem: str) -> None:
     fix = "move the other files away, or set kube_etcd_data_directory to a dedicated directory such as /data/etcd"
-    raise QuorumError("E2317", why, fix)
+    raise QuorumError("E2317", problem, fix)

@@ -36,20 +36,20 @@ PATCH = f"{PATCHES}/etcd-data+strategic.json"
 LINK = f"{KUBERNETES}/etcd-data"
 KUBELET_DROP_IN_DIRECTORY = "/etc/systemd/system/kubelet.service.d"
 KUBELET_DROP_IN = f"{KUBELET_DROP_IN_DIRECTORY}/etcd-data.conf"
-_MOUNTED_AT = "/etcd-data"
+_MOUNT_PATH = "/etcd-data"
 _VOLUME = "etcd-wal"
 
 EXISTING = {"name": "initial-cluster-state", "value": "existing"}
-#: kubeadm's preflight check that rejects the directory created by `prepare`, and its name for all checks.
+#: The kubeadm preflight check that would reject the directory created by `prepare`.
 PREFLIGHT_CHECK = "DirAvailable--var-lib-etcd"
 _ALL_CHECKS = "all"
-# Settings of a member, in the form of `pod_settings` (kubeadm/drift.py).
-MOUNT = f"mount {LINK} at {_MOUNTED_AT} read-only"
+# The guard's settings as `pod_settings` (kubeadm/drift.py) reports them.
+MOUNT = f"mount {LINK} at {_MOUNT_PATH} read-only"
 STATE = "--initial-cluster-state="
-_MEMBERS = "--initial-cluster="
+_MEMBERS_FLAG = "--initial-cluster="
 
 WAL = "member/wal"
-# A new file system has the first one. `prepare` creates the others.
+# A new file system has lost+found. `prepare` creates the other entries.
 _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
 REJOINS = "none needed: the member is removed and added again if the other members have quorum"
@@ -76,7 +76,7 @@ def wal_directory(manifest: str) -> str:
 def on_host(path: str, mounts: Mapping[str, str]) -> str:
     """Translate a container path to the host path. `mounts` maps mount paths to host paths."""
     path = posixpath.normpath(path)
-    parents = [one for one in mounts if f"{path}/".startswith(f"{one.rstrip('/')}/")]
+    parents = [mount for mount in mounts if f"{path}/".startswith(f"{mount.rstrip('/')}/")]
     if not parents:
         return path
     nearest = max(parents, key=len)
@@ -87,9 +87,11 @@ def _mounts(manifest: str) -> dict[str, str]:
     """The host path of each mount path. Read without kubectl, which a host in an unknown state may lack."""
     # Reversed, so that the first field of a name counts: the last item of a list is followed by other keys.
     items = [dict(reversed(_FIELD.findall(item))) for item in _ITEM.split(manifest)]
-    volumes = {one.get("name"): one["path"] for one in items if "path" in one and "mountPath" not in one}
+    volumes = {entry.get("name"): entry["path"] for entry in items if "path" in entry and "mountPath" not in entry}
     return {
-        one["mountPath"]: volumes[one["name"]] for one in items if "mountPath" in one and one.get("name") in volumes
+        entry["mountPath"]: volumes[entry["name"]]
+        for entry in items
+        if "mountPath" in entry and entry.get("name") in volumes
     }
 
 
@@ -136,17 +138,17 @@ def refuse_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Seque
     """
     if {check.lower() for check in ignored_checks} & {PREFLIGHT_CHECK.lower(), _ALL_CHECKS}:
         return
-    inside = [f"{directory}/{name}" for directory in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{directory}")]
-    found = [name for name in (*disk.names(ETCD_DATA), *inside) if name not in (*_EXPECTED_ENTRIES, *allowed)]
-    if found:
-        problem = f"the etcd data directory {ETCD_DATA} contains other files: {', '.join(found[:3])}"
+    nested = [f"{directory}/{name}" for directory in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{directory}")]
+    unexpected = [name for name in (*disk.names(ETCD_DATA), *nested) if name not in (*_EXPECTED_ENTRIES, *allowed)]
+    if unexpected:
+        problem = f"the etcd data directory {ETCD_DATA} contains other files: {', '.join(unexpected[:3])}"
         raise QuorumError("E2122", problem, "move them away, or delete them if they are not needed")
 
 
-def ignored_preflight_checks(checks: Sequence[str], more: Sequence[str]) -> list[str]:
-    """The preflight checks to ignore: the user's and `more`. kubeadm accepts ``all`` only alone."""
+def ignored_preflight_checks(checks: Sequence[str], extra: Sequence[str]) -> list[str]:
+    """The preflight checks to ignore: the user's and `extra`. kubeadm accepts ``all`` only alone."""
     all_checks = [check for check in checks if check.lower() == _ALL_CHECKS]
-    return all_checks[:1] or list(dict.fromkeys([*checks, *more]))
+    return all_checks[:1] or list(dict.fromkeys([*checks, *extra]))
 
 
 def prepare(disk: Disk) -> None:
@@ -163,7 +165,7 @@ def protect(disk: Disk) -> None:
     if not os.path.islink(link) or os.readlink(link) != directory:
         disk.remove(LINK)
         os.symlink(directory, link)
-    mount = {"name": _VOLUME, "mountPath": _MOUNTED_AT, "readOnly": True}
+    mount = {"name": _VOLUME, "mountPath": _MOUNT_PATH, "readOnly": True}
     volume = {"name": _VOLUME, "hostPath": {"path": LINK, "type": "Directory"}}
     patch = {"spec": {"containers": [{"name": "etcd", "volumeMounts": [mount]}], "volumes": [volume]}}
     with open(disk.path(PATCH), "w") as stream:
@@ -177,14 +179,17 @@ def protect(disk: Disk) -> None:
 def with_patches(documents: Sequence[Json]) -> list[Json]:
     """Add the patches directory to the kubeadm configuration for init, join or upgrade."""
     patches = {"patches": {"directory": PATCHES}}
-    found = []
-    for one in documents:
-        if one.get("kind") in ("InitConfiguration", "JoinConfiguration"):
-            one = {**one, **patches}
-        elif one.get("kind") == "UpgradeConfiguration":
-            one = {**one, **{command: {**one.get(command, {}), **patches} for command in ("apply", "node")}}
-        found.append(one)
-    return found
+    patched = []
+    for document in documents:
+        if document.get("kind") in ("InitConfiguration", "JoinConfiguration"):
+            document = {**document, **patches}
+        elif document.get("kind") == "UpgradeConfiguration":
+            document = {
+                **document,
+                **{command: {**document.get(command, {}), **patches} for command in ("apply", "node")},
+            }
+        patched.append(document)
+    return patched
 
 
 def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
@@ -195,18 +200,18 @@ def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
 def for_existing_cluster(documents: Sequence[Json]) -> list[Json]:
     """The kubeadm configuration of an existing cluster: stacked members join it and never bootstrap a new one."""
     result = []
-    for one in documents:
-        etcd = one.get("etcd") or {}
-        if one.get("kind") == "ClusterConfiguration" and "external" not in etcd:
+    for document in documents:
+        etcd = document.get("etcd") or {}
+        if document.get("kind") == "ClusterConfiguration" and "external" not in etcd:
             local = etcd.get("local") or {}
             flags = [flag for flag in local.get("extraArgs") or [] if flag.get("name") != EXISTING["name"]]
-            one = {**one, "etcd": {**etcd, "local": {**local, "extraArgs": [*flags, dict(EXISTING)]}}}
-        result.append(one)
+            document = {**document, "etcd": {**etcd, "local": {**local, "extraArgs": [*flags, dict(EXISTING)]}}}
+        result.append(document)
     return result
 
 
 def is_protected(settings: Sequence[str]) -> bool:
     """Whether a member with these settings (in the form of MOUNT and STATE) never starts without its data."""
-    members = next((one[len(_MEMBERS) :] for one in settings if one.startswith(_MEMBERS)), "")
-    state = next((one[len(STATE) :] for one in settings if one.startswith(STATE)), "new")
+    members = next((flag[len(_MEMBERS_FLAG) :] for flag in settings if flag.startswith(_MEMBERS_FLAG)), "")
+    state = next((flag[len(STATE) :] for flag in settings if flag.startswith(STATE)), "new")
     return MOUNT in settings or (state == EXISTING["value"] and bool(members) and "," not in members)

@@ -14,7 +14,7 @@ from ..core.module import Json
 from ..host import files as host_files
 from ..host import sealed
 from . import backups
-from .data_directory import is_inside, normal
+from .data_directory import is_inside, normalize
 
 FLAG = "encryption-provider-config"
 
@@ -24,33 +24,36 @@ _KIND = re.compile(rb"""kind["']?\s*:\s*["']?EncryptionConfig""")
 def host_path(pod: Json) -> str:
     """The host path of the file; "" without encryption. Raises QuorumError if it is not in a hostPath volume."""
     for container in pod["spec"]["containers"]:
-        words = [*(container.get("command") or ()), *(container.get("args") or ())]
-        # The value may be the next word. The last flag wins.
-        flags = [f"{word}={value}" if word == f"--{FLAG}" else word for word, value in zip(words, [*words[1:], ""])]
+        arguments = [*(container.get("command") or ()), *(container.get("args") or ())]
+        # The value may be the next argument. The last flag wins.
+        flags = [
+            f"{argument}={value}" if argument == f"--{FLAG}" else argument
+            for argument, value in zip(arguments, [*arguments[1:], ""])
+        ]
         values = [flag.partition("=")[2] for flag in flags if flag.startswith(f"--{FLAG}=")]
         if values and values[-1]:
-            return _resolve_mount(normal(values[-1]), container, pod["spec"].get("volumes") or [])
+            return _resolve_mount(normalize(values[-1]), container, pod["spec"].get("volumes") or [])
     return ""
 
 
 def _resolve_mount(path: str, container: Json, volumes: list[Json]) -> str:
     mounts = [mount for mount in container.get("volumeMounts") or () if is_inside(path, mount["mountPath"])]
-    mount: Json = max(mounts, key=lambda one: len(normal(one["mountPath"])), default={})
+    mount: Json = max(mounts, key=lambda one: len(normalize(one["mountPath"])), default={})
     source = next((one.get("hostPath") for one in volumes if one["name"] == mount.get("name")), None)
     if not source:
-        raise _missing(f"{path} is not in a hostPath volume of its pod")
-    relative = posixpath.relpath(path, normal(mount["mountPath"]))
-    return normal(posixpath.join(source["path"], mount.get("subPath") or "", relative))
+        raise _missing_keys_error(f"{path}, set by --{FLAG}, is not in a hostPath volume of the API server pod")
+    relative = posixpath.relpath(path, normalize(mount["mountPath"]))
+    return normalize(posixpath.join(source["path"], mount.get("subPath") or "", relative))
 
 
 def require_file(path: str) -> None:
     """Raise QuorumError unless this file exists and is not empty."""
     if not (os.path.isfile(path) and os.path.getsize(path)):
-        raise _missing(f"{path} on this host is missing or empty")
+        raise _missing_keys_error(f"{path}, set by --{FLAG}, is missing or empty on this host")
 
 
-def _missing(why: str) -> QuorumError:
-    problem = f"the backup would lack the keys to decrypt Secrets: the API server has --{FLAG} and {why}"
+def _missing_keys_error(cause: str) -> QuorumError:
+    problem = f"the backup would lack the keys to decrypt Secrets: {cause}"
     return QuorumError("E2366", problem, "copy the file from another control plane, or correct the flag or its volume")
 
 
@@ -62,7 +65,7 @@ def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
     if "encryption_config" in manifest:
         return [manifest["encryption_config"]] if manifest["encryption_config"] else []
     files = {
-        normal(name): data
+        normalize(name): data
         for name, data in sealed.files(content).items()
         if name != backups.MANIFEST and not name.startswith(backups.OTHER_HOSTS)
     }
@@ -73,18 +76,18 @@ def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
 def restore(content: bytes, path: str, replace: bool) -> tuple[list[str], list[str]]:
     """Write the file from a backup. Return the paths that were written, and warnings.
 
-    If the host has another version, `replace` says whether the backup's is used. The other is saved next to it.
+    If the host has another version, `replace` selects the backup's. The version not used is saved next to it.
     """
-    backed_up = {normal(name): data for name, data in sealed.files(content).items()}[path]
+    backed_up = {normalize(name): data for name, data in sealed.files(content).items()}[path]
     if not (os.path.isfile(path) and os.path.getsize(path)):
         return sealed.unpack(content, path), []
     with open(path, "rb") as file:
         current = file.read()
     if current == backed_up:
         return [], []
-    unused = current if replace else backed_up
-    copy = f"{path}.{'before-restore' if replace else 'from-backup'}-{hashlib.sha256(unused).hexdigest()[:8]}"
-    host_files.replace(copy, unused, lambda new: os.chmod(new, 0o600))
+    displaced = current if replace else backed_up
+    copy = f"{path}.{'before-restore' if replace else 'from-backup'}-{hashlib.sha256(displaced).hexdigest()[:8]}"
+    host_files.replace(copy, displaced, lambda new: os.chmod(new, 0o600))
     if replace:
         warning = f"{path} was restored from the backup. The previous version is saved as {copy}"
         return [copy, *sealed.unpack(content, path)], [warning]

@@ -20,7 +20,7 @@ def refuse_full_disk(disk: Disk) -> None:
     """Raise QuorumError unless there is enough free space for the next copy after the old ones are removed."""
     data = disk.size(ETCD_DATA) - _size(disk, ETCD_DATA)
     needed = snapshots.space_needed(data, copies=1) - _size(disk, KUBEADM_SCRATCH)
-    fix = "Free up disk space and run again."
+    fix = "free up disk space and run again"
     snapshots.require_free_space("kubeadm's copy of etcd's data", disk.path(KUBEADM_SCRATCH), needed, fix)
 
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The status of each etcd member, and whether the members agree. Pure: client.py queries the members.
+"""The status of each etcd member, and whether the members agree. The queries are in client.py.
 
 Each member reports its own leader, Raft term, revision and member list. IDs are lower-case hexadecimal, as etcdctl
 prints them. The gRPC gateway encodes 64-bit integers as decimal strings and omits fields that are zero, false or empty.
@@ -131,7 +131,7 @@ class EndpointStatus:
 
 def parse_members(entries: Sequence[MemberEntry]) -> tuple[Member, ...]:
     """Parse a member list, and sort it by name and peer URL."""
-    listed = [
+    members = [
         Member(
             member_id=hex_id(entry.get("ID")),
             name=entry.get("name", ""),
@@ -142,7 +142,7 @@ def parse_members(entries: Sequence[MemberEntry]) -> tuple[Member, ...]:
         )
         for entry in entries
     ]
-    return tuple(sorted(listed, key=lambda one: (one.name, one.peer_urls, one.member_id)))
+    return tuple(sorted(members, key=lambda member: (member.name, member.peer_urls, member.member_id)))
 
 
 def parse_status(status: StatusResponse, members: tuple[Member, ...] | None, read_error: str) -> EndpointStatus:
@@ -167,10 +167,10 @@ def parse_status(status: StatusResponse, members: tuple[Member, ...] | None, rea
     )
 
 
-def parse_alarms(errors: Sequence[str], own_id: str) -> tuple[tuple[str, str], ...]:
+def parse_alarms(errors: Sequence[str], responder_id: str) -> tuple[tuple[str, str], ...]:
     """Return the alarms in a status as (member ID, alarm). An alarm without an ID is the responding member's."""
-    found = [_ALARM.search(error) for error in errors]
-    return tuple(sorted((hex_id(match.group(1)) or own_id, match.group(2)) for match in found if match))
+    matches = [_ALARM.search(error) for error in errors]
+    return tuple(sorted((hex_id(match.group(1)) or responder_id, match.group(2)) for match in matches if match))
 
 
 @dataclass(frozen=True)
@@ -268,15 +268,15 @@ def merge(members: Sequence[Member], responses: Mapping[str, EndpointStatus | st
     merged = []
     for member in members:
         response = responses.get(member.member_id, "it was not queried" if member.started else "it has never started")
-        own: EndpointStatus | None = views.get(member.member_id)
-        error = own.read_error if own is not None else str(response)
-        if own is not None and own.member_id != member.member_id:
-            error = f"its client URL is served by member {own.member_id}"
-            own = None
-        own_alarms = tuple(sorted({alarm for member_id, alarm in alarms if member_id == member.member_id}))
+        status: EndpointStatus | None = views.get(member.member_id)
+        error = status.read_error if status is not None else str(response)
+        if status is not None and status.member_id != member.member_id:
+            error = f"its client URL is served by member {status.member_id}"
+            status = None
+        member_alarms = tuple(sorted({alarm for member_id, alarm in alarms if member_id == member.member_id}))
         # A learner serves no reads, so its status is enough.
-        responds = own is not None and (member.learner or not own.read_error)
-        merged.append(replace(member, view=own, error=error, alarms=own_alarms, responds=responds))
+        responds = status is not None and (member.learner or not status.read_error)
+        merged.append(replace(member, view=status, error=error, alarms=member_alarms, responds=responds))
     return ClusterView(tuple(merged))
 
 
@@ -308,18 +308,18 @@ def disagreements(cluster: ClusterView) -> list[str]:
 
 def _member_problems(member: Member) -> list[str]:
     """The problems of a single member."""
-    found = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
+    problems = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
-        found.append(f"{member.label} was added but has never started")
+        problems.append(f"{member.label} was added but has never started")
     elif not member.responds:
-        found.append(f"{member.label} is unhealthy: {member.error}")
+        problems.append(f"{member.label} is unhealthy: {member.error}")
     if member.learner:
-        found.append(f"{member.label} is a learner, not a voting member yet")
-    return found
+        problems.append(f"{member.label} is a learner, not a voting member yet")
+    return problems
 
 
 def missing_members(cluster: ClusterView, names: Sequence[str]) -> list[str]:
-    """Return a sentence for each of ``names`` that is not a member. Other members do not matter."""
+    """Return a sentence for each of ``names`` that is not a member. Extra members are ignored."""
     present = {member.name for member in cluster.members}
     return [f"{name} is not a member" for name in names if name not in present]
 

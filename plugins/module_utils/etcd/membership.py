@@ -74,8 +74,8 @@ class Membership:
     def add_learner(self, name: str, *peer_urls: str) -> Change:
         """Add the member as a learner, unless it is already in the member list."""
         view = self.query()
-        found = view.find(peer_urls[0]) if peer_urls else None
-        if found is not None and found.name in ("", name):
+        existing = view.find(peer_urls[0]) if peer_urls else None
+        if existing is not None and existing.name in ("", name):
             return Change((), view)
         self._check_quorum(view, Step("add", name, peer_urls))
         if not self.dry_run:
@@ -124,9 +124,9 @@ class Membership:
             return Change((), view)
         return self._changed(self._transfer_leadership(view, member), view)
 
-    def _request(self, path: str, body: dict[str, object], subject: str, view: ClusterView) -> None:
-        """Send a membership change to a voting member other than ``subject`` (an ID)."""
-        self.gateway.call(_healthy_url(view, subject), path, body)
+    def _request(self, path: str, body: dict[str, object], excluded_id: str, view: ClusterView) -> None:
+        """Send a membership change to a voting member other than ``excluded_id``."""
+        self.gateway.call(_healthy_url(view, excluded_id), path, body)
 
     def _remove(self, view: ClusterView, member_id: str) -> None:
         request = partial(self._request, MEMBER_REMOVE, {"ID": decimal_id(member_id)}, member_id)
@@ -198,7 +198,7 @@ def _matching(view: ClusterView, keys: Sequence[str]) -> list[Member]:
 def _require(view: ClusterView, keys: Sequence[str]) -> Member:
     found = _matching(view, keys)
     if not found:
-        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "Check the member list.")
+        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "check the member list")
     return found[0]
 
 
@@ -206,25 +206,25 @@ def _require_transferee(view: ClusterView, leader: Member) -> Member:
     transferee = best_transferee(view, leader.member_id)
     if transferee is None:
         problem = f"{leader.label} is the etcd leader, and no other voting member is healthy enough to take over"
-        raise QuorumError("E2306", problem, "Repair the other members first.")
+        raise QuorumError("E2306", problem, "repair the other members first")
     return transferee
 
 
-def _healthy_url(view: ClusterView, subject: str) -> str:
-    """The client URL of a healthy voting member, else of one that responds, but never of ``subject`` (an ID)."""
-    fallback = (m for m in view.members if m.responds and not m.learner and m.member_id != subject)
-    member = best_transferee(view, subject) or next(fallback, None)
+def _healthy_url(view: ClusterView, excluded_id: str) -> str:
+    """The client URL of a healthy voting member, else of one that responds, but never of ``excluded_id``."""
+    fallback = (m for m in view.members if m.responds and not m.learner and m.member_id != excluded_id)
+    member = best_transferee(view, excluded_id) or next(fallback, None)
     if member is None:
-        raise QuorumError("E2306", "no other voting etcd member responds", "Start or repair another member first.")
+        raise QuorumError("E2306", "no other voting etcd member responds", "start or repair another member first")
     return member.client_urls[0]
 
 
 def _lagging(view: ClusterView, learner: Member) -> list[str]:
-    now = view.find(learner.member_id)
-    if now is None:
+    current = view.find(learner.member_id)
+    if current is None:
         return [f"{learner.label} is no longer a member"]
-    why = now.error or "it is behind"
-    return [] if has_caught_up(view, now) else [f"{now.label} has not caught up with the leader: {why}"]
+    reason = current.error or "it is behind"
+    return [] if has_caught_up(view, current) else [f"{current.label} has not caught up with the leader: {reason}"]
 
 
 def _still_leads(view: ClusterView, member: Member) -> list[str]:

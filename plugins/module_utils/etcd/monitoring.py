@@ -29,7 +29,7 @@ _FSYNC_BUCKETS = re.compile(r'^etcd_disk_wal_fsync_duration_seconds_bucket\{le="
 
 
 class BackupStatus(TypedDict, total=False):
-    """The newest snapshot or backup: its path, its modification time in epoch seconds, and its problem or ""."""
+    """The newest snapshot or backup. `last` is its mtime in epoch seconds; `wrong` describes a problem or is ""."""
 
     path: str
     last: float
@@ -57,8 +57,8 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
 
     It was verified when it was created, so this only checks that it is still complete.
     """
-    found = [f"{directory}/{name}" for name in disk.names(directory) if backups.BACKUP_NAME.match(name)]
-    path = max(found, key=disk.modified, default="")
+    backup_paths = [f"{directory}/{name}" for name in disk.names(directory) if backups.BACKUP_NAME.match(name)]
+    path = max(backup_paths, key=disk.modified, default="")
     if not path:
         return {}
     problem = ""

@@ -58,16 +58,16 @@ def gateway_of(params: Params) -> etcd_client.HttpGateway:
 def connection_of(params: Params) -> tuple[list[str], etcd_client.HttpGateway]:
     """Endpoints and gateway: from the API server's manifest if it exists, else from the options."""
     manifest = host_files.read(params["api_server_manifest"]).content if params["api_server_manifest"] else None
-    found = etcd_client.api_server_connection(manifest or "")
-    if found is None:
+    connection = etcd_client.api_server_connection(manifest or "")
+    if connection is None:
         return params["endpoints"], gateway_of(params)
-    return found[0], etcd_client.HttpGateway(found[1], params["request_timeout"])
+    return connection[0], etcd_client.HttpGateway(connection[1], params["request_timeout"])
 
 
 def control_planes_of(params: Params) -> list[ControlPlane] | None:
     """Return the control planes for the quorum rule, None if they were not given."""
-    given = params["control_planes"]
-    return None if given is None else [ControlPlane(host["name"], host["healthy"]) for host in given]
+    hosts = params["control_planes"]
+    return None if hosts is None else [ControlPlane(host["name"], host["healthy"]) for host in hosts]
 
 
 def membership_of(params: Params, endpoints: Sequence[str], check_mode: bool) -> Membership:

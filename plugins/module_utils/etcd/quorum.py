@@ -80,7 +80,7 @@ class Decision:
     """Whether a step is allowed, and why. ``voters``, ``quorum`` and ``healthy`` are counts after the step."""
 
     allowed: bool
-    why: str
+    reason: str
     fix: str = ""
     voters: int = 0
     quorum: int = 0
@@ -103,7 +103,7 @@ def find_member(members: Sequence[MemberT], key: str) -> MemberT | None:
 def decide(members: Sequence[MemberView], step: Step, control_planes: Sequence[ControlPlane] | None = None) -> Decision:
     """Apply the quorum rule to ``step``. Without ``control_planes`` only etcd's health is considered."""
     if not members:
-        return Decision(False, "the etcd member list is not available.", "Use the endpoint of a running member.")
+        return Decision(False, "the etcd member list is not available.", "use the endpoint of a running member")
     subject = find_member(members, step.member)
     refusal = _check_member_list(members, subject, step)
     if refusal is not None:
@@ -120,27 +120,27 @@ def _check_member_list(members: Sequence[MemberView], subject: MemberView | None
     if step.action == "add":
         subject = subject or next((m for url in step.peer_urls for m in [find_member(members, url)] if m), None)
         if subject is not None:
-            why = f"{step.member} is already an etcd member ({', '.join(subject.peer_urls) or subject.label})."
-            return Decision(False, why, "Remove the old member first, then add its replacement.")
+            reason = f"{step.member} is already an etcd member ({', '.join(subject.peer_urls) or subject.label})."
+            return Decision(False, reason, "remove the old member first, then add its replacement")
     elif subject is None:
-        return Decision(False, f"etcd has no member {step.member}.", "Check the member list.")
+        return Decision(False, f"etcd has no member {step.member}.", "check the member list")
     elif step.action == "promote" and not subject.learner:
-        return Decision(False, f"{subject.label} is already a voting member.", "There is nothing to do.")
+        return Decision(False, f"{subject.label} is already a voting member.", "skip the promotion")
     resolved_id = subject.member_id if subject is not None and step.action in ("promote", "remove") else ""
     other_learners = [member.label for member in members if member.learner and member.member_id != resolved_id]
     if other_learners:
-        why = f"etcd has a learner that was neither promoted nor removed: {', '.join(other_learners)}."
-        return Decision(False, why, "Promote it when it has caught up, or remove it. Then run again.")
+        reason = f"etcd has a learner that was neither promoted nor removed: {', '.join(other_learners)}."
+        return Decision(False, reason, "promote it once it has caught up, or remove it, then run again")
     return None
 
 
 def _decide_for_only_voter(voter: MemberView, step: Step) -> Decision:
     """The only voting member may be restarted, but not removed."""
     if step.action == "remove":
-        why = f"{voter.label} is the last voting etcd member. Removing it would destroy the cluster."
-        return Decision(False, why, "Use reset.yml to remove the whole cluster.")
-    why = f"{voter.label} is the only etcd member: etcd is unavailable while it restarts, but no data is lost."
-    return Decision(True, why, voters=1, quorum=1, healthy=0)
+        reason = f"{voter.label} is the last voting etcd member. Removing it would destroy the cluster."
+        return Decision(False, reason, "use reset.yml to remove the whole cluster")
+    reason = f"{voter.label} is the only etcd member: etcd is unavailable while it restarts, but no data is lost."
+    return Decision(True, reason, voters=1, quorum=1, healthy=0)
 
 
 def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision | None:
@@ -153,7 +153,7 @@ def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision 
     return Decision(
         False,
         f"etcd has no quorum: {responding} of {len(voters)} voting members respond, {needed} are needed.",
-        f"Start the unavailable members ({_unhealthy_labels(voters)}), or restore a backup.",
+        f"start the unavailable members ({_unhealthy_labels(voters)}), or restore a backup",
     )
 
 
@@ -166,8 +166,10 @@ def _check_control_planes(
     affected = subject.name if subject is not None and step.action in ("remove", "restart") else None
     if any(host.healthy and host.name != affected for host in control_planes):
         return None
-    why = f"without {affected} no control plane is fully healthy." if affected else "no control plane is fully healthy."
-    return Decision(False, why, "Repair or add a control plane first.")
+    reason = (
+        f"without {affected} no control plane is fully healthy." if affected else "no control plane is fully healthy."
+    )
+    return Decision(False, reason, "repair or add a control plane first")
 
 
 def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision:
@@ -187,7 +189,7 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
         return Decision(True, f"{verb} {name} is safe: {counts}.", "", target, quorum, healthy)
     unhealthy_labels = _unhealthy_labels([voter for voter in remaining if voter != subject])
     detail = f" (unhealthy: {unhealthy_labels})" if unhealthy_labels else ""
-    fix = "Repair or remove the unhealthy members first." if unhealthy_labels else "Add a member first."
+    fix = "Repair or remove the unhealthy members first." if unhealthy_labels else "add a member first"
     return Decision(False, f"{verb} {name} would risk etcd's quorum: {counts}{detail}.", fix, target, quorum, healthy)
 
 

@@ -18,7 +18,7 @@ from ..host.system import ARCHITECTURES
 PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
 
 # SHA-256 of the archives on etcd's release page, by version and architecture: the defaults of all supported releases of
-# Kubernetes. Read in November and December 2026.
+# Kubernetes. Retrieved in November and December 2026.
 KNOWN_DIGESTS: dict[tuple[str, str], str] = {
     ("3.6.14", "amd64"): "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
     ("3.6.14", "arm64"): "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
@@ -38,8 +38,8 @@ def default_version(kubernetes: str) -> str:
     "" for an unknown Kubernetes version.
     """
     version = versions.parse(kubernetes)
-    parts = versions.components(version) if version else None
-    deployed = versions.etcd_version(parts.etcd) if parts else None
+    components = versions.components(version) if version else None
+    deployed = versions.etcd_version(components.etcd) if components else None
     if deployed is None:
         return ""
     return str(max(deployed, versions.ETCD_SECURITY_FLOORS.get(deployed.line, deployed)))
@@ -59,22 +59,22 @@ def archive_url(pattern: str, version: str, arch: str) -> str:
 
 def expected_digest(checksum: str, version: str, arch: str) -> str:
     """The SHA-256 digest that the archive must have: the given ``sha256:HEX``, or the known one of this release."""
-    found = _DIGEST.match(checksum.lower())
-    if found:
-        return found.group(1)
+    match = _DIGEST.match(checksum.lower())
+    if match:
+        return match.group(1)
     if checksum:
         raise QuorumError("E2311", f"the checksum {checksum!r} is not sha256: followed by 64 hexadecimal digits")
     if (version, arch) not in KNOWN_DIGESTS:
-        fix = "Set kube_etcd_archive_checksum to sha256:HEX from a source that you trust."
-        raise QuorumError("E2311", f"there is no known checksum for etcd {version} on {arch}", fix)
+        fix = "set kube_etcd_archive_checksum to sha256:HEX from a source that you trust"
+        raise QuorumError("E2311", f"the checksum of etcd {version} for {arch} is unknown", fix)
     return KNOWN_DIGESTS[version, arch]
 
 
 def installed_version(runner: Runner, path: str) -> str:
     """The version of etcd, etcdctl or etcdutl at this path, "" if it is missing or does not run."""
     argument = "--version" if os.path.basename(path) == "etcd" else "version"
-    found = _VERSION.search(runner.run([path, argument], timeout=30).stdout)
-    return found.group(1) if found else ""
+    match = _VERSION.search(runner.run([path, argument], timeout=30).stdout)
+    return match.group(1) if match else ""
 
 
 def require_upgradable(installed: str, target: str) -> None:

@@ -41,13 +41,15 @@ class Job:
 def require_healthy(member: Member) -> None:
     """Raise QuorumError unless the member is healthy."""
     if not member.healthy:
-        why = member.error or f"it has an active alarm: {', '.join(member.alarms)}"
-        raise QuorumError("E2340", f"{member.label} is not healthy, so its snapshot could be stale or corrupt: {why}")
+        reason = member.error or f"it has an active alarm: {', '.join(member.alarms)}"
+        raise QuorumError(
+            "E2340", f"{member.label} is not healthy, so its snapshot could be stale or corrupt: {reason}"
+        )
 
 
 def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
     """Write a snapshot file, which appears only after verification. Return its path and the snapshot's metadata."""
-    # No other process uses these directories: a timer never overlaps itself, and a killed upgrade needs no leftovers.
+    # Scratch directories are safe to remove: timer runs never overlap, and a killed upgrade does not reuse its own.
     snapshots.prepare_directory(job.directory, SCRATCH, LEGACY_SCRATCH)
     member = etcd_client.local_member(gateway, job.endpoint)
     require_healthy(member)
@@ -87,8 +89,8 @@ def main() -> None:
     os.umask(0o077)
     try:
         path, snapshot = save(job, etcd_client.HttpGateway(job.credentials, REQUEST_TIMEOUT), SubprocessRunner())
-        saved = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
-        sys.stdout.write(f"saved {os.path.basename(path)}: {saved}\n")
+        summary = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
+        sys.stdout.write(f"saved {os.path.basename(path)}: {summary}\n")
         for name in prune(job):
             sys.stdout.write(f"removed {name}\n")
     except (QuorumError, OSError) as error:

@@ -21,7 +21,7 @@ from . import snapshot_job  # imported so that Ansible sends it and its imports 
 
 PACKAGE = "ansible_collections.quorum.kubernetes.plugins.module_utils"
 
-# snapshot_job and everything that it imports.
+# The program consists of snapshot_job and everything that it imports.
 PARTS = (
     "core.addresses",
     "core.disk",
@@ -69,7 +69,7 @@ def build() -> bytes:
     sources = {
         f"{PACKAGE}.{part}".replace(".", "/") + ".py": inspect.getsource(module) for part, module in modules.items()
     }
-    # Without these, Python finds no packages in a zip.
+    # Python needs __init__.py files to find packages in a zip.
     packages = {str(parent) for path in sources for parent in PurePosixPath(path).parents} - {"."}
     sources.update({f"{package}/__init__.py": "" for package in sorted(packages)})
     buffer = io.BytesIO()

@@ -3,7 +3,7 @@
 """etcd snapshots: take them from a healthy member, verify them with a test restore, and detect corruption.
 
 A snapshot file is the member's database, followed by its SHA-256 digest (32 bytes). ``etcdutl hashkv`` changes the file
-that it reads, so it only gets a restored copy. ``etcdutl snapshot status`` does not.
+that it reads, so it only gets a restored copy. ``etcdutl snapshot status`` is read-only.
 """
 
 from __future__ import annotations
@@ -37,14 +37,14 @@ SPARE_MIB = 128
 # recovery guide for Kubernetes).
 BUMP_REVISION = 1_000_000_000
 
-# More than etcd can sustain.
+# An upper bound: etcd cannot sustain this write rate.
 MAX_WRITES_PER_SECOND = 10_000
 
 # etcd's error for a revision before the last compaction.
-COMPACTED = "required revision has been compacted"
+COMPACTED_ERROR = "required revision has been compacted"
 
 # etcdutl before 3.7 cannot hash data in which a key has a lease, as Kubernetes' events do.
-LEASES = "no lessor to attach lease"
+LEASE_ERROR = "no lessor to attach lease"
 
 # etcdutl holds all keys in memory. With the default GOGC, Go's heap grows to twice the live data.
 LOW_MEMORY_ENV = {"GOGC": "20"}
@@ -56,7 +56,7 @@ _LEGACY_FILES = re.compile(
     r"((manifest\.json|kubeadm\.yaml|secrets\.sealed|snapshot\.db|.+Z.*\.tar)(\.part)?|\.proof-.{8})"
 )
 
-# Seconds. etcdutl may have to read some GiB.
+# The timeout of etcdutl in seconds. It may have to read several GiB.
 TIMEOUT = 1800
 
 
@@ -164,8 +164,8 @@ def require_compatible_version(storage_version: str, taken_from: str, program_ve
     snapshot = max(known)
     if snapshot.major == program.major and snapshot.minor <= program.minor <= snapshot.minor + 1:
         return
-    why = f"a snapshot of etcd {snapshot.line} cannot be restored by etcd {program_version}"
-    raise QuorumError("E2343", why, "Restore it with the version of etcd that it was taken from.")
+    problem = f"a snapshot of etcd {snapshot.line} cannot be restored by etcd {program_version}"
+    raise QuorumError("E2343", problem, "restore it with the version of etcd that it was taken from")
 
 
 class EtcdUtl:
@@ -181,8 +181,8 @@ class EtcdUtl:
         if not result.ok:
             # Standard error contains the log, and the error at the end.
             lines = [line for line in result.stderr.splitlines() if line.startswith(("Error:", "panic:"))]
-            why = re.sub(r"^Error: ", "", lines[-1]) if lines else result.reason()
-            raise QuorumError("E2344", f"etcdutl {arguments[0]} {arguments[1]} failed: {why}")
+            problem = re.sub(r"^Error: ", "", lines[-1]) if lines else result.reason()
+            raise QuorumError("E2344", f"etcdutl {arguments[0]} {arguments[1]} failed: {problem}")
         return result.stdout
 
     def status(self, path: str) -> Status:
@@ -196,7 +196,7 @@ class EtcdUtl:
         try:
             return parse_hash(json.loads(self.run("hashkv", path, "--write-out", "json")))
         except QuorumError as error:
-            if LEASES in error.problem:
+            if LEASE_ERROR in error.problem:
                 return None
             raise
 
@@ -206,29 +206,29 @@ class EtcdUtl:
         return os.path.join(directory, "member", "snap", "db")
 
 
-def trial_restore(utl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | None]:
+def trial_restore(etcdutl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | None]:
     """Verify a snapshot: restore it to a scratch directory and compare. Raises QuorumError for any difference.
 
     ``live`` is the hash of the running member at the revision of the snapshot, or None. The hashes can be compared only
     if nothing was compacted in between.
     """
-    status = utl.status(path)
+    status = etcdutl.status(path)
     remove_leftovers(os.path.dirname(path), TEST_RESTORE_PREFIX)
     scratch = tempfile.mkdtemp(prefix=TEST_RESTORE_PREFIX, dir=os.path.dirname(path))
     try:
-        database = utl.restore(path, os.path.join(scratch, "data"))
-        restored, hashed = utl.status(database), utl.hash(database)
+        database = etcdutl.restore(path, os.path.join(scratch, "data"))
+        restored, data_hash = etcdutl.status(database), etcdutl.hash(database)
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
     pairs = [("revision", status.revision, restored.revision), ("number of keys", status.keys, restored.keys)]
-    if live and hashed and live.compacted == hashed.compacted:
-        pairs.append(("hash", live.value, hashed.value))
+    if live and data_hash and live.compacted == data_hash.compacted:
+        pairs.append(("hash", live.value, data_hash.value))
     for subject, before, after in pairs:
         if before != after:
             raise QuorumError(
                 "E2345", f"the restored copy differs from the snapshot: {subject} {after} instead of {before}"
             )
-    return status, hashed
+    return status, data_hash
 
 
 def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
@@ -239,7 +239,7 @@ def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
     try:
         return parse_hash(gateway.call(endpoint, etcd_client.HASHKV, {"revision": str(revision)}))
     except QuorumError as error:
-        if COMPACTED in error.problem:
+        if COMPACTED_ERROR in error.problem:
             return None
         raise
 
@@ -280,7 +280,7 @@ def remove_legacy_leftovers(directory: str, prefix: str) -> None:
                 shutil.rmtree(path)
 
 
-def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdUtl) -> SnapshotInfo:
+def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: EtcdUtl) -> SnapshotInfo:
     """Save a snapshot to ``path`` in a scratch directory, verify it, and return its metadata."""
     if member.view is None:
         raise QuorumError("E2340", f"the etcd member {member.label} is unreachable")
@@ -289,16 +289,16 @@ def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdU
     url = member.client_urls[0]
     save(gateway.snapshot(url), path)
     digest = verify_digest(path)
-    live = live_hash(gateway, url, utl.status(path).revision)
-    status, restored = trial_restore(utl, path, live)
-    hashed = restored or live or Hash(0, 0, 0)
+    live = live_hash(gateway, url, etcdutl.status(path).revision)
+    status, restored = trial_restore(etcdutl, path, live)
+    data_hash = restored or live or Hash(0, 0, 0)
     return {
         "sha256": digest,
         "size": os.path.getsize(path),
         "revision": status.revision,
         "keys": status.keys,
-        "hash": hashed.value,
-        "compact_revision": hashed.compacted,
+        "hash": data_hash.value,
+        "compact_revision": data_hash.compacted,
         "etcd_version": member.view.version,
         "storage_version": status.version,
         "member": member.name,
@@ -307,7 +307,7 @@ def take(gateway: etcd_client.HttpGateway, member: Member, path: str, utl: EtcdU
 
 
 def require_free_space(
-    subject: str, directory: str, needed: int, fix: str = "Free up disk space, or choose another directory."
+    subject: str, directory: str, needed: int, fix: str = "free up disk space, or choose another directory"
 ) -> None:
     """Raise QuorumError if the disk has fewer free bytes. The directory need not exist yet."""
     directory = os.path.abspath(directory)
@@ -315,8 +315,8 @@ def require_free_space(
         directory = os.path.dirname(directory)
     free = shutil.disk_usage(directory).free
     if free < needed:
-        why = f"{subject} needs {needed // MIB} MiB, {directory} has {free // MIB} MiB free"
-        raise QuorumError("E2346", why, fix)
+        problem = f"{subject} needs {needed // MIB} MiB, {directory} has {free // MIB} MiB free"
+        raise QuorumError("E2346", problem, fix)
 
 
 @dataclass(frozen=True)
@@ -339,22 +339,22 @@ def expected_of(info: SnapshotInfo) -> Expected:
     )
 
 
-def verify(utl: EtcdUtl, path: str, expected: Expected, program_version: str) -> Status:
+def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str) -> Status:
     """Raise QuorumError if the snapshot is corrupt or not the expected one, or if etcdutl cannot restore it."""
     if not os.path.isfile(path):
         raise QuorumError("E2347", f"the snapshot {path} does not exist")
     digest = verify_digest(path)
     if expected.sha256 and digest != expected.sha256:
         raise QuorumError("E2348", f"the snapshot {path} does not match its manifest: the digest differs")
-    status = utl.status(path)
+    status = etcdutl.status(path)
     require_compatible_version(status.version, expected.etcd_version, program_version)
-    for subject, recorded, found in (
+    for subject, recorded, actual in (
         ("revision", expected.revision, status.revision),
         ("number of keys", expected.keys, status.keys),
     ):
-        if recorded and recorded != found:
-            why = f"the snapshot {path} does not match its manifest: {subject} {found} instead of {recorded}"
-            raise QuorumError("E2348", why)
+        if recorded and recorded != actual:
+            problem = f"the snapshot {path} does not match its manifest: {subject} {actual} instead of {recorded}"
+            raise QuorumError("E2348", problem)
     return status
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The files and the output of apt and dpkg. Only `installed` runs a command."""
+"""Builds apt's sources files and parses the output of apt and dpkg. Only `installed` runs a command."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ class Installed(NamedTuple):
 
 
 def installed(runner: Runner, names: Sequence[str]) -> dict[str, Installed]:
-    """Those of these packages that are in dpkg's database, by name."""
+    """Look up these packages in dpkg's database. Unknown ones are omitted."""
     argv = ["dpkg-query", "--show", f"--showformat={_FORMAT}", *names]
     # Without names it would list all packages. With an unknown name its status is 1, but it prints the others.
     text = runner.run(argv, timeout=60).stdout if names else ""
@@ -134,20 +134,20 @@ def apt_error(command: str, result: Result, earlier_warnings: Iterable[str] = ()
 
 _ERROR_PREFIXES = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fetch")
 
-_EXPIRED = (
+_EXPIRED_KEY_FIX = (
     "the repository's signing key has expired; a run fetches a renewed key with the same fingerprint if the key URL "
     "has one: set kube_package_key_url to the Release.key of the newest Kubernetes minor (for containerd.io, "
     "kube_containerd_key_url)"
 )
 UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
-_WRONG_KEY = "the repository is signed with another key: correct its URL, or the URL and fingerprint of its key"
+_WRONG_KEY_FIX = "the repository is signed with another key: correct its URL, or the URL and fingerprint of its key"
 
 # gpgv checks signatures, or sqv since apt 3 (Debian 13). Their messages differ.
 _FIXES = (
-    ("EXPKEYSIG", _EXPIRED),
-    ("because: Expired on", _EXPIRED),
-    ("NO_PUBKEY", _WRONG_KEY),
-    ("error message is: Missing key", _WRONG_KEY),
+    ("EXPKEYSIG", _EXPIRED_KEY_FIX),
+    ("because: Expired on", _EXPIRED_KEY_FIX),
+    ("NO_PUBKEY", _WRONG_KEY_FIX),
+    ("error message is: Missing key", _WRONG_KEY_FIX),
     (
         "is not considered secure",
         "the repository uses a signature algorithm that this host rejects (/usr/share/apt/default-sequoia.config): "
@@ -157,7 +157,7 @@ _FIXES = (
     ("without --allow-downgrades", "a newer version is installed (dpkg-query --show PACKAGE): request that version"),
     ("Certificate verification failed", UNTRUSTED_CERTIFICATE),
     ("Conflicting values set for option Signed-By", "remove the other entry of this repository from /etc/apt"),
-    ("No space left on device", "free disk space"),
+    ("No space left on device", "free up disk space"),
     ("Failed to fetch", "correct the URL, or make it reachable from this host (network, DNS, proxy)"),
     ("was not found", "choose a version that the repository has (apt-cache madison PACKAGE)"),
     ("Unable to locate package", "check the URL of the package repository"),

@@ -12,47 +12,47 @@ from . import openpgp
 from .download import download
 from .package_manager import Repository
 
-RENEWAL = 60 * 86400
+RENEW_BEFORE_SECONDS = 60 * 86400
 """A key is renewed this many seconds before it expires."""
 
-_AFTER_EXPIRY = "After that date apt may reject the repository, and no host can be added or upgraded."
+_EXPIRY_IMPACT = "After that date apt may reject the repository, and no host can be added or upgraded."
 
 
-def trusted(text: str, fingerprint: str) -> bytes:
-    """The key in a key file. Empty if the file is corrupt or contains any other key."""
-    wanted = openpgp.normal_fingerprint(fingerprint)
+def pinned_key(text: str, fingerprint: str) -> bytes:
+    """The key with this fingerprint in a key file. Empty if the file is corrupt or contains any other key."""
+    expected = openpgp.normal_fingerprint(fingerprint)
     try:
         keys = openpgp.keys(text.encode())
     except QuorumError:
         return b""
-    return keys[wanted] if list(keys) == [wanted] else b""
+    return keys[expected] if list(keys) == [expected] else b""
 
 
-def renew(repository: Repository, text: str, is_needed: bool, now: float) -> tuple[str, list[str]]:
+def renew(repository: Repository, text: str, for_install: bool, now: float) -> tuple[str, list[str]]:
     """The desired content of a repository's key file, and a warning if the key still expires soon.
 
-    The key is downloaded if it is missing, expires soon, or `is_needed` for an installation. If it only expires soon, a
+    The key is downloaded if it is missing, expires soon, or `for_install` is set. If it only expires soon, a
     failed download is not an error and is not retried: a firewall that drops packets would delay every run.
     `now` is a Unix timestamp.
     """
-    current = trusted(text, repository.key_fingerprint)
-    expiry, soon = openpgp.expiry(current) if current else 0.0, now + RENEWAL
-    if expiry > soon and not is_needed:
+    current = pinned_key(text, repository.key_fingerprint)
+    expiry, renewal_deadline = openpgp.expiry(current) if current else 0.0, now + RENEW_BEFORE_SECONDS
+    if expiry > renewal_deadline and not for_install:
         return text, []
-    is_required = is_needed or not current
+    is_required = for_install or not current
     reason = f"{repository.key_url} has no renewed key yet. The next run tries again."
     try:
-        offered = openpgp.extract(download(repository.key_url, is_required), repository.key_fingerprint)
+        downloaded = openpgp.extract(download(repository.key_url, is_required), repository.key_fingerprint)
     except QuorumError as error:
         if is_required:
             raise
         reason = str(error)
     else:
         # A mirror may have an older copy than the host.
-        if openpgp.expiry(offered) >= expiry:
-            text, expiry = openpgp.armor(offered), openpgp.expiry(offered)
-    if expiry > soon:
+        if openpgp.expiry(downloaded) >= expiry:
+            text, expiry = openpgp.armor(downloaded), openpgp.expiry(downloaded)
+    if expiry > renewal_deadline:
         return text, []
     day = time.strftime("%Y-%m-%d", time.gmtime(expiry))
     expires = "expires" if expiry > now else "expired"
-    return text, [f"The signing key of {repository.uris[0]} {expires} on {day}. {_AFTER_EXPIRY} {reason}"]
+    return text, [f"The signing key of {repository.uris[0]} {expires} on {day}. {_EXPIRY_IMPACT} {reason}"]

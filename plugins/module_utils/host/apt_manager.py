@@ -90,16 +90,18 @@ class Apt:
             self._write_key(repository, refresh)
             path = apt.sources_path(repository.name)
             text = host_files.read(path).content or ""
-            # Without a managed sources file, the packages that are present were installed by somebody else.
+            # Without a managed sources file, the packages that are present were not installed by this collection.
             preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
-            found = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
-            files = [one.edited(apt_sources.disable_entries(one.path, one.content or "", repository)) for one in found]
+            sources = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
+            files = [
+                old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in sources
+            ]
             self._host.write_files(files)
             self._host.write_files([DesiredFile(path, apt.sources(repository, preinstalled))])
 
     def _write_key(self, repository: Repository, refresh: bool) -> None:
         text = host_files.read(apt.key_path(repository.name)).content or ""
-        if self._check_mode and not apt_keys.trusted(text, repository.key_fingerprint):
+        if self._check_mode and not apt_keys.pinned_key(text, repository.key_fingerprint):
             self.changes.append(f"write {apt.key_path(repository.name)}")
             return
         text, warnings = apt_keys.renew(repository, text, refresh and not self._check_mode, self._now)
@@ -126,11 +128,11 @@ class Apt:
         # apt allows downgrades only for a whole transaction, so the packages that may need one get their own.
         present = {name for name, package in before.items() if package.unpacked}
         downgradable = [package for package in packages if package.allow_downgrade and package.name in present]
-        others = [package for package in packages if package not in downgradable]
+        remaining = [package for package in packages if package not in downgradable]
         if downgradable:
             self._apt_get(["install", *options, "--allow-downgrades", *map(apt.argument, downgradable)])
-        if others:
-            self._apt_get(["install", *options, *map(apt.argument, others)])
+        if remaining:
+            self._apt_get(["install", *options, *map(apt.argument, remaining)])
 
     def _fetch(self, packages: list[Package], updated: bool) -> None:
         """Download packages into apt's cache. This does not count as a change of the host."""

@@ -39,9 +39,10 @@ AptGet = Callable[[list[str]], Result]
 
 @dataclass(frozen=True)
 class Unwanted:
-    """A package to remove if the marker file `proof` contains `proof_line` and no line that matches `theirs`.
+    """A package to remove if this collection installed it, which the line `proof_line` in the file `proof` shows.
 
-    `service` is stopped first. `leaves` are paths that the package created at run time.
+    The package stays if a line of that file matches `theirs`, a regular expression for unmanaged configuration.
+    `service` is stopped first. `leaves` are leftover paths that the package created at run time.
     """
 
     name: str
@@ -54,7 +55,7 @@ class Unwanted:
 
 @dataclass(frozen=True)
 class Plan:
-    """The packages, services, leftover paths and repository files to remove.
+    """The packages, services, leftover paths (`leaves`) and repository files to remove.
 
     `entries` are sources files whose commented-out entries are restored.
     """
@@ -66,7 +67,6 @@ class Plan:
     entries: tuple[str, ...] = ()
 
     def steps(self) -> list[str]:
-        """The steps as they are reported in `changes`."""
         return [
             *(f"purge {name}" for name in self.packages),
             *(f"remove {path}" for path in (*self.leaves, *self.files)),
@@ -134,10 +134,12 @@ class Removal:
             names = [name for name in names if name in installed]
 
     def _is_managed(self, package: Unwanted) -> bool:
-        proof = self._disk.read(package.proof)
-        if package.theirs and host_files.has_unmanaged_config(proof, package.theirs):
+        marker = self._disk.read(package.proof)
+        if package.theirs and host_files.has_unmanaged_config(marker, package.theirs):
             return False
-        return package.proof_line in map(str.strip, proof.splitlines()) and package.name not in apt.preinstalled(proof)
+        return package.proof_line in map(str.strip, marker.splitlines()) and package.name not in apt.preinstalled(
+            marker
+        )
 
     def _installed(self, names: Sequence[str]) -> dict[str, Installed]:
         """The packages that have not been purged."""
@@ -186,10 +188,10 @@ class Removal:
 
     def _check_unmounted(self, paths: Sequence[str]) -> None:
         """Fail if a container's file system is mounted below these paths. They may be mount points themselves."""
-        below = [mount for path in paths for mount in self._disk.mounted_below(path)]
-        if below:
+        mounts = [mount for path in paths for mount in self._disk.mounted_below(path)]
+        if mounts:
             fix = "stop the containers that use it (ctr namespaces list) or unmount it, then run again"
-            raise QuorumError("E2418", f"{below[0]} is still mounted", fix)
+            raise QuorumError("E2418", f"{mounts[0]} is still mounted", fix)
 
     def _stop(self, unit: str) -> None:
         self._runner.run(["systemctl", "disable", "--now", unit], timeout=STOP_TIMEOUT)

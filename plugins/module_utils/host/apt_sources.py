@@ -44,8 +44,8 @@ def disable_entries(path: str, text: str, repository: Repository) -> str:
     managed = _targets("deb", " ".join(repository.uris), " ".join(repository.suites), " ".join(repository.components))
     result = []
     for entry in _entries(path, text):
-        targets = _read(path, entry)
-        if {one[1:3] for one in targets} & {one[1:3] for one in managed}:
+        targets = _entry_targets(path, entry)
+        if {target[1:3] for target in targets} & {target[1:3] for target in managed}:
             if targets - managed:
                 extra = " ".join(part for part in sorted(targets - managed)[0] if part)
                 fix = f"move '{extra}' to a separate entry with Signed-By {key_path(repository.name)}, or remove it"
@@ -68,12 +68,12 @@ def _entries(path: str, text: str) -> list[str]:
     return ["".join(part) for _blank, part in itertools.groupby(lines, lambda line: not line.strip())]
 
 
-def _read(path: str, entry: str) -> set[Target]:
+def _entry_targets(path: str, entry: str) -> set[Target]:
     if path.endswith(".list"):
         line = _LINE.match(entry)
         return _targets(**line.groupdict()) if line else set()
-    plain = "".join(line for line in entry.splitlines(keepends=True) if not line.startswith("#"))
-    fields = {name.lower(): value for name, value in _FIELD.findall(plain)}
+    uncommented = "".join(line for line in entry.splitlines(keepends=True) if not line.startswith("#"))
+    fields = {name.lower(): value for name, value in _FIELD.findall(uncommented)}
     if fields.pop("enabled", "").strip().lower() in ("no", "false", "without", "off", "disable"):
         return set()
     return _targets(*(fields.get(name, "") for name in ("types", "uris", "suites", "components")))

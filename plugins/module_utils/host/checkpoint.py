@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a host had before a change: files, sysctls and package versions. It stays on disk until the change is verified.
+"""A host's files, sysctls and package versions before a change, stored on disk until the change is verified.
 
 It is written before the first change. So if a run is killed, the next one finds it and rolls the host back.
 """
@@ -26,9 +26,9 @@ from .services import DesiredService
 
 @dataclass(frozen=True)
 class Checkpoint:
-    """`modules` are kernel modules that were not loaded. `services` have to read the restored files.
+    """The state to roll back to. A rollback unloads the kernel `modules` and restarts or reloads the `services`.
 
-    `probes` passed before the change. They have to pass again, however many runs that takes.
+    `probes` names the health probes that passed before the change. They must pass again, even in a later run.
     """
 
     files: Sequence[CurrentFile] = ()
@@ -40,7 +40,7 @@ class Checkpoint:
 
 
 def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
-    """The present state of everything that `planned`, a run in check mode, would change, and of these packages."""
+    """The current state of everything that `planned`, a run in check mode, would change, and of these packages."""
     installed = apt.installed(runner, list(packages))
     return Checkpoint(
         [files.read(path) for path in planned.touched_paths],
@@ -52,7 +52,7 @@ def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iter
 
 
 def save(disk: Disk, checkpoint: Checkpoint) -> None:
-    """Write it readable by root only, since the files may contain passwords."""
+    """Write the checkpoint with mode 0600, since the saved files may contain passwords."""
     path = disk.path(HOST_CHECKPOINT)
     files.replace(path, json.dumps(asdict(checkpoint)).encode(), lambda _new: None)
 
@@ -73,7 +73,7 @@ def load(disk: Disk) -> Checkpoint | None:
         )
     except (ValueError, KeyError, TypeError) as error:
         fix = "delete it; the next run then applies the inventory without a rollback"
-        raise QuorumError("E2444", f"the checkpoint {HOST_CHECKPOINT} is damaged: {error}", fix) from error
+        raise QuorumError("E2444", f"the checkpoint {HOST_CHECKPOINT} is corrupt: {error}", fix) from error
 
 
 def discard(disk: Disk) -> None:
@@ -84,17 +84,17 @@ def discard(disk: Disk) -> None:
 
 def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpoint) -> None:
     """Restore the checkpoint. All steps run even if one fails; then the first error is raised."""
-    old = [one for one in checkpoint.files if one.content is not None]
+    existing = [item for item in checkpoint.files if item.content is not None]
     versions = [apt.Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
     errors: list[QuorumError] = []
     for step in (
-        lambda: host.write_files([DesiredFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in old]),
-        lambda: host.remove_files([one.path for one in checkpoint.files if one.content is None]),
+        lambda: host.write_files([DesiredFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in existing]),
+        lambda: host.remove_files([item.path for item in checkpoint.files if item.content is None]),
         lambda: host.set_sysctls(dict(reversed(checkpoint.sysctls.items()))),
         lambda: _unload(runner, checkpoint.modules),
         lambda: packages.settle([], versions, _held(runner, checkpoint)),
         # systemd refuses to start a unit that has failed several times in a row.
-        lambda: [runner.run(["systemctl", "reset-failed", one.name], timeout=30) for one in checkpoint.services],
+        lambda: [runner.run(["systemctl", "reset-failed", item.name], timeout=30) for item in checkpoint.services],
         lambda: host.apply_services(list(checkpoint.services)),
     ):
         try:
@@ -108,10 +108,10 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
 
 
 def _held(runner: Runner, checkpoint: Checkpoint) -> list[str]:
-    """apt releases the hold of a package that it installs."""
+    """The packages to hold again, because apt releases the hold of a package that it installs."""
     return [name for name, package in apt.installed(runner, list(checkpoint.packages)).items() if package.held]
 
 
 def _unload(runner: Runner, modules: Sequence[str]) -> None:
     for name in modules:
-        runner.run(["modprobe", "--remove", name], timeout=30)  # one that is in use stays until the next boot
+        runner.run(["modprobe", "--remove", name], timeout=30)  # a module that is in use stays until the next boot

@@ -21,7 +21,7 @@ _CLSACT_DEVICE = re.compile(r"^qdisc clsact \S+ dev (\S+)", re.MULTILINE)
 _PRIORITY_0 = re.compile(r"^0:", re.MULTILINE)
 _MOVED_LOCAL_RULE = re.compile(r"^100:\s+from all lookup local\b", re.MULTILINE)
 _PROXY_RULE = re.compile(r"^(\d+):\s+from all fwmark 0x[2a]00/0xf00 lookup (200[45])\b", re.MULTILINE)
-_PROGRAM = re.compile(r"^filter protocol (\S+) pref (\d+) bpf .*\bcil_", re.MULTILINE)
+_BPF_FILTER = re.compile(r"^filter protocol (\S+) pref (\d+) bpf .*\bcil_", re.MULTILINE)
 
 
 class PodNetwork(NamedTuple):
@@ -92,34 +92,34 @@ NETWORKS: dict[str, PodNetwork] = {
 }
 
 
-def of_all(field: str) -> tuple[str, ...]:
+def all_patterns(field: str) -> tuple[str, ...]:
     """One field's patterns from all plugins."""
     return tuple(pattern for network in NETWORKS.values() for pattern in getattr(network, field))
 
 
 def matching(names: Iterable[str], field: str) -> list[str]:
     """The names that match a plugin's patterns for this field."""
-    patterns = of_all(field)
+    patterns = all_patterns(field)
     return [name for name in names if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)]
 
 
 def paths(disk: Disk) -> Iterator[str]:
     """The files and directories of CNI plugins that exist on this host."""
-    for pattern in of_all("paths"):
+    for pattern in all_patterns("paths"):
         directory, name = posixpath.split(pattern)
-        yield from (f"{directory}/{one}" for one in fnmatch.filter(disk.names(directory), name))
+        yield from (f"{directory}/{entry}" for entry in fnmatch.filter(disk.names(directory), name))
 
 
 def removals(runner: Runner) -> list[tuple[str, ...]]:
     """The commands that remove the plugins' IP sets, routes, routing rules and tc filters."""
-    listed = runner.run(["ipset", "list", "-name"], timeout=10).stdout.split()
+    ip_sets = runner.run(["ipset", "list", "-name"], timeout=10).stdout.split()
     protocols = filter(None, (network.route_protocol for network in NETWORKS.values()))
     routes = [("ip", family, "route", "{}", "proto", protocol) for protocol in protocols for family in ("-4", "-6")]
     return [
-        *(("ipset", "destroy", name) for name in matching(listed, "ip_sets")),
+        *(("ipset", "destroy", name) for name in matching(ip_sets, "ip_sets")),
         *(tuple(word.format("flush") for word in route) for route in routes if _has_routes(runner, route)),
-        *_rules(runner),
-        *_programs(runner),
+        *_routing_rule_removals(runner),
+        *_bpf_filter_removals(runner),
     ]
 
 
@@ -127,7 +127,7 @@ def _has_routes(runner: Runner, route: Sequence[str]) -> bool:
     return bool(runner.run([word.format("show") for word in route], timeout=10).stdout.strip())
 
 
-def _rules(runner: Runner) -> Iterator[tuple[str, ...]]:
+def _routing_rule_removals(runner: Runner) -> Iterator[tuple[str, ...]]:
     """Cilium's routing rules. It also moves the rule for the local table from priority 0 to 100."""
     for family in ("-4", "-6"):
         output = runner.run(["ip", family, "rule", "show"], timeout=10).stdout
@@ -138,11 +138,11 @@ def _rules(runner: Runner) -> Iterator[tuple[str, ...]]:
             yield ("ip", family, "rule", "delete", "pref", priority, "table", table)
 
 
-def _programs(runner: Runner) -> Iterator[tuple[str, ...]]:
+def _bpf_filter_removals(runner: Runner) -> Iterator[tuple[str, ...]]:
     """Cilium's BPF programs on interfaces that remain. Since Linux 6.6, removing /sys/fs/bpf/cilium detaches them."""
     devices = _CLSACT_DEVICE.findall(runner.run(["tc", "qdisc", "show"], timeout=10).stdout)
     for device in (name for name in devices if not matching([name], "interfaces")):
         for direction in ("ingress", "egress"):
             output = runner.run(["tc", "filter", "show", "dev", device, direction], timeout=10).stdout
-            for protocol, number in dict.fromkeys(_PROGRAM.findall(output)):
+            for protocol, number in dict.fromkeys(_BPF_FILTER.findall(output)):
                 yield ("tc", "filter", "delete", "dev", device, direction, "protocol", protocol, "pref", number)

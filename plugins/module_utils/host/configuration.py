@@ -55,9 +55,9 @@ class HostConfig:
                 fix = f"install the kernel modules package, or a kernel that includes {name}"
                 run_checked(self._runner, ["modprobe", name], "E2403", fix, timeout=30)
 
-    def write_files(self, wanted: list[DesiredFile]) -> None:
+    def write_files(self, desired: list[DesiredFile]) -> None:
         """Validate all files that differ, then write them."""
-        pairs = [(file, host_files.read(file.path)) for file in wanted]
+        pairs = [(file, host_files.read(file.path)) for file in desired]
         differing = [pair for pair in pairs if host_files.differs(*pair)]
         for file, _current in differing:
             self._validate(file)
@@ -101,9 +101,9 @@ class HostConfig:
             if not self._check_mode:
                 os.unlink(path)
 
-    def set_sysctls(self, wanted: dict[str, str]) -> None:
+    def set_sysctls(self, desired: dict[str, str]) -> None:
         """Set the sysctls that differ."""
-        for name, value in wanted.items():
+        for name, value in desired.items():
             if same_value(value, self._kernel.sysctl(name)):
                 continue
             self.changes.append(f"set {name} to {value}")
@@ -120,13 +120,13 @@ class HostConfig:
         disk = self._kernel.disk
         self._rewrite_fstab(without_swap)
         devices = swap_devices(disk.read("/proc/swaps"))
-        # Always on a new node, because swap that is off now may return at boot. Existing nodes without swap stay as is.
+        # New nodes always get the drop-in, as inactive swap may return at boot. Existing nodes only if swap is on.
         if devices or not disk.has_content(KUBELET_CONFIG):
             self.write_files([DesiredFile(disk.path(NO_SWAP), NO_SWAP_TEXT)])
         if devices:
             self.changes.append(f"turn off swap on {', '.join(devices)}")
             if not self._check_mode:
-                run_checked(self._runner, ["swapoff", "-a"], "E2406", "free some memory, then run again", timeout=300)
+                run_checked(self._runner, ["swapoff", "-a"], "E2406", "free up memory, then run again", timeout=300)
 
     def allow_swap(self) -> None:
         """Stop turning swap off when the kubelet starts."""
@@ -149,15 +149,15 @@ class HostConfig:
         if change(text) != text:
             self._write(current.edited(change(text)), current)
 
-    def apply_services(self, wanted: list[DesiredService]) -> None:
+    def apply_services(self, desired: list[DesiredService]) -> None:
         """Start, stop, restart, reload, enable and disable services where needed."""
-        self.known_services += wanted
-        current = {service.name: self._show(service.name) for service in wanted}
+        self.known_services += desired
+        current = {service.name: self._show(service.name) for service in desired}
         if any(state.needs_daemon_reload for state in current.values()):
             self.changes.append("reload systemd")
             if not self._check_mode:
                 run_checked(self._runner, ["systemctl", "daemon-reload"], "E2407", timeout=60)
-        for service in wanted:
+        for service in desired:
             self._apply_service(service, current[service.name])
 
     def _apply_service(self, service: DesiredService, current: ServiceStatus) -> None:
@@ -182,7 +182,7 @@ class HostConfig:
 
 def configure(host: HostConfig, options: ConfigurationOptions) -> None:
     """Apply a task's options. The order matters: sysctls need their kernel modules, and services need their files."""
-    files = [_wanted_file(**entry) for entry in options["files"]]
+    files = [_desired_file(**entry) for entry in options["files"]]
     for entry in options["theirs"]:
         if host_files.has_unmanaged_config(host_files.read(entry["path"]).content or "", entry["pattern"]):
             if not files:
@@ -202,7 +202,7 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
     host.apply_services([DesiredService(**entry) for entry in options["services"]])
 
 
-def _wanted_file(path: str, content: str, mode: str, owner: str, group: str, validate: list[str]) -> DesiredFile:
+def _desired_file(path: str, content: str, mode: str, owner: str, group: str, validate: list[str]) -> DesiredFile:
     try:
         return DesiredFile(path, content, int(mode, 8), owner, group, validate)
     except ValueError as error:

@@ -25,8 +25,8 @@ DROP_INS = "/etc/containerd/conf.d/*.toml"
 _RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
 _IMAGES = ("plugins", "io.containerd.cri.v1.images")
 _VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
-# The settings to watch, each with its default values; None ignores it. The first match counts, and * matches any key.
-_WATCHED: Mapping[Path, tuple[object, ...] | None] = {
+# Each setting maps to its default values, or to None if it is ignored. The first match counts; * matches any key.
+_TRACKED_SETTINGS: Mapping[Path, tuple[object, ...] | None] = {
     ("root",): (CONTAINERD.data_directory,),
     ("state",): ("/run/containerd",),
     (*_IMAGES, "snapshotter"): ("overlayfs",),
@@ -37,62 +37,62 @@ _WATCHED: Mapping[Path, tuple[object, ...] | None] = {
     (*_RUNTIME, "runtimes", "*"): (),
 }
 _CHECKSUM = re.compile(r"^# Checksum of the settings as they were written: (\w{16})\n", re.MULTILINE)
-# The container_runtime role leaves the same lines out of the checksum, so this pattern must not change.
+# The container_runtime role omits the same lines from the checksum, so this pattern must not change.
 _CREDENTIAL = re.compile(r"^(password|auth|identitytoken) = .*", re.MULTILINE)
 _KEY_PART = re.compile(r"\"([^\"]*)\"|'([^']*)'|([\w-]+)")
 _STRING = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'[^']*'")
-_INSIDE = rf"(?:{_STRING.pattern}|[^\]}}\"'])*"
-_PAIR = rf"(?P<key>[\w\"'. -]+?)[ \t]*=[ \t]*(?P<value>\[{_INSIDE}\]|\{{{_INSIDE}\}}|{_STRING.pattern}|[\w.+-]+)"
+_ITEMS = rf"(?:{_STRING.pattern}|[^\]}}\"'])*"
+_PAIR = rf"(?P<key>[\w\"'. -]+?)[ \t]*=[ \t]*(?P<value>\[{_ITEMS}\]|\{{{_ITEMS}\}}|{_STRING.pattern}|[\w.+-]+)"
 _STATEMENT = re.compile(rf"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|{_PAIR})", re.MULTILINE)
 
 
 def manual(text: str) -> Json:
     """The manual settings in the file, in the format of `kube_containerd_config`, with credentials masked."""
     checksum = _CHECKSUM.search(text)
-    covered = _CREDENTIAL.sub("", text[checksum.end() :]).strip() if checksum else ""
-    if checksum and hashlib.sha256(covered.encode()).hexdigest().startswith(checksum[1]):
+    checksummed = _CREDENTIAL.sub("", text[checksum.end() :]).strip() if checksum else ""
+    if checksum and hashlib.sha256(checksummed.encode()).hexdigest().startswith(checksum[1]):
         return {}
-    found: Json = {}
+    result: Json = {}
     for path, value in _settings(text):
         if path == ("imports",) and isinstance(value, list):
-            others = [pattern for pattern in value if pattern not in (DROP_INS, CONTAINERD.config)]
-            found.update({"imports": others} if others else {})
-        defaults = _WATCHED.get(_watched(path))
+            extra_imports = [pattern for pattern in value if pattern not in (DROP_INS, CONTAINERD.config)]
+            result.update({"imports": extra_imports} if extra_imports else {})
+        defaults = _TRACKED_SETTINGS.get(_tracked_pattern(path))
         if defaults is not None and value not in defaults:
-            _put(found, path, HIDDEN if path[-2:-1] == ("auth",) else value)
-    return found
+            _put(result, path, HIDDEN if path[-2:-1] == ("auth",) else value)
+    return result
 
 
 def dropped(edits: Mapping[str, object], config: Json) -> Json:
     """The manual settings that would be lost if the file were written with this `kube_containerd_config`."""
-    units = {_unit(_in_version_3(path)) for path, _value in _leaves(config)}
-    found: Json = {}
-    for path, value in _leaves(edits):
+    settings = {_setting_of(_to_version_3(path)) for path, _value in _flatten(config)}
+    result: Json = {}
+    for path, value in _flatten(edits):
         if path == ("imports",) and isinstance(value, list):
-            others = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
-            found.update({"imports": others} if others else {})
-        elif _unit(path) not in units:
-            _put(found, path, value)
-    return found
+            extra_imports = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
+            result.update({"imports": extra_imports} if extra_imports else {})
+        elif _setting_of(path) not in settings:
+            _put(result, path, value)
+    return result
 
 
 def names(edits: Mapping[str, object]) -> list[str]:
     """Short names of these settings for a message, such as ``runtimes.nvidia`` or ``root``."""
-    units = dict.fromkeys(_unit(path) for path, _value in _leaves(edits))
-    return [".".join(one[len(_RUNTIME) :] if one[:3] == _RUNTIME else one[2:] or one) for one in units]
+    settings = dict.fromkeys(_setting_of(path) for path, _value in _flatten(edits))
+    return [".".join(one[len(_RUNTIME) :] if one[:3] == _RUNTIME else one[2:] or one) for one in settings]
 
 
-def _watched(path: Path) -> Path:
-    """The first pattern in _WATCHED that the path starts with, or ()."""
-    return next((one for one in _WATCHED if len(path) >= len(one) and all(map(fnmatchcase, path, one))), ())
+def _tracked_pattern(path: Path) -> Path:
+    """The first pattern in _TRACKED_SETTINGS that the path starts with, or ()."""
+    return next((one for one in _TRACKED_SETTINGS if len(path) >= len(one) and all(map(fnmatchcase, path, one))), ())
 
 
-def _unit(path: Path) -> Path:
+def _setting_of(path: Path) -> Path:
     """The setting that a value belongs to. A whole runtime or registry counts as one setting."""
-    return path[: len(_watched(path) or path)]
+    return path[: len(_tracked_pattern(path) or path)]
 
 
-def _in_version_3(path: Path) -> Path:
+def _to_version_3(path: Path) -> Path:
     """Translate a path from config version 2, which has a single plugin for runtimes and images."""
     if path[:2] != _VERSION_2:
         return path
@@ -101,10 +101,10 @@ def _in_version_3(path: Path) -> Path:
     return (*_RUNTIME[:2], *path[2:])
 
 
-def _leaves(table: Mapping[str, object], prefix: Path = ()) -> Iterator[tuple[Path, object]]:
+def _flatten(table: Mapping[str, object], prefix: Path = ()) -> Iterator[tuple[Path, object]]:
     for key, value in table.items():
         if isinstance(value, Mapping):
-            yield from _leaves(value, (*prefix, key))
+            yield from _flatten(value, (*prefix, key))
         else:
             yield (*prefix, key), value
 
@@ -118,7 +118,7 @@ def _settings(text: str) -> Iterator[tuple[Path, object]]:
         key, value = (*table, *_path(statement["key"])), statement["value"]
         inline = re.finditer(_PAIR, value[1:-1]) if value.startswith("{") else None
         for path, item in [((*key, *_path(one["key"])), one["value"]) for one in inline] if inline else [(key, value)]:
-            yield _in_version_3(path), _value(item)
+            yield _to_version_3(path), _value(item)
 
 
 def _path(dotted: str) -> Path:

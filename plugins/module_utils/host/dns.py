@@ -10,25 +10,29 @@ import os
 import socket
 import struct
 
-IPV4, IPV6, INTERNET = 1, 28, 1
+IPV4, IPV6, CLASS_IN = 1, 28, 1
 NO_ADDRESS = "no address"
 RECURSION_DESIRED = 0x0100
 # Response codes (RFC 1035, 4.1.1).
 RESPONSE_CODES = {1: "format error", 2: "server failure", 3: "no such name", 4: "not implemented", 5: "refused"}
 
 
-def query(name: str, query_id: int, kind: int = IPV4) -> bytes:
+def query(name: str, query_id: int, record_type: int = IPV4) -> bytes:
     """The query packet for the A or AAAA record of a name."""
     labels = [label.encode("idna") for label in name.strip(".").split(".")]
     encoded = b"".join(bytes([len(label)]) + label for label in labels) + b"\0"
-    return struct.pack("!6H", query_id, RECURSION_DESIRED, 1, 0, 0, 0) + encoded + struct.pack("!2H", kind, INTERNET)
+    return (
+        struct.pack("!6H", query_id, RECURSION_DESIRED, 1, 0, 0, 0)
+        + encoded
+        + struct.pack("!2H", record_type, CLASS_IN)
+    )
 
 
-def response_error(answer: bytes, query_id: int) -> str:
+def response_error(response: bytes, query_id: int) -> str:
     """Why this response contains no address, or "" if it has one."""
-    if len(answer) < 12 or struct.unpack("!H", answer[:2])[0] != query_id:
+    if len(response) < 12 or struct.unpack("!H", response[:2])[0] != query_id:
         return "a response to another query"
-    flags, _questions, answers = struct.unpack("!3H", answer[2:8])
+    flags, _questions, answers = struct.unpack("!3H", response[2:8])
     code = flags & 0xF
     return RESPONSE_CODES.get(code, f"error {code}") if code else "" if answers else NO_ADDRESS
 
@@ -40,12 +44,12 @@ def lookup_error(server: str, name: str, timeout: float = 2.0, tries: int = 2, p
     problem = ""
     for _attempt in range(tries):
         try:
-            with socket.socket(family, socket.SOCK_DGRAM) as stream:
-                stream.settimeout(timeout)
-                stream.connect((server, port))
-                for kind in (IPV4, IPV6):
-                    stream.send(query(name, query_id, kind))
-                    problem = response_error(stream.recv(4096), query_id)
+            with socket.socket(family, socket.SOCK_DGRAM) as sock:
+                sock.settimeout(timeout)
+                sock.connect((server, port))
+                for record_type in (IPV4, IPV6):
+                    sock.send(query(name, query_id, record_type))
+                    problem = response_error(sock.recv(4096), query_id)
                     if problem != NO_ADDRESS:
                         break
                 return problem

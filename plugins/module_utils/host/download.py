@@ -21,7 +21,7 @@ from .apt import UNTRUSTED_CERTIFICATE
 TIMEOUT = 30
 """Seconds without data after which an attempt fails."""
 SHORT_TIMEOUT = 5
-"""The timeout for a file that the run can do without."""
+"""The timeout in seconds for an optional download."""
 PAUSES = (2.0, 8.0)
 """Seconds before the second and the third attempt."""
 

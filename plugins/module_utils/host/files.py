@@ -22,7 +22,7 @@ HIDDEN = "(hidden)"
 CREDENTIAL_KEYS = "password|token|authorization|api.?key"
 """A key that ends with one of these words holds a credential, and so does the key `auth`."""
 
-_LOGIN = re.compile(r"(?<=://)[^/\s]+(?=@)")
+_URL_USERINFO = re.compile(r"(?<=://)[^/\s]+(?=@)")
 # Credentials in containerd's configuration, also when a log line quotes the file with escaped newlines.
 _CREDENTIAL = re.compile(
     rf"""((?:{CREDENTIAL_KEYS}|\bauth)["']?[ \t]*=[ \t]*)"""
@@ -60,21 +60,21 @@ class CurrentFile:
 
 def redact(text: str) -> str:
     """Mask the user information in URLs, and registry credentials."""
-    return _CREDENTIAL.sub(r"\1********", _LOGIN.sub("********", text))
+    return _CREDENTIAL.sub(r"\1********", _URL_USERINFO.sub("********", text))
 
 
-def differs(wanted: DesiredFile, current: CurrentFile) -> bool:
+def differs(desired: DesiredFile, current: CurrentFile) -> bool:
     """Whether the content, owner, group or mode has to change."""
-    return current != CurrentFile(current.path, wanted.content, wanted.mode, wanted.owner, wanted.group)
+    return current != CurrentFile(current.path, desired.content, desired.mode, desired.owner, desired.group)
 
 
-def diff_of(wanted: DesiredFile, current: CurrentFile) -> dict[str, str]:
+def diff_of(desired: DesiredFile, current: CurrentFile) -> dict[str, str]:
     """Ansible's diff for a file that changes. It is redacted, because no_log does not know the old credentials."""
-    before, after = redact(current.content or ""), redact(wanted.content)
-    if wanted.content == current.content:
+    before, after = redact(current.content or ""), redact(desired.content)
+    if desired.content == current.content:
         before = f"owner {current.owner}:{current.group}, mode {current.mode:04o}\n"
-        after = f"owner {wanted.owner}:{wanted.group}, mode {wanted.mode:04o}\n"
-    return {"before_header": current.path, "after_header": wanted.path, "before": before, "after": after}
+        after = f"owner {desired.owner}:{desired.group}, mode {desired.mode:04o}\n"
+    return {"before_header": current.path, "after_header": desired.path, "before": before, "after": after}
 
 
 def read(path: str) -> CurrentFile:
@@ -96,18 +96,18 @@ def has_unmanaged_config(content: str, pattern: str) -> bool:
     return bool(re.search(f"^(?:{pattern})", content, re.MULTILINE))
 
 
-def leftovers(pattern: str, first_line: str, wanted: Collection[str]) -> list[str]:
-    """The files that match the glob and start with this line, but are no longer wanted."""
-    found = (path for path in sorted(glob.glob(pattern)) if path not in wanted and os.path.isfile(path))
+def leftovers(pattern: str, first_line: str, desired: Collection[str]) -> list[str]:
+    """The files that match the glob and start with this line, except the `desired` ones."""
+    found = (path for path in sorted(glob.glob(pattern)) if path not in desired and os.path.isfile(path))
     return [path for path in found if (read(path).content or "").splitlines()[:1] == [first_line]]
 
 
-def put(wanted: DesiredFile, current: CurrentFile) -> None:
+def put(desired: DesiredFile, current: CurrentFile) -> None:
     """Bring the file to its desired state."""
-    if wanted.content != current.content:
-        replace(wanted.path, wanted.content.encode(), lambda new: _set_attributes(new, wanted))
+    if desired.content != current.content:
+        replace(desired.path, desired.content.encode(), lambda new: _set_attributes(new, desired))
     else:
-        _set_attributes(wanted.path, wanted)
+        _set_attributes(desired.path, desired)
 
 
 def make_directory(path: str) -> None:
@@ -139,12 +139,12 @@ def replace(path: str, content: bytes, set_attributes: Callable[[str], None]) ->
         raise
 
 
-def _set_attributes(path: str, wanted: DesiredFile) -> None:
+def _set_attributes(path: str, desired: DesiredFile) -> None:
     try:
-        shutil.chown(path, wanted.owner, wanted.group)
+        shutil.chown(path, desired.owner, desired.group)
     except LookupError as error:
-        raise QuorumError("E2402", f"the owner of {wanted.path} does not exist on this host: {error}") from error
-    os.chmod(path, wanted.mode)
+        raise QuorumError("E2402", f"the owner of {desired.path} does not exist on this host: {error}") from error
+    os.chmod(path, desired.mode)
 
 
 def _name(find: Callable[[int], tuple[object, ...]], number: int) -> str:

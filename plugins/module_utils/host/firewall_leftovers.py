@@ -15,32 +15,32 @@ from collections.abc import Iterable
 
 from . import cni_leftovers
 
-OWN_CHAIN = re.compile("|".join(("KUBE-", "CNI-", *cni_leftovers.of_all("chains"))))
-OWN_COMMENTS = cni_leftovers.of_all("comments")
-OWN_NFT_TABLES = ("kube-proxy", "cni_hostport", "cni_plugins_masquerade", *cni_leftovers.of_all("nft_tables"))
+KUBE_CHAIN = re.compile("|".join(("KUBE-", "CNI-", *cni_leftovers.all_patterns("chains"))))
+CNI_COMMENTS = cni_leftovers.all_patterns("comments")
+KUBE_NFT_TABLES = ("kube-proxy", "cni_hostport", "cni_plugins_masquerade", *cni_leftovers.all_patterns("nft_tables"))
 
 _NFT_TABLE = re.compile(r"^table (\S+) (\S+)$")
 _IPVS_SERVICE = re.compile(r"^-A (-[tu]) (\[?[0-9a-fA-F.:]+\]?):(\d+) ")
 
 
-def own_chains(saved: str) -> list[str]:
+def own_chains(dump: str) -> list[str]:
     """The Kubernetes chains in the output of iptables-save, as ``table/chain``."""
     return [
         f"{table}/{chain}"
-        for table, lines in _tables(saved).items()
+        for table, lines in _tables(dump).items()
         for chain in _chains(lines)
-        if OWN_CHAIN.match(chain)
+        if KUBE_CHAIN.match(chain)
     ]
 
 
-def removal(saved: str) -> str:
+def removal(dump: str) -> str:
     """The input for ``iptables-restore --noflush`` that removes the Kubernetes rules in this iptables-save output.
 
     Each table changes atomically: declaring the chains flushes them, then the jumps to them and the chains are deleted.
     """
     text = ""
-    for table, lines in _tables(saved).items():
-        chains = [chain for chain in _chains(lines) if OWN_CHAIN.match(chain)]
+    for table, lines in _tables(dump).items():
+        chains = [chain for chain in _chains(lines) if KUBE_CHAIN.match(chain)]
         rules = [line for line in lines if line.startswith("-A ") and _is_rule_in_other_chain(line)]
         if chains or rules:
             commands = [f":{chain} - [0:0]" for chain in chains]
@@ -50,23 +50,25 @@ def removal(saved: str) -> str:
     return text
 
 
-def own_nft_tables(listed: str) -> list[tuple[str, str]]:
+def own_nft_tables(output: str) -> list[tuple[str, str]]:
     """The Kubernetes tables in the output of ``nft list tables``, as family and name."""
-    found = [match.groups() for match in map(_NFT_TABLE.match, listed.splitlines()) if match]
-    return [(str(family), str(name)) for family, name in found if name in OWN_NFT_TABLES]
+    found = [match.groups() for match in map(_NFT_TABLE.match, output.splitlines()) if match]
+    return [(str(family), str(name)) for family, name in found if name in KUBE_NFT_TABLES]
 
 
-def own_ipvs_services(saved: str, addresses: Iterable[str]) -> list[list[str]]:
+def own_ipvs_services(dump: str, addresses: Iterable[str]) -> list[list[str]]:
     """Arguments of ``ipvsadm`` that delete the services of ``ipvsadm --save --numeric`` on kube-ipvs0's addresses."""
-    own = set(addresses)
-    services = [match.groups() for match in map(_IPVS_SERVICE.match, saved.splitlines()) if match]
-    return [["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in own]
+    kube_ips = set(addresses)
+    services = [match.groups() for match in map(_IPVS_SERVICE.match, dump.splitlines()) if match]
+    return [
+        ["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in kube_ips
+    ]
 
 
-def _tables(saved: str) -> dict[str, list[str]]:
+def _tables(dump: str) -> dict[str, list[str]]:
     tables: dict[str, list[str]] = {}
     lines: list[str] = []
-    for line in saved.splitlines():
+    for line in dump.splitlines():
         if line.startswith("*"):
             lines = tables.setdefault(line[1:].strip(), [])
         else:
@@ -84,8 +86,8 @@ def _is_rule_in_other_chain(rule: str) -> bool:
         words = shlex.split(rule)
     except ValueError:
         return False
-    if OWN_CHAIN.match(words[1]):
+    if KUBE_CHAIN.match(words[1]):
         return False
     target = next((words[i + 1] for i, word in enumerate(words[:-1]) if word in ("-j", "-g")), "")
     comment = next((words[i + 1] for i, word in enumerate(words[:-1]) if word == "--comment"), "")
-    return bool(OWN_CHAIN.match(target)) or comment.startswith(OWN_COMMENTS)
+    return bool(KUBE_CHAIN.match(target)) or comment.startswith(CNI_COMMENTS)

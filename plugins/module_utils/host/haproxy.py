@@ -111,15 +111,15 @@ class Server:
 
     def states(self) -> tuple[State, list[State]]:
         """This server, and the others of its backend."""
-        found = parse(self.send(f"show servers state {self.backend}"))
-        own = [state for state in found if state.name == self.name]
-        if not own:
+        servers = parse(self.send(f"show servers state {self.backend}"))
+        this_server = [state for state in servers if state.name == self.name]
+        if not this_server:
             fix = "run cluster.yml to update the haproxy configuration"
             raise QuorumError("E2531", f"haproxy has no server {self.name} in backend {self.backend}", fix)
-        return own[0], [state for state in found if state.name != self.name]
+        return this_server[0], [state for state in servers if state.name != self.name]
 
     def drain(self, grace: float, cut: bool = True) -> bool:
-        """Stop new connections and, with `cut`, close the rest after `grace` seconds. Return whether it changed.
+        """Stop new connections and, with `cut`, close open ones after `grace` seconds. Return whether it changed.
 
         Does nothing if no other server accepts connections.
         """
@@ -149,8 +149,8 @@ class Server:
 
     def would_drain(self) -> bool:
         """Whether drain would change something."""
-        own, others = self.states()
-        return not own.admin & DRAINED and any(state.serves for state in others)
+        this_server, other_servers = self.states()
+        return not this_server.admin & DRAINED and any(state.serves for state in other_servers)
 
     def _execute(self, command: str) -> None:
         response = self.send(command)

@@ -59,7 +59,7 @@ def parse_images(text: str) -> list[str]:
         raise QuorumError("E2423", f"cannot parse the output of crictl images: {error}") from error
 
 
-def missing_images(wanted: Iterable[str], present: Iterable[str]) -> list[str]:
-    """The wanted references that are missing, without duplicates, in order."""
+def missing_images(required: Iterable[str], present: Iterable[str]) -> list[str]:
+    """The required references that are missing, without duplicates, in order."""
     local = set(map(parse_reference, present))
-    return [reference for reference in dict.fromkeys(wanted) if parse_reference(reference) not in local]
+    return [reference for reference in dict.fromkeys(required) if parse_reference(reference) not in local]

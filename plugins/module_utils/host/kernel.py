@@ -61,9 +61,9 @@ def sysctl_path(name: str) -> str:
     return "/proc/sys/" + (name if first == "/" else name.translate(str.maketrans("./", "/.")))
 
 
-def same_value(wanted: str, current: str) -> bool:
+def same_value(desired: str, current: str) -> bool:
     """Whether two sysctl values are equal; the kernel separates several numbers by tabs."""
-    return wanted.split() == current.split()
+    return desired.split() == current.split()
 
 
 class KernelView:

@@ -17,7 +17,7 @@ from ..core.runner import Runner
 SYSTEMD_STUB = "127.0.0.53"
 RESOLVER_FILE = "/etc/resolv.conf"
 SYSTEMD_RESOLVER_FILE = "/run/systemd/resolve/resolv.conf"
-_ADVERTISED = 0x00040000  # RTF_ADDRCONF of linux/ipv6_route.h
+_RTF_ADDRCONF = 0x00040000  # route learned from a router advertisement (linux/ipv6_route.h)
 _ACCEPT_RA = re.compile(r"^net/ipv6/conf/(.+)/accept_ra = 2$", re.MULTILINE)
 _PROCESS = re.compile(r'\("([^"]+)",pid=(\d+)')
 
@@ -70,7 +70,7 @@ def router_interfaces(disk: Disk) -> list[str]:
     Interfaces in the sysctl file of the node role count too, because advertisements may pause for a while.
     """
     routes = [line.split() for line in disk.read("/proc/net/ipv6_route").splitlines()]
-    learned = {words[9] for words in routes if len(words) == 10 and int(words[8], 16) & _ADVERTISED}
+    learned = {words[9] for words in routes if len(words) == 10 and int(words[8], 16) & _RTF_ADDRCONF}
     configured = _ACCEPT_RA.findall(disk.read("/etc/sysctl.d/90-kubernetes-routers.conf"))
     return sorted(learned.union(name for name in configured if disk.exists(f"/proc/sys/net/ipv6/conf/{name}")))
 
@@ -89,9 +89,9 @@ def resolver_file(runner: Runner) -> str:
     return SYSTEMD_RESOLVER_FILE if uses_systemd else RESOLVER_FILE
 
 
-def resolver_files(disk: Disk, chosen: str) -> dict[str, list[str]]:
-    """The name servers in each file that the kubelet may use as resolvConf, including the one chosen by the user."""
-    paths = (RESOLVER_FILE, SYSTEMD_RESOLVER_FILE, *([chosen] if chosen else []))
+def resolver_files(disk: Disk, custom_path: str) -> dict[str, list[str]]:
+    """The name servers in each file that the kubelet may use as resolvConf, including the user's `custom_path`."""
+    paths = (RESOLVER_FILE, SYSTEMD_RESOLVER_FILE, *([custom_path] if custom_path else []))
     return {path: _name_servers(disk.read(path)) for path in paths if disk.exists(path)}
 
 
@@ -114,8 +114,8 @@ def listening(runner: Runner, disk: Disk, ports: Sequence[int], strict: bool = F
     result = runner.run(["ss", "-Hltnp"], timeout=10)
     if strict and not result.ok:
         raise OSError(f"ss failed: {result.reason()}")
-    wanted = {str(port) for port in ports}
-    listeners = {port: listener for port, listener in parse_listening(result.stdout).items() if port in wanted}
+    port_names = {str(port) for port in ports}
+    listeners = {port: listener for port, listener in parse_listening(result.stdout).items() if port in port_names}
     for listener in listeners.values():
         listener["unit"] = unit_of(disk.read(f"/proc/{listener['pid']}/cgroup"))
     return listeners

@@ -140,24 +140,24 @@ def fingerprint(body: bytes) -> str:
 
 def keys(data: bytes) -> dict[str, bytes]:
     """All primary keys in a key file with their subkeys, user ids and signatures, by fingerprint."""
-    found: dict[str, bytes] = {}
+    all_keys: dict[str, bytes] = {}
     current = ""
     for packet in packets(dearmor(data)):
         if packet.tag == PUBLIC_KEY:
             current = fingerprint(packet.body)
         if current:
-            found[current] = found.get(current, b"") + packet.octets
-    return found
+            all_keys[current] = all_keys.get(current, b"") + packet.octets
+    return all_keys
 
 
-def extract(data: bytes, wanted: str) -> bytes:
+def extract(data: bytes, expected: str) -> bytes:
     """The key with this fingerprint. If it is missing, QuorumError lists the fingerprints in the file."""
-    found = keys(data)
-    key = found.get(normal_fingerprint(wanted))
+    all_keys = keys(data)
+    key = all_keys.get(normal_fingerprint(expected))
     if key is None:
         raise QuorumError(
             "E2412",
-            f"expected the signing key {normal_fingerprint(wanted)}, but found {', '.join(found) or 'no key'}",
+            f"expected the signing key {normal_fingerprint(expected)}, but found {', '.join(all_keys) or 'no key'}",
             "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
         )
     return key
@@ -169,12 +169,14 @@ def expiry(key: bytes) -> float:
     The newest self-signature decides (RFC 9580, section 5.2.3.13): the owner renews a key by adding one. Signatures are
     not verified here, because apt does that.
     """
-    primary, *others = packets(dearmor(key))
+    primary, *other_packets = packets(dearmor(key))
     key_id = bytes.fromhex(fingerprint(primary.body))[-8:]
-    signatures = [_subpackets(each.body) for each in others if each.tag == SIGNATURE and each.body[:2] in _CERTIFYING]
+    signatures = [
+        _subpackets(sig.body) for sig in other_packets if sig.tag == SIGNATURE and sig.body[:2] in _CERTIFYING
+    ]
     # The key may also carry third-party signatures.
-    self_signed = [each for each in signatures if each.get(_ISSUER, each.get(_ISSUER_FINGERPRINT, b""))[-8:] == key_id]
-    newest = max(self_signed, key=lambda each: each.get(_CREATED, b""), default={})
+    self_signed = [sig for sig in signatures if sig.get(_ISSUER, sig.get(_ISSUER_FINGERPRINT, b""))[-8:] == key_id]
+    newest = max(self_signed, key=lambda sig: sig.get(_CREATED, b""), default={})
     lifetime = int.from_bytes(newest.get(_LIFETIME, b""), "big")
     return int.from_bytes(primary.body[1:5], "big") + lifetime if lifetime else math.inf
 
@@ -189,9 +191,9 @@ _CREATED, _LIFETIME, _ISSUER, _ISSUER_FINGERPRINT = 2, 9, 16, 33
 def _subpackets(signature: bytes) -> dict[int, bytes]:
     """The subpackets of a version 4 signature by type. Hashed subpackets override unhashed ones."""
     try:
-        signed = 6 + _number(signature, 4, 2)
-        added = signed + 2 + _number(signature, signed, 2)
-        return dict([*_split(signature[signed + 2 : added]), *_split(signature[6:signed])])
+        hashed_end = 6 + _number(signature, 4, 2)
+        unhashed_end = hashed_end + 2 + _number(signature, hashed_end, 2)
+        return dict([*_split(signature[hashed_end + 2 : unhashed_end]), *_split(signature[6:hashed_end])])
     except (KeyError, IndexError) as error:
         raise QuorumError("E2411", "the key file has a corrupt signature") from error
 

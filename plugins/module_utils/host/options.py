@@ -14,22 +14,22 @@ WORDS = {"type": "list", "elements": "str", "default": []}
 PATHS = {"type": "list", "elements": "path", "default": []}
 ENTRIES = {"type": "list", "elements": "dict", "default": []}
 
-_TEXT = {"type": "str", "required": True}
-_PATH = {"type": "path", "required": True}
+_REQUIRED_STR = {"type": "str", "required": True}
+_REQUIRED_PATH = {"type": "path", "required": True}
 
 _PACKAGE = {
-    "name": _TEXT,
+    "name": _REQUIRED_STR,
     "version": {"type": "str", "default": ""},
     "allow_downgrade": {"type": "bool", "default": False},
 }
 _REPOSITORY = {
-    "name": _TEXT,
+    "name": _REQUIRED_STR,
     "uris": {"type": "list", "elements": "str", "required": True},
     "suites": {**WORDS, "default": ["/"]},
     "components": WORDS,
     # The URL and the fingerprint of a public key are not secrets.
-    "key_url": {**_TEXT, "no_log": False},
-    "key_fingerprint": {**_TEXT, "no_log": False},
+    "key_url": {**_REQUIRED_STR, "no_log": False},
+    "key_fingerprint": {**_REQUIRED_STR, "no_log": False},
 }
 PACKAGES = {
     "repositories": {**ENTRIES, "options": _REPOSITORY},
@@ -40,15 +40,15 @@ PACKAGES = {
 }
 
 _FILE = {
-    "path": _PATH,
-    "content": _TEXT,
+    "path": _REQUIRED_PATH,
+    "content": _REQUIRED_STR,
     "mode": {"type": "str", "default": "0644"},
     "owner": {"type": "str", "default": "root"},
     "group": {"type": "str", "default": "root"},
     "validate": WORDS,
 }
 _SERVICE = {
-    "name": _TEXT,
+    "name": _REQUIRED_STR,
     "state": {"type": "str", "choices": ["started", "stopped"]},
     "enabled": {"type": "bool"},
     "restart_on": PATHS,
@@ -57,8 +57,8 @@ _SERVICE = {
 CONFIGURATION = {
     "files": {**ENTRIES, "options": _FILE},
     "absent": PATHS,
-    "purge": {**ENTRIES, "options": {"pattern": _TEXT, "first_line": _TEXT}},
-    "theirs": {**ENTRIES, "options": {"path": _PATH, "pattern": _TEXT}},
+    "purge": {**ENTRIES, "options": {"pattern": _REQUIRED_STR, "first_line": _REQUIRED_STR}},
+    "theirs": {**ENTRIES, "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR}},
     "kernel_modules": WORDS,
     "sysctls": {"type": "dict", "default": {}},
     "swap_off": {"type": "bool"},
@@ -73,14 +73,14 @@ IMAGES = {
     "cri_socket": {"type": "str", "default": CONTAINERD.cri_socket},
 }
 
-_OPTIONAL_TEXT = {"type": "str", "default": ""}
+_OPTIONAL_STR = {"type": "str", "default": ""}
 ROLLOUT = {
     "step": {"type": "str", "choices": ["none", "stage", "apply"], "default": "none"},
-    "cri_socket": _OPTIONAL_TEXT,
-    "image": _OPTIONAL_TEXT,
-    "node_name": _OPTIONAL_TEXT,
+    "cri_socket": _OPTIONAL_STR,
+    "image": _OPTIONAL_STR,
+    "node_name": _OPTIONAL_STR,
     "services": WORDS,
-    "api_server": _OPTIONAL_TEXT,
+    "api_server": _OPTIONAL_STR,
     "api_server_peers": WORDS,
     "load_balancer": {"type": "bool", "default": False},
     "load_balancer_peers": WORDS,
@@ -109,7 +109,7 @@ class SharedFile(TypedDict):
 
 
 class ConfigurationOptions(TypedDict):
-    """`files` and `services` are passed on as the arguments of WantedFile and WantedService."""
+    """`files` and `services` are passed on as the arguments of DesiredFile and DesiredService."""
 
     files: list[Json]
     absent: list[str]

@@ -19,10 +19,10 @@ BRIDGE = "cni0"
 LEASE = "/run/flannel/subnet.env"
 #: Nothing listens on this port, so the peer refuses at once and no service logs the connection.
 CLOSED_PORT = 9
-SECONDS = 2.0
+TIMEOUT_SECONDS = 2.0
 MAX_PEERS = 3
-_UP = 1  # IFF_UP of linux/if.h
-_HEADERS = 28  # IP and ICMP, in bytes
+_IFF_UP = 1  # from linux/if.h
+_HEADER_BYTES = 28  # the IP and ICMP headers
 
 
 class State(TypedDict):
@@ -36,12 +36,12 @@ class State(TypedDict):
 
 def state(addresses: Sequence[Address], disk: Disk) -> State:
     """The state of the overlay network on this node."""
-    own = next((address for address in addresses if address["interface"] == INTERFACE), None)
+    local = next((address for address in addresses if address["interface"] == INTERFACE), None)
     flags = {name: disk.read(f"/sys/class/net/{name}/flags").strip() for name in (INTERFACE, BRIDGE)}
     return {
-        "own": own["address"] if own else "",
-        "mtu": own["mtu"] if own else 0,
-        "down": [name for name, value in flags.items() if value and not int(value, 16) & _UP],
+        "own": local["address"] if local else "",
+        "mtu": local["mtu"] if local else 0,
+        "down": [name for name, value in flags.items() if value and not int(value, 16) & _IFF_UP],
         "routes": neighbours(disk),
     }
 
@@ -53,13 +53,13 @@ def neighbours(disk: Disk) -> list[str]:
     return sorted(socket.inet_ntoa(struct.pack("=L", int(gateway, 16))) for gateway in gateways)
 
 
-def peers_to_probe(others: list[str], own: list[str]) -> list[str]:
+def peers_to_probe(peers: list[str], local_addresses: list[str]) -> list[str]:
     """The peers to probe: the next three in address order, so that every node is probed by some other node."""
-    after = [address for address in others if address > min(own, default="")]
-    return [*after, *(address for address in others if address not in after)][:MAX_PEERS]
+    following = [address for address in peers if address > min(local_addresses, default="")]
+    return [*following, *(address for address in peers if address not in following)][:MAX_PEERS]
 
 
-def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = SECONDS) -> bool:
+def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = TIMEOUT_SECONDS) -> bool:
     """Whether the address is reachable by TCP or ICMP. A firewall may block one of them."""
     try:
         with socket.create_connection((address, port), timeout=seconds):
@@ -76,4 +76,4 @@ def passes_full_mtu(runner: Runner, address: str, mtu: int) -> bool:
     def ping(size: int) -> bool:
         return runner.run(["ping", "-c", "1", "-W", "1", "-M", "do", "-s", str(size), address], timeout=5).ok
 
-    return ping(mtu - _HEADERS) or ping(mtu - _HEADERS) or not ping(0)
+    return ping(mtu - _HEADER_BYTES) or ping(mtu - _HEADER_BYTES) or not ping(0)

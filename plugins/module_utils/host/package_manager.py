@@ -51,7 +51,7 @@ class PackageManager(Protocol):
     warnings: list[str]
 
     def installed(self, names: Sequence[str]) -> Mapping[str, InstalledPackage]:
-        """Those of these packages that are in the database, by name."""
+        """Look up these packages in the database. Unknown ones are omitted."""
 
     def settle(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
@@ -72,7 +72,7 @@ def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage
 def install(manager: PackageManager, options: PackageOptions, proxy: Mapping[str, str]) -> dict[str, str]:
     """Apply a task's options, downloading through the proxy. Return the resulting version of each package."""
     repositories = [Repository(**entry) for entry in options["repositories"]]
-    os.environ.update(environment(proxy, [url for one in repositories for url in (*one.uris, one.key_url)]))
+    os.environ.update(environment(proxy, [url for repo in repositories for url in (*repo.uris, repo.key_url)]))
     packages, fetch = ([Package(**entry) for entry in entries] for entries in (options["packages"], options["fetch"]))
     installed = manager.settle(repositories, packages, options["hold"], fetch)
     return {name: package.version for name, package in installed.items()}

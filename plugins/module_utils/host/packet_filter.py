@@ -54,10 +54,10 @@ class Packet:
 
 
 class Rule(NamedTuple):
-    """`conditions` are (name, negated, values). `understood`: the rule has no other conditions than these."""
+    """`conditions` are (name, negated, values). `fully_parsed` is false if the rule has unsupported ones too."""
 
     conditions: tuple[tuple[str, bool, tuple[str, ...]], ...]
-    understood: bool
+    fully_parsed: bool
     verdict: str
     chain: str
 
@@ -132,7 +132,7 @@ def _verdict(ruleset: Mapping[str, Chain], name: str, packet: Packet) -> str:
         matches = [_evaluate(*condition, packet) for condition in rule.conditions]
         if False in matches:
             continue
-        certain = rule.understood and None not in matches
+        certain = rule.fully_parsed and None not in matches
         if rule.verdict in ("jump", "goto"):
             verdict = _verdict(ruleset, f"{name.rpartition(' ')[0]} {rule.chain}", packet)
             if verdict == "accept" or (verdict and certain):
@@ -148,12 +148,13 @@ def _verdict(ruleset: Mapping[str, Chain], name: str, packet: Packet) -> str:
 
 @lru_cache(maxsize=8192)  # similar hosts have the same rules
 def _rule(text: str) -> Rule:
-    verdict, plain = _VERDICT.search(text), _VERDICT.sub("", text)
+    verdict, match_text = _VERDICT.search(text), _VERDICT.sub("", text)
     conditions = tuple(
-        (key, bool(no), tuple(re.findall(r"[^\s{},]+", one))) for key, no, one in _CONDITION.findall(plain)
+        (key, bool(negation), tuple(re.findall(r"[^\s{},]+", values)))
+        for key, negation, values in _CONDITION.findall(match_text)
     )
-    understood = not _CONDITION.sub("", plain).strip()
-    return Rule(conditions, understood, *(verdict.groups() if verdict else ("", "")))
+    fully_parsed = not _CONDITION.sub("", match_text).strip()
+    return Rule(conditions, fully_parsed, *(verdict.groups() if verdict else ("", "")))
 
 
 def _evaluate(key: str, negated: bool, values: tuple[str, ...], packet: Packet) -> bool | None:

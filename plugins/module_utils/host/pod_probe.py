@@ -22,10 +22,10 @@ from ..core.disk import Disk
 from ..core.runner import Runner
 
 NAME = "quorum-check"
-CONFIGURATIONS, PLUGINS = "/etc/cni/net.d", "/opt/cni/bin"
+CONFIG_DIRECTORY, PLUGIN_DIRECTORY = "/etc/cni/net.d", "/opt/cni/bin"
 SECONDS = 8
 #: Plugins that treat all pods alike. Others look the pod up in the API, where this one does not exist.
-PLAIN = ("flannel", "bridge", "ptp")
+SUPPORTED_PLUGINS = ("flannel", "bridge", "ptp")
 _CLONE_NEWNET = 0x40000000
 
 
@@ -47,14 +47,16 @@ class NoNetworkError(Exception):
 
 def configuration(disk: Disk) -> Network:
     """The CNI configuration that the container runtime uses: the first file by name; {} if there is none."""
-    names = sorted(name for name in disk.names(CONFIGURATIONS) if name.endswith((".conflist", ".conf")))
-    found: Network = json.loads(disk.read(f"{CONFIGURATIONS}/{names[0]}")) if names else {}
-    return found if "plugins" in found or not found else {**found, "plugins": [found]}
+    names = sorted(name for name in disk.names(CONFIG_DIRECTORY) if name.endswith((".conflist", ".conf")))
+    config: Network = json.loads(disk.read(f"{CONFIG_DIRECTORY}/{names[0]}")) if names else {}
+    return config if "plugins" in config or not config else {**config, "plugins": [config]}
 
 
 def is_supported(disk: Disk) -> bool:
     """Whether this node's CNI accepts a pod that does not exist in the API."""
-    return bool({plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(PLAIN))
+    return bool(
+        {plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(SUPPORTED_PLUGINS)
+    )
 
 
 @contextmanager
@@ -64,7 +66,7 @@ def network(runner: Runner, disk: Disk) -> Iterator[str]:
     path = f"/proc/{os.getpid()}/fd/{handle}"
     try:
         _disconnect(runner, config, path)
-        _call(runner, config, "ADD", path)
+        _call_plugins(runner, config, "ADD", path)
         yield path
     finally:
         _disconnect(runner, config, path)
@@ -74,11 +76,11 @@ def network(runner: Runner, disk: Disk) -> Iterator[str]:
 def namespace() -> int:
     """The file descriptor of a new network namespace. It is unnamed, because `ip netns` would leave a mount behind."""
 
-    def make() -> int:
-        _checked("unshare", _CLONE_NEWNET)
+    def create() -> int:
+        _call_libc("unshare", _CLONE_NEWNET)
         return os.open("/proc/thread-self/ns/net", os.O_RDONLY)
 
-    descriptor = _in_thread(make)
+    descriptor = _in_thread(create)
     if descriptor is None:
         raise NoNetworkError("cannot create a network namespace")
     return descriptor
@@ -86,24 +88,24 @@ def namespace() -> int:
 
 def _disconnect(runner: Runner, config: Network, path: str) -> None:
     with suppress(NoNetworkError):  # the setup may be partial or absent
-        _call(runner, config, "DEL", path)
+        _call_plugins(runner, config, "DEL", path)
 
 
-def _call(runner: Runner, config: Network, command: str, path: str) -> None:
+def _call_plugins(runner: Runner, config: Network, command: str, path: str) -> None:
     """Call the chain of plugins, each with the result of the previous one."""
-    variables = {"CNI_COMMAND": command, "CNI_CONTAINERID": NAME, "CNI_IFNAME": "eth0", "CNI_PATH": PLUGINS}
+    variables = {"CNI_COMMAND": command, "CNI_CONTAINERID": NAME, "CNI_IFNAME": "eth0", "CNI_PATH": PLUGIN_DIRECTORY}
     common = {"name": config["name"], "cniVersion": config.get("cniVersion", "0.3.1")}
     previous: dict[str, object] = {}
     for plugin in config["plugins"] if command == "ADD" else reversed(config["plugins"]):
-        done = runner.run(
-            [f"{PLUGINS}/{plugin['type']}"],
+        result = runner.run(
+            [f"{PLUGIN_DIRECTORY}/{plugin['type']}"],
             stdin=json.dumps({**plugin, **common, **previous}),
             env={**variables, "CNI_NETNS": path},
             timeout=SECONDS,
         )
-        if not done.ok:
-            raise NoNetworkError(_error_message(plugin["type"], done.stdout) or done.reason())
-        previous = {"prevResult": json.loads(done.stdout)} if done.stdout.strip() else {}
+        if not result.ok:
+            raise NoNetworkError(_error_message(plugin["type"], result.stdout) or result.reason())
+        previous = {"prevResult": json.loads(result.stdout)} if result.stdout.strip() else {}
 
 
 def _error_message(plugin: str, text: str) -> str:
@@ -120,7 +122,7 @@ def inside(path: str, job: Callable[[], _T]) -> _T | None:
     def run() -> _T:
         handle = os.open(path, os.O_RDONLY)
         try:
-            _checked("setns", handle, _CLONE_NEWNET)
+            _call_libc("setns", handle, _CLONE_NEWNET)
         finally:
             os.close(handle)
         return job()
@@ -137,7 +139,7 @@ def _in_thread(job: Callable[[], _T]) -> _T | None:
     return results[0] if results else None
 
 
-def _checked(call: str, *arguments: int) -> None:
+def _call_libc(call: str, *arguments: int) -> None:
     """Call a libc function, and raise OSError unless it returns 0."""
     library = ctypes.CDLL(None, use_errno=True)
     if getattr(library, call)(*arguments):

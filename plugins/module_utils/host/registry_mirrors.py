@@ -16,7 +16,7 @@ from .runtime import CONTAINERD
 _SANDBOX = re.compile(r"^\s*sandbox(?:_image)? = [\"']([^/\"']+)/", re.MULTILINE)
 _MIRROR = re.compile(r"^\s*\[host\.[\"']https?://([^/\"']+)", re.MULTILINE)
 _PROXY = re.compile(r"^https?_proxy=(?:https?://)?(?:\S*@)?([^/\s]+)", re.MULTILINE)
-_NAME = re.compile(r"(?=.*[a-z])([a-z0-9.-]+)(:\d+)?")
+_HOST_NAME = re.compile(r"(?=.*[a-z])([a-z0-9.-]+)(:\d+)?")
 
 
 def _host(url: str) -> dict[str, object]:
@@ -45,7 +45,7 @@ def source(disk: Disk) -> str:
     """The host name that must resolve for image pulls: the mirror, the proxy or the registry. "" for an IP address."""
     registry = _SANDBOX.search(disk.read(CONTAINERD.config))
     name = registry[1] if registry else "registry.k8s.io"
-    mirrors = [_MIRROR.search(disk.read(f"/etc/containerd/certs.d/{one}/hosts.toml")) for one in (name, "_default")]
-    via = next(filter(None, (*mirrors, _PROXY.search(disk.read("/etc/containerd/proxy.env")))), None)
-    found = _NAME.fullmatch((via[1] if via else name).lower())
-    return found[1] if found else ""
+    mirrors = [_MIRROR.search(disk.read(f"/etc/containerd/certs.d/{entry}/hosts.toml")) for entry in (name, "_default")]
+    intermediary = next(filter(None, (*mirrors, _PROXY.search(disk.read("/etc/containerd/proxy.env")))), None)
+    match = _HOST_NAME.fullmatch((intermediary[1] if intermediary else name).lower())
+    return match[1] if match else ""

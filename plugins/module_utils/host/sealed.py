@@ -44,12 +44,12 @@ def validate_passphrase(passphrase: str) -> None:
         raise QuorumError(
             "E2350",
             f"the backup passphrase is missing, is shorter than {MINIMUM_LENGTH} characters, or contains a line break",
-            "Set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment.",
+            "set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment",
         )
 
 
 def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None) -> bytes:
-    """A tar archive of those paths that exist, plus `texts` as files with these names.
+    """A tar archive of the paths that exist, plus `texts` as files with these names.
 
     Symlinks are followed, because they would dangle on a new host.
     """
@@ -88,9 +88,9 @@ def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] =
 
     Returns their sorted paths. Extracts nothing if an entry is neither a file nor a directory, or has .. in its path.
     """
-    wanted = below.strip("/")
+    prefix = below.strip("/")
     with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:
-        members = [m for m in archive.getmembers() if m.name == wanted or m.name.startswith(wanted + "/")]
+        members = [m for m in archive.getmembers() if m.name == prefix or m.name.startswith(prefix + "/")]
         members = [member for member in members if f"/{member.name}" not in without]
         for member in members:
             if ".." in member.name.split("/") or not (member.isfile() or member.isdir()):

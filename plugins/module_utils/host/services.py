@@ -93,22 +93,22 @@ def parse_show(text: str, booted: float) -> ServiceStatus:
 
 
 def actions(
-    wanted: DesiredService, current: ServiceStatus, changed: Iterable[str], mtimes: dict[str, float]
+    desired: DesiredService, current: ServiceStatus, changed: Iterable[str], mtimes: dict[str, float]
 ) -> list[str]:
     """The systemctl verbs that bring a service to its desired state, in order.
 
     `changed` are the paths that this run changes, and `mtimes` is the result of `file_times`.
     """
     verbs: list[str] = []
-    if wanted.enabled is not None and wanted.enabled != current.enabled:
-        verbs.append("enable" if wanted.enabled else "disable")
-    if wanted.state == "stopped":
+    if desired.enabled is not None and desired.enabled != current.enabled:
+        verbs.append("enable" if desired.enabled else "disable")
+    if desired.state == "stopped":
         return verbs + (["stop"] if current.running else [])
     if not current.running:
-        return verbs + (["start"] if wanted.state == "started" else [])
-    if _is_newer(wanted.restart_on, current.started_at, changed, mtimes):
+        return verbs + (["start"] if desired.state == "started" else [])
+    if _is_newer(desired.restart_on, current.started_at, changed, mtimes):
         return [*verbs, "restart"]
-    if _is_newer(wanted.reload_on, current.settled_at, changed, mtimes):
+    if _is_newer(desired.reload_on, current.settled_at, changed, mtimes):
         return [*verbs, "reload"]
     return verbs
 

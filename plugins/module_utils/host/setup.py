@@ -33,7 +33,7 @@ class Steps(TypedDict):
 
 
 class Setup:
-    """One call of host_setup."""
+    """Applies the options of one host_setup task to this host."""
 
     def __init__(
         self, runner: Runner, kernel: KernelView, steps: Steps, proxy: Mapping[str, str], check_mode: bool

@@ -141,12 +141,12 @@ def unmounted(disk: Disk) -> list[str]:
     """Mount points in fstab(5) or in units (systemd.mount(5)) where nothing is mounted."""
     lines = (line.split() for line in disk.read("/etc/fstab").splitlines() if not line.lstrip().startswith("#"))
     automatic = (words for words in lines if len(words) > 2 and "noauto" not in "".join(words[3:4]).split(","))
-    wanted = [words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/")]
+    configured = [words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/")]
     for name in disk.names(_UNIT_DIRECTORY):
         if name.endswith(".mount"):
-            wanted += _WHERE.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))
+            configured += _WHERE.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))
     mounted = set(disk.mount_points())
-    missing = {path.rstrip("/") or "/" for path in wanted} - mounted
+    missing = {path.rstrip("/") or "/" for path in configured} - mounted
     # If the mount point is a symlink, the kernel lists its target.
     targets = {disk.path(path) for path in mounted}
     return sorted(path for path in missing if os.path.realpath(disk.path(path)) not in targets)

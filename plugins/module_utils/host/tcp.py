@@ -11,7 +11,7 @@ REFUSED = "connection refused"
 
 
 def connect(address: str, port: int, timeout: float = 2.0) -> str:
-    """Why no connection can be opened, "" if one can. REFUSED still shows that packets get there and back."""
+    """Try to connect. Return the error, or "" on success. REFUSED means that the host itself is reachable."""
     try:
         socket.create_connection((address, port), timeout=timeout).close()
     except ConnectionRefusedError:

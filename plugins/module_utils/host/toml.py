@@ -21,7 +21,7 @@ def dump(data: Mapping[str, object]) -> str:
 
 
 def _table(data: Mapping[str, object], path: tuple[str, ...]) -> Iterator[str]:
-    """Plain values first: in TOML everything after a table header belongs to that table."""
+    """Yield a table's lines, subtables last: in TOML everything after a table header belongs to that table."""
     values = {key: value for key, value in data.items() if not isinstance(value, Mapping)}
     tables = {key: value for key, value in data.items() if isinstance(value, Mapping)}
     if path and (values or not tables):

@@ -34,7 +34,7 @@ def test_what_etcd_and_this_collection_make_is_told_from_what_others_have(path: 
 
 def test_a_link_counts_as_the_directory_that_it_leads_to(tmp_path: Path) -> None:
     (tmp_path / "link").symlink_to("/etc")
-    with pytest.raises(QuorumError, match=r"E2317 .*/link, which is /etc, is a system directory"):
+    with pytest.raises(QuorumError, match=r"E2317 .*/link \(resolves to /etc\) is a system directory"):
         data_directory.require_dedicated(str(tmp_path / "link"))
 
 

@@ -174,7 +174,7 @@ def test_a_dead_member_is_removed_before_its_replacement_is_added(step: Step) ->
     decision = decide(build(["voter", "voter", "dead voter", "voter", "voter"]), step)
     assert not decision.allowed
     assert "already" in decision.why
-    assert decision.fix == "Remove the old member first, then add its replacement."
+    assert decision.fix == "remove the old member first, then add its replacement"
 
 
 @pytest.mark.parametrize("wanted", ["id2", "m2", "https://10.0.0.2:2380"])
