@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The add-ons exist, and work with this version of Kubernetes and with the other settings."""
+"""Checks of add-ons: their names, and their compatibility with the Kubernetes version and other settings."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ..inventory.spelling import closest
 from ..inventory.values import show
 from ..inventory.variables import RANGES
 from ..plan import addons, endpoint
-from .address_space import networks, outside, overlap
+from .address_space import host_and_endpoint_addresses, networks, overlap
 from .common import Rule, about, nested
 from .context import BUILD, UPGRADE, Context
 from .endpoints import PORTS, free_port
@@ -21,42 +21,42 @@ from .findings import Finding
 from .releases import target, untested
 
 NAME, ADDRESSES, PROXY = "kube_addons", "kube_load_balancer_addresses", "kube_proxy_config"
-BALANCER = "load-balancer"
+LB_ADDON = "load-balancer"
 _USE_FREE_ADDRESSES = "choose unused addresses in the node network"
 
 
 def names(inventory: Inventory) -> Iterator[Finding]:
-    """Each entry names a known add-on."""
+    """Check that each entry names a known add-on."""
     for name in inventory.strings(NAME):
         if name not in inventory.addons:
             similar = closest(name, inventory.addons)
-            fix = f"write {similar}" if similar else f"choose from {', '.join(inventory.addons)}"
+            fix = f"change it to {similar}" if similar else f"use one of {', '.join(inventory.addons)}"
             yield about(inventory, "E0460", NAME, "is not an add-on of this collection", fix, observed=show(name))
 
 
 def kubernetes(inventory: Inventory) -> Iterator[Finding]:
-    """Each add-on supports the Kubernetes version. A version newer than the tested one is only a warning."""
-    wanted = target(inventory)
+    """Check that each add-on supports the Kubernetes version. A version newer than the tested one is only a warning."""
+    desired = target(inventory)
     for name, addon in addons.chosen(inventory).items():
         since = str(addon["kubernetes"])
-        if wanted and versions.minor_number(wanted.line) < versions.minor_number(since):
-            wrong = f"needs Kubernetes {since} or later, and kube_version is {wanted}"
-            yield about(inventory, "E0461", NAME, wrong, "leave it out until you have upgraded", observed=name)
+        if desired and versions.minor_number(desired.line) < versions.minor_number(since):
+            problem = f"needs Kubernetes {since} or later, and kube_version is {desired}"
+            yield about(inventory, "E0461", NAME, problem, "remove it until you have upgraded", observed=name)
         if "tested" in addon:
             yield from untested(inventory, "W0475", f"the {name} add-on", str(addon["tested"]), "collection release")
 
 
 def certificates(inventory: Inventory) -> Iterator[Finding]:
-    """Kubelets have signed serving certificates if an add-on verifies them."""
+    """Check that kubelets have signed serving certificates if an add-on verifies them."""
     settings = inventory.mapping("kube_kubelet_config")
-    checking = [name for name, addon in addons.chosen(inventory).items() if addon.get("checks_kubelets")]
-    if checking and settings.get(addons.SIGNED) is False:
-        wrong = f"disables the signed kubelet serving certificates that {checking[0]} verifies"
-        yield about(inventory, "E0462", "kube_kubelet_config", wrong, "leave it out", observed=f"{addons.SIGNED} false")
+    verifying_addons = [name for name, addon in addons.chosen(inventory).items() if addon.get("checks_kubelets")]
+    if verifying_addons and settings.get(addons.SIGNED) is False:
+        problem = f"disables the signed kubelet serving certificates that {verifying_addons[0]} verifies"
+        yield about(inventory, "E0462", "kube_kubelet_config", problem, "remove it", observed=f"{addons.SIGNED} false")
 
 
 def required_variables(inventory: Inventory) -> Iterator[Finding]:
-    """The variables that an add-on requires are set."""
+    """Check that the variables that an add-on requires are set."""
     for name, addon in addons.chosen(inventory).items():
         variable = str(addon.get("needs", ""))
         if variable and not inventory.value(variable):
@@ -77,38 +77,38 @@ def _networks_of(text: str) -> tuple[IPNetwork, ...]:
 
 
 def addresses(inventory: Inventory) -> Iterator[Finding]:
-    """The addresses for LoadBalancer Services are valid and unused."""
-    taken = {f"{name} {network}": network for name in RANGES for network in networks(inventory, name)}
-    for owner, address in outside(inventory):
-        taken[f"{address}, the address of {owner}"] = ipaddress.ip_network(address)
+    """Check that the addresses for LoadBalancer Services are valid and unused."""
+    in_use = {f"{name} {network}": network for name in RANGES for network in networks(inventory, name)}
+    for owner, address in host_and_endpoint_addresses(inventory):
+        in_use[f"{address}, the address of {owner}"] = ipaddress.ip_network(address)
     for text in inventory.strings(ADDRESSES):
         parts = _networks_of(text)
         if not parts:
-            fix = "write it as 10.0.0.200-10.0.0.220 or 10.0.0.192/27"
+            fix = "use the form 10.0.0.200-10.0.0.220 or 10.0.0.192/27"
             yield about(inventory, "E0464", ADDRESSES, "is not an address range", fix, observed=show(text))
-        found = next((what for what, other in taken.items() if any(overlap(one, other) for one in parts)), "")
+        found = next((what for what, other in in_use.items() if any(overlap(one, other) for one in parts)), "")
         if found:
             yield about(inventory, "E0465", ADDRESSES, f"overlaps {found}", _USE_FREE_ADDRESSES, observed=show(text))
 
 
 def strict_arp(inventory: Inventory) -> Iterator[Finding]:
-    """In IPVS mode without strictARP, every node would answer ARP requests for all Service IPs."""
+    """Check for strictARP in IPVS mode. Without it, every node would answer ARP requests for all Service IPs."""
     is_strict = nested(inventory.mapping(PROXY), "ipvs", "strictARP") is True
-    if BALANCER in addons.chosen(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
-        wrong = "lets every node answer ARP requests for LoadBalancer IPs"
-        yield about(inventory, "E0466", PROXY, wrong, "add ipvs: {strictARP: true}, or use nftables mode")
+    if LB_ADDON in addons.chosen(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
+        problem = "lets every node answer ARP requests for LoadBalancer IPs"
+        yield about(inventory, "E0466", PROXY, problem, "add ipvs: {strictARP: true}, or use nftables mode")
 
 
 def ports(inventory: Inventory) -> Iterator[Finding]:
-    """The API does not use a hostPort of an add-on, which would receive all connections to that port."""
+    """Check that no API port is also a hostPort of an add-on, which would receive all its connections."""
     local = inventory.nodes if endpoint.kind_of(inventory) == endpoint.LOCAL else ()
     listening = zip(PORTS, (inventory.control_planes, inventory.load_balancers, local))
     for name, hosts in listening:
         port = inventory.number(name)
         if any(port in addons.host_ports(inventory, host) for host in hosts):
-            wrong = "is also a hostPort of the gateway add-on"
+            problem = "is also a hostPort of the gateway add-on"
             fix = f"enable the load-balancer add-on too, or choose a port such as {free_port(inventory, name)}"
-            yield about(inventory, "E0470", name, wrong, fix)
+            yield about(inventory, "E0470", name, problem, fix)
 
 
 def _cilium_assigns_ips(inventory: Inventory) -> bool:
@@ -118,62 +118,58 @@ def _cilium_assigns_ips(inventory: Inventory) -> bool:
 
 
 def one_load_balancer(inventory: Inventory) -> Iterator[Finding]:
-    """Only one controller assigns LoadBalancer IPs."""
-    if BALANCER in addons.chosen(inventory) and _cilium_assigns_ips(inventory):
-        wrong = "assigns LoadBalancer IPs, and kube_cilium_values makes Cilium do the same"
-        yield about(inventory, "E0469", NAME, wrong, "disable one of them", observed=BALANCER)
+    """Check that only one controller assigns LoadBalancer IPs."""
+    if LB_ADDON in addons.chosen(inventory) and _cilium_assigns_ips(inventory):
+        problem = "assigns LoadBalancer IPs, and kube_cilium_values makes Cilium do the same"
+        yield about(inventory, "E0469", NAME, problem, "use only one of the two", observed=LB_ADDON)
 
 
 def cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
-    """Alongside kube-proxy, Cilium needs the portmap plugin for hostPorts, unless it assigns LoadBalancer IPs."""
+    """Check that Cilium supports hostPorts if an add-on needs them. With kube-proxy, this takes the portmap plugin."""
     name = "kube_cilium_values"
     values = inventory.mapping(name)
     without_proxy = nested(inventory.mapping("kube_cluster_configuration"), "proxy", "disabled") is True
     reachable = without_proxy or nested(values, "cni", "chainingMode") == "portmap" or _cilium_assigns_ips(inventory)
     needed = any(addons.host_ports(inventory, host) for host in inventory.nodes)
     if inventory.text("kube_network_plugin") == "cilium" and needed and not reachable:
-        wrong = "does not enable hostPort support, which the gateway add-on needs"
+        problem = "does not enable hostPort support, which the gateway add-on needs"
         fix = "add cni: {chainingMode: portmap}, or enable the load-balancer add-on too"
-        yield about(inventory, "E0471", name, wrong, fix)
+        yield about(inventory, "E0471", name, problem, fix)
 
 
 def host_addresses(context: Context) -> Iterator[Finding]:
-    """The addresses for LoadBalancer Services exclude the gathered addresses of all hosts."""
+    """Check that the addresses for LoadBalancer Services exclude the gathered addresses of all hosts."""
     ranges = {text: _networks_of(text) for text in context.inventory.strings(ADDRESSES)}
     for host, _facts in context.found(context.inventory.hosts if ranges else ()):
         assigned = [parse_address(address) for address in context.addresses(host)]
         for text, parts in ranges.items():
             if any(address in network for address in assigned if address for network in parts):
-                wrong = f"contains the address of {host}"
-                yield about(context.inventory, "E0465", ADDRESSES, wrong, _USE_FREE_ADDRESSES, observed=show(text))
+                problem = f"contains the address of {host}"
+                yield about(context.inventory, "E0465", ADDRESSES, problem, _USE_FREE_ADDRESSES, observed=show(text))
 
 
-def kubelets_prepared(context: Context) -> Iterator[Finding]:
-    """Kubelets already have the serving certificates that an add-on verifies. upgrade.yml does not set them up."""
+def kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
+    """Check that kubelets have the serving certificates that an add-on verifies. upgrade.yml does not set them up."""
     first = context.first_control_plane()
     if context.purpose != UPGRADE or first is None or first.kubelet_certificates:
         return
     for name, addon in addons.chosen(context.inventory).items():
         if addon.get("checks_kubelets"):
-            wrong = "is new, and upgrade.yml does not set up the kubelet serving certificates that it needs"
+            problem = "is new, and upgrade.yml does not set up the kubelet serving certificates that it needs"
             fix = "run cluster.yml with the current kube_version first, or add it after the upgrade"
-            yield about(context.inventory, "E0467", NAME, wrong, fix, observed=name)
+            yield about(context.inventory, "E0467", NAME, problem, fix, observed=name)
 
 
 def pod_network(context: Context) -> Iterator[Finding]:
-    """The webhook of the load-balancer add-on runs in a pod, so a new cluster needs a pod network for it."""
+    """Check that a new cluster has a pod network for the webhook of the load-balancer add-on."""
     inventory = context.inventory
     is_new = context.purpose == BUILD and not context.existing()
-    if is_new and inventory.text("kube_network_plugin") == "none" and BALANCER in addons.chosen(inventory):
-        wrong = "needs a pod network, which a new cluster with kube_network_plugin: none does not have"
-        yield about(inventory, "E0468", NAME, wrong, "add it once the pod network is running", observed=BALANCER)
+    if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.chosen(inventory):
+        problem = "needs a pod network, which a new cluster with kube_network_plugin: none does not have"
+        yield about(inventory, "E0468", NAME, problem, "add it once the pod network is running", observed=LB_ADDON)
 
 
-HOST_RULES = (
-    Rule("E0465", host_addresses),
-    Rule("E0467", kubelets_prepared),
-    Rule("E0468", pod_network),
-)
+HOST_RULES = (Rule("E0465", host_addresses), Rule("E0467", kubelet_certificates_on_upgrade), Rule("E0468", pod_network))
 RULES = (
     Rule("E0460", names),
     Rule("E0461", kubernetes),

@@ -22,7 +22,7 @@ from .common import nested
 POD, SERVICE = RANGES
 SERVICE_LENGTHS = {4: (12, 28), 6: (108, 124)}
 NODE_MASKS = {4: "kube_node_cidr_mask", 6: "kube_node_cidr_mask_ipv6"}
-LARGEST_DIFFERENCE = 16
+MAX_MASK_DIFFERENCE = 16
 DEFAULT_PODS = 110
 RESERVED = tuple(
     ipaddress.ip_network(text)
@@ -37,12 +37,12 @@ _PRIVATE = {
     (SERVICE, 6): (("fd00:10:96::/112", "fd00:10:97::/104"), (112,)),
 }
 # Variables that point to servers which nodes must reach before the pod network is up.
-_SOURCES = (
+_DOWNLOAD_VARIABLES = (
     *("kube_image_repository", "kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image"),
     *("kube_registry_mirrors", "kube_package_repository", "kube_package_key_url", "kube_containerd_repository"),
     *("kube_containerd_key_url", "kube_etcd_archive_url", "kube_http_proxy", "kube_https_proxy"),
 )
-_IN_TEXT = re.compile(r"(?:^|(?<=[/@' ]))(?:\[([0-9a-fA-F:.]+)\]|([0-9]+(?:\.[0-9]+){3}))(?=[:/' ]|$)")
+_IP_ADDRESS = re.compile(r"(?:^|(?<=[/@' ]))(?:\[([0-9a-fA-F:.]+)\]|([0-9]+(?:\.[0-9]+){3}))(?=[:/' ]|$)")
 
 
 def overlap(first: IPNetwork, second: IPNetwork) -> bool:
@@ -60,11 +60,11 @@ def networks(inventory: Inventory, name: str) -> tuple[IPNetwork, ...]:
 @lru_cache(maxsize=1024)
 def _addresses_in(text: str) -> tuple[IPAddress, ...]:
     """The addresses in a URL, in `host:port`, in an image, or in a dict of these."""
-    found = (parse_address(text), *(parse_address(match[1] or match[2]) for match in _IN_TEXT.finditer(text)))
+    found = (parse_address(text), *(parse_address(match[1] or match[2]) for match in _IP_ADDRESS.finditer(text)))
     return tuple(address for address in found if address is not None)
 
 
-def outside(inventory: Inventory) -> Iterator[tuple[str, IPAddress]]:
+def host_and_endpoint_addresses(inventory: Inventory) -> Iterator[tuple[str, IPAddress]]:
     """The addresses of the hosts and the API endpoint, each with its owner. They must be outside both CIDRs."""
     for host in inventory.hosts:
         addresses = map(parse_address, inventory.declared_addresses(host))
@@ -75,7 +75,7 @@ def outside(inventory: Inventory) -> Iterator[tuple[str, IPAddress]]:
 
 def sources(inventory: Inventory) -> Iterator[tuple[str, str, IPAddress]]:
     """The addresses of registries and repositories: variable, host, address."""
-    for name in _SOURCES:
+    for name in _DOWNLOAD_VARIABLES:
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
             yield from ((name, host, address) for address in _addresses_in(str(value)))
@@ -86,16 +86,16 @@ def node_mask(inventory: Inventory, network: IPNetwork) -> int:
     max_pods = nested(inventory.mapping("kube_kubelet_config"), "maxPods")
     pods = max_pods if isinstance(max_pods, int) and 0 < max_pods < 1 << 16 else DEFAULT_PODS
     shortest = network.prefixlen + max(1, (len(inventory.nodes) - 1).bit_length())
-    longest = min(network.max_prefixlen - (pods + 1).bit_length(), network.prefixlen + LARGEST_DIFFERENCE)
-    usual = int(str(default_of(NODE_MASKS[network.version])))
+    longest = min(network.max_prefixlen - (pods + 1).bit_length(), network.prefixlen + MAX_MASK_DIFFERENCE)
+    default_mask = int(str(default_of(NODE_MASKS[network.version])))
     # The mask can never change, so if the default does not fit, allow for as many nodes as possible.
-    return (usual if shortest <= usual <= longest else longest) if shortest <= longest else 0
+    return (default_mask if shortest <= default_mask <= longest else longest) if shortest <= longest else 0
 
 
-def _fitting(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:
+def _cidr_validator(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:
     """A predicate: whether a CIDR is valid for the variable, given the other CIDR and the hosts' addresses."""
     taken = (*RESERVED, *networks(inventory, SERVICE if name == POD else POD))
-    addresses = {address for _owner, address in outside(inventory)}
+    addresses = {address for _owner, address in host_and_endpoint_addresses(inventory)}
 
     def fits(network: IPNetwork) -> bool:
         if any(overlap(network, other) for other in taken) or any(address in network for address in addresses):
@@ -104,12 +104,12 @@ def _fitting(inventory: Inventory, name: str) -> Callable[[IPNetwork], bool]:
             shortest, longest = SERVICE_LENGTHS[network.version]
             return shortest <= network.prefixlen <= longest
         difference = inventory.number(NODE_MASKS[network.version]) - network.prefixlen
-        return 0 < difference <= LARGEST_DIFFERENCE and len(inventory.nodes) <= 1 << difference
+        return 0 < difference <= MAX_MASK_DIFFERENCE and len(inventory.nodes) <= 1 << difference
 
     return fits
 
 
-def _private(name: str, family: int) -> Iterator[IPNetwork]:
+def _private_cidrs(name: str, family: int) -> Iterator[IPNetwork]:
     spaces, lengths = _PRIVATE[name, family]
     for length in lengths:
         for space in map(ipaddress.ip_network, spaces):
@@ -117,18 +117,18 @@ def _private(name: str, family: int) -> Iterator[IPNetwork]:
                 yield from islice(space.subnets(new_prefix=length), 256)
 
 
-def suggest_value(inventory: Inventory, name: str, part: str = "", meant: str = "") -> str:
-    """The variable's value with `part` replaced: by `meant` if that fits, otherwise by a free CIDR.
+def suggest_value(inventory: Inventory, name: str, part: str = "", preferred: str = "") -> str:
+    """The variable's value with `part` replaced: by `preferred` if that fits, otherwise by a free CIDR.
 
     Returns "" if no CIDR fits.
     """
     try:
-        network: IPNetwork | None = ipaddress.ip_network(meant or part, strict=False)
+        network: IPNetwork | None = ipaddress.ip_network(preferred or part, strict=False)
     except ValueError:
         network = None
-    others = networks(inventory, SERVICE if name == POD else POD)
-    family = next((other.version for other in ([network] if network else others)), 4)
-    candidates = (*([network] if network else []), *_private(name, family))
-    found = next(filter(_fitting(inventory, name), candidates), None)
+    other_cidrs = networks(inventory, SERVICE if name == POD else POD)
+    family = next((other.version for other in ([network] if network else other_cidrs)), 4)
+    candidates = (*([network] if network else []), *_private_cidrs(name, family))
+    found = next(filter(_cidr_validator(inventory, name), candidates), None)
     parts = split_list(inventory.text(name)) if part else [part]
     return ",".join(str(found) if one == part else one for one in parts) if found else ""

@@ -21,36 +21,32 @@ from .findings import Finding
 
 _OVERHEAD = {4: 50, 6: 70}  # VXLAN header size in bytes, by IP family
 # `kubeadm reset` leaves these interfaces, and the same CNI plugin reconfigures them.
-_KEPT_INTERFACES = {
-    "flannel": ("flannel.1", "flannel-v6.1"),
-    "calico": ("vxlan.calico",),
-    "cilium": ("cilium_host",),
-}
+_CNI_INTERFACES = {"flannel": ("flannel.1", "flannel-v6.1"), "calico": ("vxlan.calico",), "cilium": ("cilium_host",)}
 _POD_INTERFACES = ("cni", "flannel", "cali", "vxlan.calico", "tunl", "cilium", "lxc", "weave", "kube-", "veth")
 
 
-def on_an_interface(context: Context) -> Iterator[Finding]:
-    """The host has its declared node address."""
+def address_assigned(context: Context) -> Iterator[Finding]:
+    """Check that the host has its declared node address."""
     moved = context.moved()
     for host, facts in context.found(context.inventory.hosts):
-        has = ", ".join(address.address for address in facts.addresses or ())
+        assigned = ", ".join(address.address for address in facts.addresses or ())
         for text in context.inventory.declared_addresses(host):
-            if has and facts.interface_of(text) is None and text != moved.get(host):
+            if assigned and facts.interface_of(text) is None and text != moved.get(host):
                 name = "kube_node_ip" if context.inventory.text("kube_node_ip", host) else "ansible_host"
                 fix = (
                     "correct kube_node_ip" if name == "kube_node_ip" else "set kube_node_ip to an address of this host"
                 )
-                problem = f"is not on any interface (the host has {has})"
+                problem = f"is not on any interface (the host has {assigned})"
                 yield about(context.inventory, "E0207", name, problem, fix, host=host, observed=text)
 
 
-def unchanged(context: Context) -> Iterator[Finding]:
-    """A node keeps its address, which is in its certificates, in the kubelet's flags and in etcd."""
+def address_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that a node keeps its address, which is in its certificates, in the kubelet's flags and in etcd."""
     inventory, moved = context.inventory, context.moved()
     for host, facts in context.found(inventory.nodes if not context.maintains else ()):
-        now = next(iter(context.addresses(host)), "")
+        current_address = next(iter(context.addresses(host)), "")
         if host in moved:
-            has = ", ".join(
+            assigned = ", ".join(
                 address.address
                 for address in facts.addresses or ()
                 if not address.interface.startswith(_POD_INTERFACES)
@@ -58,36 +54,36 @@ def unchanged(context: Context) -> Iterator[Finding]:
             fix = "assign the address to the host again, if necessary as a secondary address"
             if not set(inventory.control_planes) <= set(moved):  # removing a node needs a working control plane
                 fix += ", or remove the node (remove_node.yml) and add it again"
-            problem = f"was configured when the node joined, but is not on any interface (the host has {has})"
+            problem = f"was configured when the node joined, but is not on any interface (the host has {assigned})"
             yield Finding("E1035", "address", moved[host], problem, fix, host)
         elif (
             facts.state == COMPLETE
             and facts.built_with
-            and now
-            and parse_address(now) != parse_address(facts.built_with)
+            and current_address
+            and parse_address(current_address) != parse_address(facts.built_with)
         ):
             problem = f"differs from the address that the node joined with, {facts.built_with}, which cannot be changed"
             fix = f"set kube_node_ip: {facts.built_with}, or remove the node and add it again"
-            yield Finding("W1036", "address", now, problem, fix, host)
+            yield Finding("W1036", "address", current_address, problem, fix, host)
 
 
-def known(context: Context) -> Iterator[Finding]:
-    """The node address of every host is known, including unreachable hosts that other hosts connect to."""
+def address_known(context: Context) -> Iterator[Finding]:
+    """Check that every host's node address is known, even for unreachable hosts that others connect to."""
     inventory = context.inventory
-    served = {*inventory.control_planes, *inventory.load_balancers, *inventory.etcd_hosts}
+    servers = {*inventory.control_planes, *inventory.load_balancers, *inventory.etcd_hosts}
     for host in inventory.hosts:
         facts = context.facts.get(host)
         # A removal or a maintenance does not need the address of an unreachable host.
-        if context.addresses(host) or (facts is None and (context.maintains or host not in served)):
+        if context.addresses(host) or (facts is None and (context.maintains or host not in servers)):
             continue
-        has = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
-        problem = f"its addresses are {has}" if facts else "its facts were not gathered"
+        assigned = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
+        problem = f"its addresses are {assigned}" if facts else "its facts were not gathered"
         fix = "set kube_node_ip to the address at which other nodes reach it"
         yield Finding("E0210", "node address", "", f"cannot be determined: {problem}", fix, host)
 
 
 def unique(context: Context) -> Iterator[Finding]:
-    """No two hosts have the same node address. Declared addresses were compared before (E0211)."""
+    """Check that no two hosts have the same node address. Declared addresses were compared before (E0211)."""
     inventory = context.inventory
     found = ((host, text) for host in inventory.hosts for text in context.addresses(host))
     for host, other, text in duplicates(found):
@@ -97,18 +93,18 @@ def unique(context: Context) -> Iterator[Finding]:
 
 
 def families(context: Context) -> Iterator[Finding]:
-    """Each node has an address of every family that pods have."""
+    """Check that each node has an address of every family that pods have."""
     required = {network.version for network in context.inventory.pod_networks()}
     for host, _facts in context.found(context.inventory.nodes):
-        has = {address.version for text in context.addresses(host) if (address := parse_address(text))}
-        for family in sorted(required - has) if has else ():
+        assigned = {address.version for text in context.addresses(host) if (address := parse_address(text))}
+        for family in sorted(required - assigned) if assigned else ():
             problem = f"has no IPv{family} address but kube_pod_subnet has an IPv{family} CIDR"
-            fix = f"assign one, set kube_node_ip to both addresses (address,address), or remove the IPv{family} CIDR"
+            fix = f"assign one, set kube_node_ip to both addresses (IPV4,IPV6), or remove the IPv{family} CIDR"
             yield Finding("E0313", "", "", problem, fix, host)
 
 
 def interfaces(context: Context) -> Iterator[Finding]:
-    """No interface of a node is in the pod or Service CIDR, except those of the pod network itself."""
+    """Check that no interface of a node is in the pod or Service CIDR, except those of the pod network itself."""
     inventory = context.inventory
     ranges = [(name, network) for name in RANGES for network in networks(inventory, name)]
     for host, facts in context.joining():
@@ -116,9 +112,9 @@ def interfaces(context: Context) -> Iterator[Finding]:
         for address in facts.addresses or ():
             if address.ip is None or (facts.state == PARTIAL and address.interface.startswith(_POD_INTERFACES)):
                 continue
-            taken_over = address.interface in _KEPT_INTERFACES.get(inventory.text("kube_network_plugin"), ())
+            is_reused = address.interface in _CNI_INTERFACES.get(inventory.text("kube_network_plugin"), ())
             for name, network in ranges:
-                if address.ip not in network or (taken_over and name == "kube_pod_subnet"):
+                if address.ip not in network or (is_reused and name == "kube_pod_subnet"):
                     continue
                 code = "E0304" if address.ip in node_ips else "E0316"
                 if code == "E0304" and inventory.declared_addresses(host):
@@ -131,7 +127,7 @@ def interfaces(context: Context) -> Iterator[Finding]:
 
 
 def endpoint_name(context: Context) -> Iterator[Finding]:
-    """The endpoint's name resolves to the same address on all nodes."""
+    """Check that the endpoint's name resolves to the same address on all nodes."""
     endpoint = user_endpoint(context.inventory)
     if endpoint is None or parse_address(endpoint.host) is not None:
         return
@@ -164,7 +160,7 @@ def stable_endpoint(context: Context) -> Iterator[Finding]:
 
 
 def virtual_ip(context: Context) -> Iterator[Finding]:
-    """The virtual IP is in a subnet of its interface."""
+    """Check that the virtual IP is in a subnet of its interface."""
     inventory = context.inventory
     vip = parse_address(inventory.text("kube_api_vip"))
     for host, facts in context.found(inventory.load_balancers) if vip is not None else ():
@@ -176,7 +172,7 @@ def virtual_ip(context: Context) -> Iterator[Finding]:
         if not subnets:
             present = ", ".join(dict.fromkeys(address.interface for address in facts.addresses or ())) or "none"
             fix = "set it to one of these interfaces, or unset it"
-            problem = f"is not an interface with an address (has {present})"
+            problem = f"is not an interface with an address (the host has {present})"
             yield about(inventory, "E0416", "kube_api_vip_interface", problem, fix, host=host, observed=interface)
         elif not any(in_subnet(str(vip), address.address, address.prefix) for address in subnets):
             listed = ", ".join(f"{address.address}/{address.prefix}" for address in subnets)
@@ -186,7 +182,7 @@ def virtual_ip(context: Context) -> Iterator[Finding]:
 
 
 def pod_interface(context: Context) -> Iterator[Finding]:
-    """Every node has flannel's interface, with a unique address. flanneld exits if the interface is missing."""
+    """Check that flannel's interface exists on every node, with a unique address. Otherwise flanneld fails."""
     inventory = context.inventory
     name = inventory.text("kube_flannel_interface")
     on_interface = [
@@ -202,37 +198,37 @@ def pod_interface(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(inventory.nodes) if name else ():
         present = dict.fromkeys(address.interface for address in facts.addresses or ())
         if name not in present:
-            problem = f"is not an interface with an address on {host} (has {', '.join(present) or 'none'})"
+            problem = f"is not an interface with an address on {host} (found: {', '.join(present) or 'none'})"
             fix = "set it to an interface that all nodes have, or unset it"
             yield about(inventory, "E0834", "kube_flannel_interface", problem, fix, observed=name)
 
 
 def mtu(context: Context) -> Iterator[Finding]:
-    """The pod network's MTU leaves room for the tunnel's header on the interface with the node address."""
+    """Check that the pod network's MTU plus the VXLAN header fits the MTU of the node's interface."""
     inventory = context.inventory
     size = inventory.number("kube_network_mtu")
-    if not size or inventory.text("kube_network_plugin") not in _KEPT_INTERFACES:
+    if not size or inventory.text("kube_network_plugin") not in _CNI_INTERFACES:
         return
     for host, facts in context.found(inventory.nodes):
-        carrier = facts.interface_of(next(iter(context.addresses(host)), ""))
-        if carrier is None or carrier.ip is None or not carrier.mtu:
+        link = facts.interface_of(next(iter(context.addresses(host)), ""))
+        if link is None or link.ip is None or not link.mtu:
             continue
-        largest = carrier.mtu - _OVERHEAD[carrier.ip.version]
-        if size > largest:
-            problem = f"is too large for VXLAN on {host} {carrier.interface} (MTU {carrier.mtu}): at most {largest}"
+        max_mtu = link.mtu - _OVERHEAD[link.ip.version]
+        if size > max_mtu:
+            problem = f"is too large for VXLAN on {host} {link.interface} (MTU {link.mtu}): at most {max_mtu}"
             yield about(
                 inventory,
                 "E0805",
                 "kube_network_mtu",
                 problem,
-                f"set it to {largest}, or to 0 to detect it automatically",
+                f"set it to {max_mtu}, or to 0 to detect it automatically",
             )
 
 
 RULES = (
-    Rule("E0207", on_an_interface),
-    Rule("E1035", unchanged),
-    Rule("E0210", known),
+    Rule("E0207", address_assigned),
+    Rule("E1035", address_unchanged),
+    Rule("E0210", address_known),
     Rule("E0211", unique),
     Rule("E0313", families),
     Rule("E0316", interfaces),

@@ -29,7 +29,7 @@ class Rule(Generic[Subject]):
 
 
 def about(
-    inventory: Inventory, code: str, name: str, wrong: str, fix: str, host: str = "", observed: str | None = None
+    inventory: Inventory, code: str, name: str, problem: str, fix: str, host: str = "", observed: str | None = None
 ) -> Finding:
     """A finding about a variable of one host, or of the whole cluster if no host is given.
 
@@ -37,7 +37,7 @@ def about(
     """
     if observed is None:
         observed = show(inventory.host_value(host, name) if host else inventory.value(name))
-    return Finding(code, name, observed, wrong, fix, host, inventory.origin(name, host))
+    return Finding(code, name, observed, problem, fix, host, inventory.origin(name, host))
 
 
 def duplicates(values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, Value]]:

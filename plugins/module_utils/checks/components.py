@@ -30,7 +30,7 @@ _MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
 _LEADER_ELECTION_DEFAULTS = {"leaseDuration": 15.0, "renewDeadline": 10.0, "retryPeriod": 2.0}
 _RETRY_JITTER = 1.2
 
-_NO_PROXY_ENTRY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # everything, or a domain
+_NO_PROXY_ENTRY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # "*" or a domain
 
 _URLS = (
     "kube_package_repository",
@@ -45,93 +45,93 @@ _URLS = (
 
 
 def pod_network(inventory: Inventory) -> Iterator[Finding]:
-    """Manifests are given if, and only if, the plugin is `manifests`. flannel and Calico need kube-proxy."""
+    """Check that kube_network_manifests and the kube-proxy setting match the CNI plugin."""
     plugin = inventory.text("kube_network_plugin")
     manifests = inventory.strings("kube_network_manifests")
     if plugin == "manifests" and not manifests:
         fix = "list your manifest files, or choose another kube_network_plugin"
-        wrong = "is empty, but kube_network_plugin is manifests"
-        yield about(inventory, "E0801", "kube_network_manifests", wrong, fix, observed="")
+        problem = "is empty, but kube_network_plugin is manifests"
+        yield about(inventory, "E0801", "kube_network_manifests", problem, fix, observed="")
     if manifests and plugin != "manifests":
-        fix = "set kube_network_plugin to manifests, or remove them"
+        fix = "set kube_network_plugin to manifests, or remove kube_network_manifests"
         yield about(
             inventory, "W0802", "kube_network_manifests", f"is ignored because kube_network_plugin is {plugin}", fix
         )
     if nested(inventory.mapping(_CONFIGURATION), "proxy", "disabled") is True and plugin in ("flannel", "calico"):
-        wrong = f"requires a CNI plugin that replaces kube-proxy, which {plugin} does not"
+        problem = f"requires a CNI plugin that replaces kube-proxy, which {plugin} does not"
         fix = "keep kube-proxy enabled, or set kube_network_plugin to cilium"
-        yield about(inventory, "E0803", _CONFIGURATION, wrong, fix, observed="proxy disabled")
+        yield about(inventory, "E0803", _CONFIGURATION, problem, fix, observed="proxy disabled")
 
 
 def mtu(inventory: Inventory) -> Iterator[Finding]:
-    """The MTU is 0, or within the limits for the IP families of the pod CIDRs."""
+    """Check that the MTU is 0, or within the limits for the IP families of the pod CIDRs."""
     size = inventory.number("kube_network_mtu")
     smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
     if size and not smallest <= size <= _MAX_MTU:
-        wrong = f"must be 0 or {smallest}-{_MAX_MTU}"
-        yield about(inventory, "E0804", "kube_network_mtu", wrong, "write 0 to let the CNI plugin detect the MTU")
+        problem = f"must be 0 or {smallest}-{_MAX_MTU}"
+        yield about(inventory, "E0804", "kube_network_mtu", problem, "set it to 0 to let the CNI plugin detect the MTU")
 
 
 def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
-    """kube-proxy's mode is set once, and is not deprecated (ipvs: KEP-5495)."""
+    """Check that kube-proxy's mode is set once, and is not deprecated (ipvs: KEP-5495)."""
     mode = inventory.text("kube_proxy_mode")
     if mode == "ipvs":
-        wrong = "is deprecated since Kubernetes 1.35 and disabled by default from 1.40"
-        yield about(inventory, "W0807", "kube_proxy_mode", wrong, "use nftables or iptables")
+        problem = "is deprecated since Kubernetes 1.35 and disabled by default from 1.40"
+        yield about(inventory, "W0807", "kube_proxy_mode", problem, "use nftables or iptables")
     configured = inventory.mapping("kube_proxy_config")
     for key, variable in (("mode", "kube_proxy_mode"), ("clusterCIDR", "kube_pod_subnet")):
         value = configured.get(key)
         if value is not None and str(value) != inventory.text(variable):
-            wrong = f"differs from {variable} {show(inventory.text(variable))}"
-            fix = f"set {variable} and leave {key} out"
-            yield about(inventory, "E0827", "kube_proxy_config", wrong, fix, observed=f"{key} {show(value)}")
+            problem = f"differs from {variable} {show(inventory.text(variable))}"
+            fix = f"set {variable} and omit {key}"
+            yield about(inventory, "E0827", "kube_proxy_config", problem, fix, observed=f"{key} {show(value)}")
 
 
 def kubelet(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet's settings agree with the rest of the cluster."""
+    """Check that the kubelet's settings agree with the rest of the cluster."""
     configured = inventory.mapping("kube_kubelet_config")
     driver = configured.get("cgroupDriver", "systemd")
     if driver != "systemd":
-        wrong = "differs from containerd's cgroup driver, systemd"
-        fix = "leave cgroupDriver out, so that both use systemd"
-        yield about(inventory, "E0808", "kube_kubelet_config", wrong, fix, observed=f"cgroupDriver {show(driver)}")
+        problem = "differs from containerd's cgroup driver, systemd"
+        fix = "omit cgroupDriver, so that both use systemd"
+        yield about(inventory, "E0808", "kube_kubelet_config", problem, fix, observed=f"cgroupDriver {show(driver)}")
     domain = configured.get("clusterDomain")
     if domain is not None and domain != inventory.text("kube_dns_domain"):
-        wrong = f"differs from kube_dns_domain {show(inventory.text('kube_dns_domain'))}"
-        fix = "set kube_dns_domain and leave clusterDomain out"
-        yield about(inventory, "E0827", "kube_kubelet_config", wrong, fix, observed=f"clusterDomain {show(domain)}")
+        problem = f"differs from kube_dns_domain {show(inventory.text('kube_dns_domain'))}"
+        fix = "set kube_dns_domain and omit clusterDomain"
+        yield about(inventory, "E0827", "kube_kubelet_config", problem, fix, observed=f"clusterDomain {show(domain)}")
     socket = configured.get("containerRuntimeEndpoint")
     if socket and socket_path(str(socket)) != socket_path(CRI_SOCKET):
-        wrong = f"differs from the containerd socket that this collection configures, {CRI_SOCKET}"
-        fix = "leave containerRuntimeEndpoint out"
+        problem = f"differs from the containerd socket that this collection configures, {CRI_SOCKET}"
+        fix = "omit containerRuntimeEndpoint"
         observed = f"containerRuntimeEndpoint {show(socket)}"
-        yield about(inventory, "E0827", "kube_kubelet_config", wrong, fix, observed=observed)
+        yield about(inventory, "E0827", "kube_kubelet_config", problem, fix, observed=observed)
 
 
 def images(inventory: Inventory) -> Iterator[Finding]:
-    """Image references are valid."""
+    """Check that image references are valid."""
     for name in ("kube_image_repository", *_IMAGES):
         text = inventory.text(name)
         form = _REPOSITORY if name == "kube_image_repository" else _IMAGE
         if (text or name == "kube_image_repository") and not form.fullmatch(text):
-            wrong = "is not a valid image reference: it must be lowercase, without a scheme or trailing slash"
-            yield about(inventory, "E0811", name, wrong, f"use a value such as {show(_suggested_image(text))}")
+            problem = "is not a valid image reference: it must be lowercase, without a scheme or trailing slash"
+            yield about(inventory, "E0811", name, problem, f"use a value such as {show(_suggested_image(text))}")
 
 
 def _suggested_image(text: str) -> str:
-    plain = re.sub(r"^[a-z]+://", "", text.lower().strip(_STRAY_CHARACTERS)).rstrip("/")
-    return plain if _IMAGE.fullmatch(plain) else "registry.example.com/kubernetes"
+    cleaned = re.sub(r"^[a-z]+://", "", text.lower().strip(_STRAY_CHARACTERS)).rstrip("/")
+    return cleaned if _IMAGE.fullmatch(cleaned) else "registry.example.com/kubernetes"
 
 
 def mirrors(inventory: Inventory) -> Iterator[Finding]:
-    """Mirrors are a list of http or https URLs for each registry."""
+    """Check that mirrors are a list of http or https URLs for each registry."""
     name = "kube_registry_mirrors"
     for host in inventory.holders(name):
         for registry, urls in inventory.mapping(name, host).items():
-            for wrong, observed in _mirror_problems(registry, urls):
+            for problem, observed in _mirror_problems(registry, urls):
                 example = _suggested_mirrors(registry, urls) or "{registry.k8s.io: [https://mirror.example.com]}"
                 fix = f"use a value such as {example}"
-                yield about(inventory, "E0825", name, wrong, fix, host=host, observed=show(observed))
+                yield about(inventory, "E0825", name, problem, fix, host=host, observed=show(observed))
 
 
 def _suggested_mirrors(registry: str, urls: object) -> str:
@@ -159,7 +159,7 @@ def _mirror_problems(registry: str, urls: object) -> Iterator[tuple[str, object]
 
 
 def repositories(inventory: Inventory) -> Iterator[Finding]:
-    """Packages, keys and archives have http or https URLs. A file URL with a trailing slash is suspicious."""
+    """Check the URLs of packages, keys and archives. A trailing slash in the URL of a file is a warning."""
     for name in _URLS:
         is_directory = name.endswith("_repository")
         for host in inventory.holders(name):
@@ -168,80 +168,84 @@ def repositories(inventory: Inventory) -> Iterator[Finding]:
             if not is_url(url) or (url.endswith("/") and not is_directory):
                 default = default_of(name)
                 default_url = str(default.get("url") if isinstance(default, dict) else default)
-                fix = f"write {_suggested_url(url if is_directory else url.rstrip('/'), 'https') or default_url}"
-                code, wrong = "E0826", "is not an http or https URL"
+                fix = f"change it to {_suggested_url(url if is_directory else url.rstrip('/'), 'https') or default_url}"
+                code, problem = "E0826", "is not an http or https URL"
                 if is_url(url):
-                    code, wrong, fix = (
+                    code, problem, fix = (
                         "W0859",
                         "ends with a slash",
                         f"{fix} unless the file really is served at that URL",
                     )
-                yield about(inventory, code, name, wrong, fix, host=host, observed=f"url {show(url)}")
+                yield about(inventory, code, name, problem, fix, host=host, observed=f"url {show(url)}")
 
 
 def _suggested_url(text: str, scheme: str) -> str:
-    """The URL that was probably meant by a text without a scheme, or with stray characters around it.
+    """Correct a URL that has no scheme, or has stray characters around it.
 
     Returns "" if that is unclear, or if the text could contain a password.
     """
     found = re.search(r"(?:(https?)://)?([^\s/:]+\.[^\s/:]+(?:[:/]\S*)?)$", text.strip(_STRAY_CHARACTERS))
-    plain = f"{found[1] or scheme}://{found[2]}" if found and "@" not in text else ""
-    return plain if is_url(plain) else ""
+    cleaned = f"{found[1] or scheme}://{found[2]}" if found and "@" not in text else ""
+    return cleaned if is_url(cleaned) else ""
 
 
 def proxies(inventory: Inventory) -> Iterator[Finding]:
-    """The proxies have http or https URLs."""
+    """Check that the proxies have http or https URLs."""
     for name in ("kube_http_proxy", "kube_https_proxy"):
         for host in inventory.holders(name):
             if inventory.text(name, host) and not is_url(inventory.text(name, host)):
                 found = _suggested_url(inventory.text(name, host), "http")
-                fix = f"write {found or 'a URL such as http://proxy.example.com:3128'}"
+                fix = f"set it to {found or 'a URL such as http://proxy.example.com:3128'}"
                 yield about(inventory, "E0849", name, "is not an http or https URL", fix, host=host)
 
 
 def no_proxy(inventory: Inventory) -> Iterator[Finding]:
-    """kube_no_proxy only has entries that NO_PROXY supports. Wildcards such as 10.0.* are not supported."""
+    """Check that kube_no_proxy only has entries that NO_PROXY supports. Wildcards such as 10.0.* are not supported."""
     name = "kube_no_proxy"
     for host in inventory.holders(name):
         for part in split_list(inventory.text(name, host)):
             if not (_NO_PROXY_ENTRY.fullmatch(part) or parse_networks(part) or is_host(part)):
-                fix = "write a domain such as .example.com, an IP address, or a CIDR such as 10.0.0.0/16"
+                fix = "use a domain such as .example.com, an IP address, or a CIDR such as 10.0.0.0/16"
                 yield about(
                     inventory, "W0944", name, "is not a domain, IP address or CIDR", fix, host=host, observed=show(part)
                 )
 
 
 def leader_election(inventory: Inventory) -> Iterator[Finding]:
-    """The names are known, the values are durations, and a lease lasts longer than the attempts to renew it."""
+    """Check the names and durations of the leader election settings. A lease must outlast its renew deadline."""
     name = "kube_leader_election"
-    times = dict(_LEADER_ELECTION_DEFAULTS)
+    durations = dict(_LEADER_ELECTION_DEFAULTS)
     for key, value in inventory.mapping(name).items():
         duration = seconds(value)
-        if key not in times:
-            wrong = "is not a leader election setting" + did_you_mean(closest(key, times))
-            yield about(inventory, "E0833", name, wrong, f"use one of {', '.join(times)}", observed=show(key))
+        if key not in durations:
+            problem = "is not a leader election setting" + did_you_mean(closest(key, durations))
+            yield about(inventory, "E0833", name, problem, f"use one of {', '.join(durations)}", observed=show(key))
         elif not duration:
-            wrong = "is not a duration"
-            yield about(inventory, "E0833", name, wrong, "use a duration such as 60s", observed=f"{key} {show(value)}")
+            problem = "is not a duration"
+            yield about(
+                inventory, "E0833", name, problem, "use a duration such as 60s", observed=f"{key} {show(value)}"
+            )
         else:
-            times[key] = duration
+            durations[key] = duration
     for longer, shorter, factor in (
         ("leaseDuration", "renewDeadline", 1.0),
         ("renewDeadline", "retryPeriod", _RETRY_JITTER),
     ):
-        if times[longer] <= times[shorter] * factor:
-            wrong = f"is not longer than {f'{factor} times ' if factor > 1 else ''}{shorter} ({times[shorter]:g} s)"
+        if durations[longer] <= durations[shorter] * factor:
+            problem = (
+                f"is not longer than {f'{factor} times ' if factor > 1 else ''}{shorter} ({durations[shorter]:g} s)"
+            )
             fix = "scale all three defaults (15s, 10s and 2s) by the same factor"
-            yield about(inventory, "E0833", name, wrong, fix, observed=f"{longer} ({times[longer]:g} s)")
+            yield about(inventory, "E0833", name, problem, fix, observed=f"{longer} ({durations[longer]:g} s)")
 
 
 def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
-    """Not all of kubeadm's preflight checks are ignored."""
+    """Warn if all of kubeadm's preflight checks are ignored."""
     name = "kube_ignore_preflight_errors"
     for host in inventory.nodes:
         if any(check.lower() == "all" for check in inventory.strings(name, host)):
-            wrong = "disables all of kubeadm's preflight checks"
-            yield about(inventory, "W0829", name, wrong, "list only the checks to skip, such as Mem", host=host)
+            problem = "disables all of kubeadm's preflight checks"
+            yield about(inventory, "W0829", name, problem, "list only the checks to skip, such as Mem", host=host)
 
 
 RULES = (

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Values of the right type that a component rejects at startup, alone or in combination.
+"""Checks for well-typed values that a component rejects at startup, alone or in combination.
 
 The tables follow the components' own validation: pkg/kubelet/apis/config/validation, pkg/kubelet/eviction,
 pkg/proxy/apis/config/validation, pkg/kubeapiserver/options, k8s.io/apiserver/pkg/server/options and etcd's embed.
@@ -28,7 +28,7 @@ from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
 
 _INVALID, _CONFLICT, _INCOMPLETE = "E0853", "E0854", "W0855"
 
-# Lowest and highest value, in seconds for a duration.
+# The minimum and maximum of each setting. Durations are in seconds.
 _LIMITS = {
     name: limits
     for names, limits in (
@@ -53,7 +53,7 @@ _LIMITS = {
 }
 
 
-class _Form(NamedTuple):
+class _Format(NamedTuple):
     """The format of a value, of each item of a list, or of each key of a map."""
 
     pattern: str
@@ -61,9 +61,9 @@ class _Form(NamedTuple):
     advice: str = "correct the value"
 
 
-def _one_of(choices: str) -> _Form:
+def _one_of(choices: str) -> _Format:
     names = choices.split()
-    return _Form("|".join(map(re.escape, names)), f"one of {', '.join(names)}" if names[1:] else choices)
+    return _Format("|".join(map(re.escape, names)), f"one of {', '.join(names)}" if names[1:] else choices)
 
 
 _SIGNALS = _one_of(
@@ -77,37 +77,37 @@ _KUBELET_LABEL = (
     r"|kubernetes\.io/(?:hostname|os|arch)|beta\.kubernetes\.io/(?:os|arch|instance-type)"
     r"|(?:topology|failure-domain\.beta)\.kubernetes\.io/(?:zone|region))(=\s*[\w.-]{0,63})?"
 )
-_FORMS = {
+_FORMATS = {
     name: form
     for names, form in (
-        ("cloud-provider", _Form("external", "external", "use external, with your cloud's cloud-controller-manager")),
+        ("cloud-provider", _Format("external", "external", "use external, with your cloud's cloud-controller-manager")),
         ("cidr-allocator-type", _one_of("RangeAllocator")),
         ("tls-min-version tlsMinVersion", _one_of("VersionTLS10 VersionTLS11 VersionTLS12 VersionTLS13")),
         (
             "tls-cipher-suites tlsCipherSuites cipher-suites",
-            _Form(r"TLS_[A-Z0-9_]+", "an IANA cipher suite name (TLS_...)"),
+            _Format(r"TLS_[A-Z0-9_]+", "an IANA cipher suite name (TLS_...)"),
         ),
         ("audit-log-format", _one_of("json legacy")),
         ("audit-log-mode audit-webhook-mode", _one_of("batch blocking blocking-strict")),
         ("logging-format", _one_of("text json")),
         ("storage-backend", _one_of("etcd3")),
         ("endpoint-reconciler-type", _one_of("lease master-count none")),
-        ("oidc-issuer-url service-account-jwks-uri", _Form(r"(?i:https)://\S+", "an https URL")),
-        ("service-node-port-range", _Form(r"\d+([-+]\d+)?", "a port range, FIRST-LAST")),
+        ("oidc-issuer-url service-account-jwks-uri", _Format(r"(?i:https)://\S+", "an https URL")),
+        ("service-node-port-range", _Format(r"\d+([-+]\d+)?", "a port range, FIRST-LAST")),
         ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _SIGNALS),
         ("kubeReserved systemReserved", _one_of("cpu memory ephemeral-storage pid")),
-        ("reservedSystemCPUs", _Form(r"\d+(-\d+)?", "a CPU number or a range of them")),
-        ("podLogsDir", _Form(r"[^/].*|(/[^/]+)*|/", "a path without a trailing slash")),
-        ("nodePortAddresses", _Form(r"primary|localhost|all|.+/\d+", "a CIDR or primary")),
-        ("node-labels", _Form(_KUBELET_LABEL, "a label that a kubelet may set", "move it to kube_node_labels")),
+        ("reservedSystemCPUs", _Format(r"\d+(-\d+)?", "a CPU number or a range of them")),
+        ("podLogsDir", _Format(r"[^/].*|(/[^/]+)*|/", "a path without a trailing slash")),
+        ("nodePortAddresses", _Format(r"primary|localhost|all|.+/\d+", "a CIDR or primary")),
+        ("node-labels", _Format(_KUBELET_LABEL, "a label that a kubelet may set", "move it to kube_node_labels")),
     )
     for name in names.split()
 }
-_ETCD_FORMS = {
+_ETCD_FORMATS = {
     "tls-min-version": _one_of("TLS1.2 TLS1.3"),
     "tls-max-version": _one_of("TLS1.2 TLS1.3"),
     "auto-compaction-mode": _one_of("periodic revision"),
-    "cipher-suites": _FORMS["cipher-suites"],
+    "cipher-suites": _FORMATS["cipher-suites"],
 }
 
 # The flags of an audit backend are validated only if the backend is enabled.
@@ -161,7 +161,7 @@ class _Problem(NamedTuple):
 
     code: str
     setting: Setting
-    wrong: str
+    message: str
     fix: str
     observed: str = ""
 
@@ -181,15 +181,15 @@ def _invalid(configured: Settings) -> Iterator[_Problem]:
         if number is not None and not lowest <= number <= highest:
             limits = f"at least {lowest}" if highest == inf else f"from {lowest} to {highest}"
             yield _Problem(_INVALID, one, f"must be {limits}{' seconds' * one.text[-1].isalpha()}", "correct the value")
-        form = (_ETCD_FORMS if one.component == ETCD else _FORMS).get(name)
+        form = (_ETCD_FORMATS if one.component == ETCD else _FORMATS).get(name)
         for item in one.items if form else ():
             if form and not re.fullmatch(form.pattern, item):
                 yield _Problem(_INVALID, one, f"is not {form.description}", form.advice, f"{one.name} {show(item)}")
 
 
-def _find(configured: Settings, wanted: str) -> Setting | None:
+def _find(configured: Settings, entry: str) -> Setting | None:
     """The first setting that matches an entry of the tables and is not disabled."""
-    pattern, _equals, item = wanted.partition("=")
+    pattern, _equals, item = entry.partition("=")
     found = (one for name, one in configured.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
     return next((one for one in found if one.value and one.text.lower() not in ("false", "0s")), None)
 
@@ -222,20 +222,20 @@ def _orders(configured: Settings) -> Iterator[_Problem]:
         other, limit = (order.low, smaller) if high else (order.high, larger)
         above, below = ("at least", "at most") if order.may_equal else ("greater than", "less than")
         relation = above if high else below
-        wrong = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
-        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, wrong, f"change it, or set {other} to match")
+        problem = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
+        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, problem, f"change it, or set {other} to match")
 
 
 def _admission(configured: Settings) -> Iterator[_Problem]:
     enabled, disabled = configured.get("enable-admission-plugins"), configured.get("disable-admission-plugins")
     for plugin in disabled.items if disabled else ():
         if disabled and plugin in (enabled.items if enabled else ["NodeRestriction"]):
-            wrong = f"is also in {'' if enabled else 'the default of '}enable-admission-plugins"
+            problem = f"is also in {'' if enabled else 'the default of '}enable-admission-plugins"
             fix = "set enable-admission-plugins without it, to an empty value if necessary"
-            yield _Problem(_CONFLICT, disabled, wrong, fix, f"{disabled.name} {show(plugin)}")
+            yield _Problem(_CONFLICT, disabled, problem, fix, f"{disabled.name} {show(plugin)}")
     if "admission-control" in configured:
-        wrong = "cannot be combined with enable-admission-plugins, which kubeadm sets"
-        yield _Problem(_CONFLICT, configured["admission-control"], wrong, "use enable-admission-plugins instead")
+        problem = "cannot be combined with enable-admission-plugins, which kubeadm sets"
+        yield _Problem(_CONFLICT, configured["admission-control"], problem, "use enable-admission-plugins instead")
 
 
 def _kubelet(configured: Settings) -> Iterator[_Problem]:
@@ -255,9 +255,9 @@ def _problems(configured: Settings) -> list[_Problem]:
 
 
 def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str = "") -> Finding:
-    wrong = f"{problem.wrong}: {problem.setting.component} would not start"
+    message = f"{problem.message}: {problem.setting.component} would not start"
     code = code or (_CONFLICT if problem.code == _INCOMPLETE else problem.code)
-    return problem.setting.finding(inventory, code, wrong, fix or problem.fix, problem.observed)
+    return problem.setting.finding(inventory, code, message, fix or problem.fix, problem.observed)
 
 
 def _cluster_wide(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
@@ -269,7 +269,7 @@ def _cluster_wide(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str
 
 
 def startup(inventory: Inventory) -> Iterator[Finding]:
-    """Every component accepts its settings.
+    """Check that every component accepts its settings.
 
     A missing kubelet setting may be defined on the host, so it is a warning here, and `on_hosts` decides.
     """
@@ -285,7 +285,7 @@ def startup(inventory: Inventory) -> Iterator[Finding]:
 
 
 def on_hosts(context: Context) -> Iterator[Finding]:
-    """A kubelet that is about to be installed or upgraded accepts its settings together with /etc/default/kubelet."""
+    """Check the settings of a kubelet that is about to be installed or upgraded, including /etc/default/kubelet."""
     inventory = context.inventory
     for host, facts in context.found(inventory.nodes):
         if context.purpose != (UPGRADE if facts.state == COMPLETE else BUILD):
@@ -303,7 +303,7 @@ def on_hosts(context: Context) -> Iterator[Finding]:
 
 
 def listeners(inventory: Inventory) -> Iterator[Finding]:
-    """A listen address that applies to several hosts is not the IP address of one of them."""
+    """Check that a listen address that applies to several hosts is not the IP address of one of them."""
     owners = {parse_address(text): host for host in inventory.hosts for text in inventory.declared_addresses(host)}
     kubelets = ((settings.of_kubelet(inventory, host), [host]) for host in inventory.nodes)
     for configured, hosts in (*_cluster_wide(inventory), *kubelets):
@@ -313,9 +313,9 @@ def listeners(inventory: Inventory) -> Iterator[Finding]:
             for item in one.items:
                 address = parse_address(item) or parse_address(re.sub(r"^\w+://\[?|\]?:\d+/?$", "", item))
                 if address and address in owners and set(hosts) - {owners[address]}:
-                    wrong = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
+                    problem = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
                     fix = "listen on 0.0.0.0 instead, or keep the default"
-                    yield one.finding(inventory, "E0856", wrong, fix, f"{one.name} {show(item)}")
+                    yield one.finding(inventory, "E0856", problem, fix, f"{one.name} {show(item)}")
 
 
 RULES = (Rule(_INVALID, startup), Rule("E0856", listeners))

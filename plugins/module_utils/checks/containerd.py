@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kube_containerd_config: settings that stop containerd 2 or its CRI plugin, and settings that it ignores.
+"""Checks kube_containerd_config for settings that containerd 2 or its CRI plugin rejects or ignores.
 
 The keys are those of cmd/containerd/server/config and internal/cri/config in containerd 2.0 to 2.4. An unknown key is a
 warning, because a later release may have it. Values are not shown: this variable can hold registry credentials.
@@ -73,7 +73,7 @@ _REPLACEMENTS = {
 class _Problem(NamedTuple):
     code: str
     path: Path
-    wrong: str
+    message: str
     fix: str
 
 
@@ -89,15 +89,15 @@ def _keys(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Probl
     """Unknown keys and values of a wrong type in a table and below it."""
     known = _KEYS.get(pattern)
     for key, value in _table(table).items():
-        here = (*path, key)
+        key_path = (*path, key)
         if known is None:
-            yield from _keys(value, here, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
+            yield from _keys(value, key_path, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
         elif key not in known:
-            yield from _misplaced(here, value, known)
-        elif value is not None and (wanted := _expected_type(known[key], value)):
-            yield _Problem(_FATAL, here, f"must be {wanted}, or containerd would not load it", "correct its type")
+            yield from _misplaced(key_path, value, known)
+        elif value is not None and (expected := _expected_type(known[key], value)):
+            yield _Problem(_FATAL, key_path, f"must be {expected}, or containerd would not load it", "correct its type")
         else:
-            yield from _keys(value, here, (*pattern, key))
+            yield from _keys(value, key_path, (*pattern, key))
 
 
 def _expected_type(kind: str, value: object) -> str:
@@ -121,24 +121,24 @@ def _misplaced(path: Path, value: object, siblings: Mapping[str, str]) -> Iterat
     locations = [(*table, key) for table, keys in _KEYS.items() if key in keys]
     locations += [("plugins", key)] if key.startswith("io.containerd.") else []
     similar = closest(key, siblings)
-    fix = f"move it to {_toml(locations[0])}" if locations else f"rename it {similar}" if similar else "delete it"
-    wrong = "is in a containerd 1 table that containerd 2 may ignore" if is_old else "is ignored by containerd"
-    yield _Problem(_IGNORED, path, wrong, _REPLACEMENTS.get(key, fix))
+    fix = f"move it to {_toml(locations[0])}" if locations else f"rename it to {similar}" if similar else "delete it"
+    problem = "is in a containerd 1 table that containerd 2 may ignore" if is_old else "is ignored by containerd"
+    yield _Problem(_IGNORED, path, problem, _REPLACEMENTS.get(key, fix))
 
 
 def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
-    """containerd loads the file, and serves the CRI on the socket that the kubelet uses."""
+    """Check that containerd can load the file, and serves the CRI on the socket that the kubelet uses."""
     version = config.get("version")
     if isinstance(version, int) and version > _NEWEST_FORMAT:
-        yield _Problem(_FATAL, ("version",), "is not a config version that containerd supports", "leave version out")
+        yield _Problem(_FATAL, ("version",), "is not a config version that containerd supports", "omit version")
     for key in ("disabled_plugins", "required_plugins"):
         names = config.get(key)
         for name in map(str, names if isinstance(names, list) else ()):
             if key == "disabled_plugins" and name in ("cri", _SERVER, _IMAGES, _RUNTIME):
                 yield _Problem(_FATAL, (key,), f"lists {name}, but the kubelet needs the CRI", "delete this entry")
             elif "." not in name:
-                wrong = f"lists {name}, which is not a plugin ID: containerd would not start"
-                yield _Problem(_FATAL, (key,), wrong, "use TYPE.ID as `ctr plugins ls` prints them")
+                problem = f"lists {name}, which is not a plugin ID: containerd would not start"
+                yield _Problem(_FATAL, (key,), problem, "use TYPE.ID as `ctr plugins ls` prints them")
     for name in _table(config.get("plugins")):
         if name.count(".") < 3:
             fix = f"use the full plugin ID as one key: io.containerd.TYPE.VERSION.NAME, for the CRI {_RUNTIME}"
@@ -153,27 +153,27 @@ def _registries(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Pr
     registry = _table(nested(config, *_REGISTRY))
     directories = str(registry.get("config_path", _REGISTRIES))
     if registry.get("mirrors") and directories:
-        wrong = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
-        yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), wrong, _REPLACEMENTS["mirrors"])
+        problem = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
+        yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), problem, _REPLACEMENTS["mirrors"])
     if has_mirrors and _REGISTRIES not in map(posixpath.normpath, directories.split(":")):
-        wrong = f"does not include {_REGISTRIES}, so kube_registry_mirrors has no effect"
+        problem = f"does not include {_REGISTRIES}, so kube_registry_mirrors has no effect"
         yield _Problem(
-            _IGNORED, (*_REGISTRY, "config_path"), wrong, "delete it, or append that directory after a colon"
+            _IGNORED, (*_REGISTRY, "config_path"), problem, "delete it, or append that directory after a colon"
         )
 
 
 def _runtimes(config: Mapping[str, object]) -> Iterator[_Problem]:
-    """These are warnings, because an imported file may complete a runtime."""
+    """Check the runtimes. Problems are only warnings, because an imported file may complete a runtime."""
     runtimes = _table(nested(config, *_RUNTIMES))
     default = (*_RUNTIMES[:-1], "default_runtime_name")
     if nested(config, *default) not in (None, "runc", *runtimes):
-        wrong = "names a runtime that is not defined here: the CRI plugin would not load"
-        yield _Problem(_IGNORED, default, wrong, "define it in runtimes, unless an imported file does")
+        problem = "names a runtime that is not defined here: the CRI plugin would not load"
+        yield _Problem(_IGNORED, default, problem, "define it in runtimes, unless an imported file does")
     for name, runtime in runtimes.items():
         driver = nested(_table(runtime), "options", "SystemdCgroup")
         if driver is False or (driver is None and name != "runc" and _table(runtime).get("runtime_type") == _RUNC):
-            wrong = "uses the cgroupfs driver, but the kubelet uses systemd"
-            yield _Problem(_IGNORED, (*_RUNTIMES, name), wrong, "set SystemdCgroup: true in its options")
+            problem = "uses the cgroupfs driver, but the kubelet uses systemd"
+            yield _Problem(_IGNORED, (*_RUNTIMES, name), problem, "set SystemdCgroup: true in its options")
 
 
 def _network(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
@@ -183,7 +183,7 @@ def _network(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
 
 
 def configuration(inventory: Inventory) -> Iterator[Finding]:
-    """containerd starts with the user's settings, and they take effect."""
+    """Check that containerd starts with the user's settings, and they take effect."""
     for host in inventory.holders(VARIABLE):
         config = inventory.mapping(VARIABLE, host)
         for problem in (
@@ -193,7 +193,7 @@ def configuration(inventory: Inventory) -> Iterator[Finding]:
             *_runtimes(config),
             *_network(config, inventory.text("kube_network_plugin")),
         ):
-            yield about(inventory, problem.code, VARIABLE, problem.wrong, problem.fix, host, _toml(problem.path))
+            yield about(inventory, problem.code, VARIABLE, problem.message, problem.fix, host, _toml(problem.path))
 
 
 RULES = (Rule(_FATAL, configuration),)

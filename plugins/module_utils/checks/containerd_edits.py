@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A run does not silently discard manual changes to containerd's configuration."""
+"""Checks for manual changes to containerd's configuration that a run would discard."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from .findings import Finding
 
 
 def manual_changes(context: Context) -> Iterator[Finding]:
-    """The run preserves manual changes. E1050 covers the first run on a cluster that another tool built.
+    """Check that the run preserves manual changes. E1050 covers the first run on a cluster that another tool built.
 
     While a restore rebuilds all control planes, containerd on workers is not changed.
     """

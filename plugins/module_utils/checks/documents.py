@@ -34,7 +34,7 @@ FLAG_VARIABLES = {flag: name for name, variable in VARIABLES.items() for flag in
 # The variable with the user's flags for each section of ClusterConfiguration.
 _FLAGS = {section: EXTRA_ARGS[component] for component, section in SECTIONS.items()}
 # Directories that backups, joins and resets rely on.
-_FIXED = {"certificatesDir": "/etc/kubernetes/pki", "etcd.local.dataDir": "/var/lib/etcd"}
+_FIXED_DIRECTORIES = {"certificatesDir": "/etc/kubernetes/pki", "etcd.local.dataDir": "/var/lib/etcd"}
 # Fields of older API versions, and their replacements.
 _MOVED = {
     "timeoutForControlPlane": "set controlPlaneComponentHealthCheck in kube_timeouts",
@@ -54,76 +54,76 @@ class Problem(NamedTuple):
 
     code: str
     path: str
-    wrong: str
+    message: str
     fix: str
 
 
 def managed_fields(inventory: Inventory) -> Iterator[Finding]:
-    """ClusterConfiguration does not contradict the variables."""
-    for path, wrong, fix in _contradictions(inventory):
-        yield about(inventory, "E0831", CONFIGURATION, wrong, fix, observed=path)
+    """Check that ClusterConfiguration does not contradict the variables."""
+    for path, problem, fix in _contradictions(inventory):
+        yield about(inventory, "E0831", CONFIGURATION, problem, fix, observed=path)
 
 
 def _contradictions(inventory: Inventory) -> Iterator[tuple[str, str, str]]:
-    for path, instead in _MANAGED_FIELDS.items():
+    for path, alternative in _MANAGED_FIELDS.items():
         if inventory.nested(CONFIGURATION, path) is not None:
             yield (
                 path,
                 "is managed by this collection, because other components depend on it",
-                f"remove it and {instead}",
+                f"remove it and {alternative}",
             )
-    for path, directory in _FIXED.items():
+    for path, directory in _FIXED_DIRECTORIES.items():
         if inventory.nested(CONFIGURATION, path) not in (None, directory):
-            wrong = f"is not {directory}, which backups, joins and resets rely on"
-            yield path, wrong, "remove it; to use another disk, mount it there"
+            problem = f"is not {directory}, which backups, joins and resets rely on"
+            yield path, problem, "remove it; to use another disk, mount it there"
     if inventory.etcd_hosts and inventory.nested(CONFIGURATION, "etcd.local") is not None:
-        wrong = "configures stacked etcd, but this cluster has external etcd"
-        yield "etcd.local", wrong, "remove it and set kube_etcd_config"
+        problem = "configures stacked etcd, but this cluster has external etcd"
+        yield "etcd.local", problem, "remove it and set kube_etcd_config"
 
 
 def variable_flags(inventory: Inventory) -> dict[str, dict[tuple[str, str], str]]:
     """For each section of ClusterConfiguration, the variable that each (flag, value) pair comes from."""
     networks = inventory.pod_networks()
-    given = {**documents.settings(inventory), "pod_subnet": ",".join(map(str, networks))}
+    configured = {**documents.settings(inventory), "pod_subnet": ",".join(map(str, networks))}
     sources = dict.fromkeys(LEADER_ELECTION_FLAGS.values(), "kube_leader_election")
     for network in networks:
         sources[DUAL_STACK_MASKS[network.version]] = sources["node-cidr-mask-size"] = NODE_MASKS[network.version]
-    args, result = extra_args(given), {}
+    args, result = extra_args(configured), {}
     for component, section in SECTIONS.items():
-        users = set(flags(inventory.records(_FLAGS[section])))
+        user_flags = set(flags(inventory.records(_FLAGS[section])))
         result[section] = {
             (name, value): sources.get(name)
-            or (_FLAGS[section] if (name, value) in users else FLAG_VARIABLES[f"{component} --{name}"])
+            or (_FLAGS[section] if (name, value) in user_flags else FLAG_VARIABLES[f"{component} --{name}"])
             for name, value in flags(args[section])
         }
     return result
 
 
 def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
-    """extraArgs in ClusterConfiguration replace the flags of the variables, so they must repeat non-default ones."""
-    for section, own in variable_flags(inventory).items():
+    """Check that extraArgs in ClusterConfiguration do not drop flags that are set through variables."""
+    for section, flag_sources in variable_flags(inventory).items():
         listed = inventory.nested(CONFIGURATION, f"{section}.extraArgs")
         repeated = {drift.normalized("=".join(flag)) for flag in flags(listed)}
-        lost = {
+        dropped = {
             variable: None
-            for flag, variable in own.items()
+            for flag, variable in flag_sources.items()
             if drift.normalized("=".join(flag)) not in repeated and inventory.value(variable) != default_of(variable)
         }
-        if lost and isinstance(listed, list):
-            wrong = f"would replace the flags of {' and '.join(lost)}"
+        if dropped and isinstance(listed, list):
+            problem = f"would replace the flags of {' and '.join(dropped)}"
             code, fix = (
                 ("E0831", f"put its flags into {_FLAGS[section]}") if listed else ("W0852", "delete the empty list")
             )
-            yield about(inventory, code, CONFIGURATION, wrong, fix, observed=f"{section}.extraArgs")
+            yield about(inventory, code, CONFIGURATION, problem, fix, observed=f"{section}.extraArgs")
 
 
 def fields(inventory: Inventory) -> Iterator[Finding]:
-    """Every field exists in this Kubernetes version, and its value has the right type."""
+    """Check that every field exists in this Kubernetes version, and its value has the right type."""
     for variable, kind in _DOCUMENTS.items():
-        given = inventory.mapping(variable)
-        for problem in problems(accepted_by(inventory), kind, "", given) if given else ():
+        configured = inventory.mapping(variable)
+        for problem in problems(accepted_by(inventory), kind, "", configured) if configured else ():
             code = _CODES.get(variable) or _CODES.get(problem.path, problem.code)
-            yield about(inventory, code, variable, problem.wrong, problem.fix, observed=problem.path)
+            yield about(inventory, code, variable, problem.message, problem.fix, observed=problem.path)
 
 
 def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Problem]:
@@ -142,7 +142,7 @@ def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Prob
     elif kind.startswith("="):
         choices = kind[1:].split("|")
         if value not in ("", *choices):
-            fix = f"write {closest(str(value), choices, likeness=0.6) or 'one of them'}"
+            fix = f"change it to {closest(str(value), choices, likeness=0.6) or 'a supported value'}"
             one_of = "one of " if len(choices) > 1 else ""
             yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
     elif kind.split("|")[0] not in KINDS or not is_kind(kind, value):
@@ -153,19 +153,19 @@ def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Prob
 
 def _field_problems(table: Table, kind: str, path: str, key: str, value: object) -> Iterator[Problem]:
     known = table[kind]
-    right = key if key in known else _similar_field(key, known)
-    place = f"{path}.{right or key}".lstrip(".")
-    if right != key:
-        fix = _MANAGED_FIELDS.get(place, f"write {right}") if right else _advice(table, key)
+    field_name = key if key in known else _similar_field(key, known)
+    place = f"{path}.{field_name or key}".lstrip(".")
+    if field_name != key:
+        fix = _MANAGED_FIELDS.get(place, f"rename it to {field_name}") if field_name else _advice(table, key)
         yield Problem("E0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
-    if right:
-        yield from problems(table, known[right], place, value)
+    if field_name:
+        yield from problems(table, known[field_name], place, value)
 
 
 def _similar_field(key: str, known: Iterable[str]) -> str:
     """The field with this name in another spelling, such as max_pods, or the most similar one."""
-    plain = re.sub("[_-]", "", key).lower()
-    return next((name for name in known if name.lower() == plain), "") or closest(key, known)
+    normalized = re.sub("[_-]", "", key).lower()
+    return next((name for name in known if name.lower() == normalized), "") or closest(key, known)
 
 
 def _advice(table: Table, key: str) -> str:
@@ -193,16 +193,12 @@ def _expected(table: Table, kind: str, value: object) -> tuple[str, str]:
     if expected:
         fits = isinstance(value, (str, int, float)) and re.fullmatch(expected.form, str(value))
         if fits and isinstance(value, str) != (str in expected.types):
-            return expected.name, f"write it {'in' if str in expected.types else 'without'} quotes"
-        return expected.name, f"write it like {expected.example}"
+            return expected.name, f"{'add' if str in expected.types else 'remove the'} quotes"
+        return expected.name, f"use a value such as {expected.example}"
     inner = f"{{{', '.join(table.get(kind.lstrip('[]{}'), ['key: value']))}}}"
     if not kind.startswith("[]"):
-        return "a dict", f"write {inner}"
-    return "a list", f"write [{value}]" if isinstance(value, str) else f"write a list of {inner}"
+        return "a dict", f"use the form {inner}"
+    return "a list", f"change it to [{value}]" if isinstance(value, str) else f"use a list of {inner}"
 
 
-RULES = (
-    Rule("E0831", managed_fields),
-    Rule("E0831", replaced_flags),
-    Rule("E0839", fields),
-)
+RULES = (Rule("E0831", managed_fields), Rule("E0831", replaced_flags), Rule("E0839", fields))

@@ -15,52 +15,54 @@ from .existing_cluster import nodes_not_in_inventory
 from .findings import Finding
 
 _SUBJECT = "API endpoint"
-_ADMIN = "admin.conf"
+_ADMIN_KUBECONFIG = "admin.conf"
 
 
 def confirmed(context: Context) -> Iterator[Finding]:
-    """The endpoint moves only if the command line names the new one: a typo must not move a cluster."""
+    """Require the new endpoint on the command line, so that a typo cannot move the endpoint of a cluster."""
     first = context.first_control_plane()
     current = first.endpoints.get(KUBEADM_MAP, "") if first else ""
     if not current or context.maintains:
         return
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
-    decided = endpoint.decide(inventory, addresses, inventory.control_planes[0])
-    desired, address = str(decided), current.rpartition(":")[0].strip("[]")
+    new_endpoint = endpoint.decide(inventory, addresses, inventory.control_planes[0])
+    desired, address = str(new_endpoint), current.rpartition(":")[0].strip("[]")
     # After a backup from before the move was restored, only the control planes' own kubeconfigs name the new one.
-    moved = desired in {context.facts[host].endpoints.get(_ADMIN) for host in context.existing()}
+    moved = desired in {context.facts[host].endpoints.get(_ADMIN_KUBECONFIG) for host in context.existing()}
     if desired == current or moved or address in context.moved().values():
         return
-    given = inventory.text("kube_confirm_endpoint")
-    if given == desired and context.purpose == BUILD:
+    confirmation = inventory.text("kube_confirm_endpoint")
+    if confirmation == desired and context.purpose == BUILD:
         yield from _all_nodes_move(context, current)
         return
     problem = f"would move from {current}, which is in certificates and kubeconfigs, to {desired}"
-    keep = f"set kube_api_endpoint: '{current}' to keep it"
-    if decided.kind == endpoint.LOAD_BALANCER and not any(
+    alternative = f"set kube_api_endpoint: '{current}' to keep it"
+    if new_endpoint.kind == endpoint.LOAD_BALANCER and not any(
         facts.interface_of(address) for facts in context.facts.values()
     ):
         host = inventory.load_balancers[0]
-        keep += f"; if it was the address of {host}, restore that address, or set kube_api_vip: {address}"
+        alternative += f"; if it was the address of {host}, restore that address, or set kube_api_vip: {address}"
     owner = next((host for host in inventory.control_planes if address in context.addresses(host)), "")
     if owner and len(inventory.control_planes) > 1:
         problem = f"is {current}, the address of {owner}, in all certificates and kubeconfigs, so it cannot fail over"
-        keep = f"set kube_api_endpoint: '{current}' and kube_allow_single_endpoint: true to continue without failover"
-    if given:
-        problem += f"; kube_confirm_endpoint is {given}"
-    fix = f"to move it, run cluster.yml with -e kube_confirm_endpoint={desired}; or {keep}"
+        alternative = (
+            f"set kube_api_endpoint: '{current}' and kube_allow_single_endpoint: true to continue without failover"
+        )
+    if confirmation:
+        problem += f"; kube_confirm_endpoint is {confirmation}"
+    fix = f"to move it, run cluster.yml with -e kube_confirm_endpoint={desired}; or {alternative}"
     yield Finding("E0412", _SUBJECT, "", problem, fix, file=inventory.origin("kube_api_endpoint"))
 
 
 def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
-    """Every node moves in this run. A node that is left behind would be cut off when the old endpoint is removed."""
+    """Check that every node moves in this run. Any other would be cut off when the old endpoint is removed."""
     unreachable = [host for host in context.inventory.nodes if host not in context.facts]
     joining = cluster.replaced_control_planes(context.inventory, context.facts)
     for names, problem, fix in (
-        (unreachable, "unreachable", "make them reachable, or remove them with remove_node.yml"),
-        (nodes_not_in_inventory(context), "not in the inventory", "add them, or remove them with remove_node.yml"),
-        (joining, "waiting to rejoin", f"let them join first, with kube_api_endpoint: '{current}'"),
+        (unreachable, "unreachable", "make these nodes reachable, or remove them with remove_node.yml"),
+        (nodes_not_in_inventory(context), "not in the inventory", "add these nodes, or run remove_node.yml for them"),
+        (joining, "waiting to rejoin", f"join these nodes first, with kube_api_endpoint: '{current}'"),
     ):
         if names:
             problem = f"cannot move from {current} unless all nodes move, and these are {problem}: "
@@ -68,15 +70,15 @@ def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
 
 
 def old_addresses(context: Context) -> Iterator[Finding]:
-    """Load balancers keep an address or port that the inventory has dropped while clients may still use it."""
+    """Warn if load balancers must keep an old address or port because clients may still use it."""
     inventory, facts = context.inventory, context.facts
     if context.purpose != BUILD or not context.existing():
         return
-    decided = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
-    resolved = endpoint_move.still_resolved(inventory, facts, decided)
-    unseen = endpoint_move.uninspected_nodes(inventory, facts)
-    has_old = endpoint_move.before(inventory, facts, decided.kind) or endpoint_move.unneeded(
-        inventory, facts, decided.kind
+    new_endpoint = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
+    resolved = endpoint_move.still_resolved(inventory, facts, new_endpoint)
+    uninspected = endpoint_move.uninspected_nodes(inventory, facts)
+    has_old = endpoint_move.before(inventory, facts, new_endpoint.kind) or endpoint_move.unneeded(
+        inventory, facts, new_endpoint.kind
     )
     if resolved:
         problem = (
@@ -84,14 +86,16 @@ def old_addresses(context: Context) -> Iterator[Finding]:
         )
         fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml again to remove it"
         yield Finding("W0441", _SUBJECT, "", problem, fix)
-    elif unseen and has_old:
-        problem = f"keeps its old address or port on the load balancers, because {', '.join(unseen)} may still use it"
-        fix = "run cluster.yml with all nodes reachable and in the inventory, or remove them with remove_node.yml"
+    elif uninspected and has_old:
+        problem = (
+            f"keeps its old address or port on the load balancers, because {', '.join(uninspected)} may still use it"
+        )
+        fix = "run cluster.yml with these nodes reachable and in the inventory, or remove the nodes (remove_node.yml)"
         yield Finding("W0442", _SUBJECT, "", problem, fix)
 
 
 def one_family(context: Context) -> Iterator[Finding]:
-    """A VRRP instance has one address family: for its virtual IPs, old and new, and for the packets of its peers."""
+    """Check that the old and new virtual IPs and the VRRP peers have one IP family, as keepalived requires."""
     inventory = context.inventory
     vip = parse_address(inventory.text("kube_api_vip"))
     if vip is None or context.purpose != BUILD or (context.existing() and endpoint.kind_of(inventory) != endpoint.VIP):
@@ -101,16 +105,18 @@ def one_family(context: Context) -> Iterator[Finding]:
         interface, _prefix = load_balancer.vip_interface(inventory, host, address, facts)
         lines = facts.load_balancer["addresses"] if facts.load_balancer else []
         shared = (parse_address(line.partition("/")[0]) for line in lines)
-        others = [one for one in shared if one and one.version != vip.version and facts.interface_of(str(one))]
+        old_vips = [one for one in shared if one and one.version != vip.version and facts.interface_of(str(one))]
         if interface and address and not load_balancer.vrrp_address(inventory, host, address, facts):
             problem = f"cannot be announced by keepalived: {host} has no IPv{vip.version} address on {interface}"
             yield about(
-                inventory, "E0443", "kube_api_vip", problem, "add one, or choose a virtual IP of the other family"
+                inventory,
+                "E0443",
+                "kube_api_vip",
+                problem,
+                "assign such an address, or choose a virtual IP of the other family",
             )
-        elif others and context.existing():
-            problem = (
-                f"has a different IP family than {others[0]}, and keepalived cannot serve both while the endpoint moves"
-            )
+        elif old_vips and context.existing():
+            problem = f"has a different IP family than {old_vips[0]}; keepalived cannot serve both during the move"
             fix = "keep the family, or move the endpoint to the address of a load balancer first"
             yield about(inventory, "E0443", "kube_api_vip", problem, fix)
 

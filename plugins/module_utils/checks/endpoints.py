@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The API endpoint, ports, the virtual IP, and the SANs of the API server certificate."""
+"""Checks of the API endpoint, ports, the virtual IP, and the SANs of the API server certificate."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..inventory.variables import default_of
 from ..plan import endpoint as plan_endpoint
 from .common import Rule, about, is_host
 from .findings import Finding
-from .proposals import corrected, write
+from .proposals import corrected, correction_fix
 
 PORTS = ("kube_api_port", "kube_load_balancer_port", "kube_local_load_balancer_port")
 NODE_PORTS = {
@@ -46,12 +46,12 @@ def user_endpoint(inventory: Inventory) -> plan_endpoint.Endpoint | None:
 
 
 def syntax(inventory: Inventory) -> Iterator[Finding]:
-    """kube_api_endpoint is host:port with a DNS name or an IP address."""
+    """Check that kube_api_endpoint is host:port with a DNS name or an IP address."""
     text = inventory.text("kube_api_endpoint")
     if not text:
         return
     found = _corrected_endpoint(inventory, text)
-    fix = f"write '{found}'" if found else "use the form host:port, such as api.example.com:6443"
+    fix = f"change it to '{found}'" if found else "use the form host:port, such as api.example.com:6443"
     try:
         host, _port = plan_endpoint.split_host_port(text)
     except plan_endpoint.BadPort as error:
@@ -72,7 +72,7 @@ def _corrected_endpoint(inventory: Inventory, text: str) -> str:
 
 
 def ports(inventory: Inventory) -> Iterator[Finding]:
-    """Ports are 1-65535 and do not collide with a Kubernetes component."""
+    """Check that ports are 1-65535 and do not collide with a Kubernetes component."""
     kind = plan_endpoint.kind_of(inventory)
     for name in PORTS:
         port = inventory.number(name)
@@ -82,13 +82,13 @@ def ports(inventory: Inventory) -> Iterator[Finding]:
         elif not _listens_on_nodes(inventory, name, kind):
             continue
         elif port in NODE_PORTS:
-            wrong = f"is already used by {NODE_PORTS[port]} on nodes"
+            problem = f"is already used by {NODE_PORTS[port]} on nodes"
             fix = f"choose another port, such as {free_port(inventory, name)}"
-            yield about(inventory, "E0415", name, wrong, fix)
+            yield about(inventory, "E0415", name, problem, fix)
         elif port in _NODE_PORT_RANGE:
-            wrong = "is in the NodePort range 30000-32767"
+            problem = "is in the NodePort range 30000-32767"
             fix = f"choose a port outside this range, such as {free_port(inventory, name)}"
-            yield about(inventory, "W0417", name, wrong, fix)
+            yield about(inventory, "W0417", name, problem, fix)
 
 
 def free_port(inventory: Inventory, name: str) -> int:
@@ -96,8 +96,8 @@ def free_port(inventory: Inventory, name: str) -> int:
     on_control_planes = ["kube_api_port", "kube_local_load_balancer_port"]
     if any(map(inventory.is_control_plane, inventory.load_balancers)):
         on_control_planes = ["kube_api_port", "kube_load_balancer_port"]
-    others = [other for other in on_control_planes if other != name] if name in on_control_planes else []
-    taken = {*NODE_PORTS, *map(inventory.number, others)}
+    other_variables = [other for other in on_control_planes if other != name] if name in on_control_planes else []
+    taken = {*NODE_PORTS, *map(inventory.number, other_variables)}
     return next(port for port in (default_of(name), *_COMMON_PORTS) if isinstance(port, int) and port not in taken)
 
 
@@ -108,22 +108,24 @@ def _listens_on_nodes(inventory: Inventory, name: str, kind: str) -> bool:
 
 
 def virtual_ip(inventory: Inventory) -> Iterator[Finding]:
-    """The virtual IP is valid and unused, and there are load balancers to hold it."""
+    """Check that the virtual IP is valid and unused, and there are load balancers to hold it."""
     text = inventory.text("kube_api_vip")
     if not text:
         return
     address = parse_address(text)
     if not _is_assignable(text):
-        wrong = "is not an IP address that can be assigned to a host"
-        fix = write(text, _is_assignable, "use an unused address in the load balancers' subnet")
-        yield about(inventory, "E0404", "kube_api_vip", wrong, fix)
+        problem = "is not an IP address that can be assigned to a host"
+        fix = correction_fix(text, _is_assignable, "use an unused address in the load balancers' subnet")
+        yield about(inventory, "E0404", "kube_api_vip", problem, fix)
     if not inventory.load_balancers:
         fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
         yield about(inventory, "E0402", "kube_api_vip", "needs hosts in the group load_balancer", fix)
     for host in inventory.hosts:
-        if address is not None and address in [parse_address(own) for own in inventory.declared_addresses(host)]:
-            wrong = f"is already the address of {host}"
-            yield about(inventory, "E0408", "kube_api_vip", wrong, "choose an unused address in the same subnet")
+        if address is not None and address in [
+            parse_address(declared) for declared in inventory.declared_addresses(host)
+        ]:
+            problem = f"is already the address of {host}"
+            yield about(inventory, "E0408", "kube_api_vip", problem, "choose an unused address in the same subnet")
 
 
 def _is_assignable(text: str) -> bool:
@@ -132,64 +134,62 @@ def _is_assignable(text: str) -> bool:
 
 
 def router_id(inventory: Inventory) -> Iterator[Finding]:
-    """The VRRP router ID fits into one byte."""
+    """Check that the VRRP router ID fits into one byte."""
     if not 1 <= inventory.number("kube_api_vip_router_id") <= 255:
-        wrong = "must be 1-255 and unique in the network"
-        yield about(inventory, "E0410", "kube_api_vip_router_id", wrong, "use a number from 1 to 255, such as 51")
+        problem = "must be 1-255 and unique in the network"
+        yield about(inventory, "E0410", "kube_api_vip_router_id", problem, "use a number from 1 to 255, such as 51")
 
 
 def interface_name(inventory: Inventory) -> Iterator[Finding]:
-    """The interface has a name that Linux allows."""
+    """Check that the interface has a name that Linux allows."""
     for host in inventory.load_balancers:
         name = inventory.text("kube_api_vip_interface", host)
         if name and not _INTERFACE.fullmatch(name):
-            wrong = "is not a valid interface name (1-15 characters, no spaces or slashes)"
-            fix = write(name, lambda text: bool(_INTERFACE.fullmatch(text)), "leave it out")
-            yield about(inventory, "E0416", "kube_api_vip_interface", wrong, fix, host=host)
+            problem = "is not a valid interface name (1-15 characters, no spaces or slashes)"
+            fix = correction_fix(name, lambda text: bool(_INTERFACE.fullmatch(text)), "remove it")
+            yield about(inventory, "E0416", "kube_api_vip_interface", problem, fix, host=host)
 
 
 def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
-    """The endpoint is not the address of one of several control planes."""
+    """Check that the endpoint is not the address of one of several control planes."""
     endpoint = user_endpoint(inventory)
     if endpoint is None:
         return
     if plan_endpoint.is_loopback(endpoint.host):
-        wrong = "is a loopback address, so every host would connect to itself"
-        fix = "leave it out: without load balancers every node gets a local load balancer"
-        yield about(inventory, "E0411", "kube_api_endpoint", wrong, fix)
+        problem = "is a loopback address, so every host would connect to itself"
+        fix = "remove it: without load balancers every node gets a local load balancer"
+        yield about(inventory, "E0411", "kube_api_endpoint", problem, fix)
     address = parse_address(endpoint.host)
     for host in inventory.control_planes if len(inventory.control_planes) > 1 else ():
         names = {host, inventory.node_name(host), inventory.plain_text(host, "ansible_host")}
-        own = [parse_address(text) for text in inventory.declared_addresses(host)]
-        if endpoint.host in names or (address is not None and address in own):
+        declared = [parse_address(text) for text in inventory.declared_addresses(host)]
+        if endpoint.host in names or (address is not None and address in declared):
             fix = "use a virtual IP or a load balancer"
-            yield about(
-                inventory, "E0407", "kube_api_endpoint", f"points at {host} alone, so there is no failover", fix
-            )
+            yield about(inventory, "E0407", "kube_api_endpoint", f"points only to {host}, so there is no failover", fix)
 
 
 def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
-    """The endpoint and the virtual IP are equal if both are IP addresses."""
+    """Check that the endpoint and the virtual IP are equal if both are IP addresses."""
     endpoint = user_endpoint(inventory)
     vip = parse_address(inventory.text("kube_api_vip"))
     address = parse_address(endpoint.host) if endpoint else None
     if vip is not None and address is not None and vip != address:
-        wrong = f"differs from kube_api_vip {vip}, so the virtual IP would be unused"
-        yield about(inventory, "W0414", "kube_api_endpoint", wrong, "remove one of them")
+        problem = f"differs from kube_api_vip {vip}, so the virtual IP would be unused"
+        yield about(inventory, "W0414", "kube_api_endpoint", problem, "remove either of the two variables")
 
 
 def extra_sans(inventory: Inventory) -> Iterator[Finding]:
-    """Extra SANs are IP addresses or DNS names. Only the first label may be a wildcard."""
+    """Check that extra SANs are IP addresses or DNS names. Only the first label may be a wildcard."""
     for name in inventory.strings("kube_cert_extra_sans"):
         if not _is_valid_san(name):
-            wrong = "is neither an IP address nor a DNS name"
-            fix = write(name, _is_valid_san, "use a name such as api.example.com, without port or scheme")
-            yield about(inventory, "E0413", "kube_cert_extra_sans", wrong, fix, observed=show(name))
+            problem = "is neither an IP address nor a DNS name"
+            fix = correction_fix(name, _is_valid_san, "use a name such as api.example.com, without port or scheme")
+            yield about(inventory, "E0413", "kube_cert_extra_sans", problem, fix, observed=show(name))
 
 
 def _is_valid_san(name: str) -> bool:
-    plain = name[2:] if name.startswith("*.") else name
-    return is_host(plain.lower()) and (plain == name or parse_address(plain) is None)
+    base_name = name[2:] if name.startswith("*.") else name
+    return is_host(base_name.lower()) and (base_name == name or parse_address(base_name) is None)
 
 
 RULES = (

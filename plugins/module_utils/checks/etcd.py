@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The number of etcd members and the etcd settings. The limits come from the etcd documentation."""
+"""Checks of the number of etcd members and of etcd settings. The limits come from the etcd documentation."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _DEFAULT_HEARTBEAT_MS = 100
 _DEFAULT_ELECTION_MS = 1000
 _LONGEST_ELECTION_MS = 50_000
 # Flags that set a member's identity and data directory. Joins and restores rely on them.
-_MANAGED = (
+_MANAGED_FLAGS = (
     "advertise-client-urls",
     "config-file",
     "data-dir",
@@ -72,12 +72,12 @@ def _default_version(inventory: Inventory) -> str:
 
 
 def external(inventory: Inventory) -> Iterator[Finding]:
-    """External etcd has dedicated hosts, and a version that works with this Kubernetes version."""
+    """Check that external etcd has dedicated hosts, and a version that works with this Kubernetes version."""
     for host in inventory.etcd_hosts:
         if host in inventory.nodes:
-            wrong = "is also in kube_control_plane or kube_node"
+            problem = "is also in kube_control_plane or kube_node"
             fix = "remove the etcd group to run stacked etcd on the control planes, or use dedicated etcd hosts"
-            yield Finding("E0603", "etcd", "", wrong, fix, host)
+            yield Finding("E0603", "etcd", "", problem, fix, host)
     text = inventory.text("kube_etcd_version")
     version = external_version(inventory)
     if text and version is None:
@@ -92,50 +92,52 @@ def _compatibility(inventory: Inventory, version: versions.Version) -> Iterator[
     patched = versions.ETCD_SECURITY_FLOORS.get(version.line)
     oldest = versions.components_or_newest(versions.parse(inventory.text("kube_version"))).external_etcd
     if version < oldest or version.line not in versions.ETCD_LINES:
-        wrong = f"is not compatible with Kubernetes {inventory.text('kube_version')}"
+        problem = f"is not compatible with Kubernetes {inventory.text('kube_version')}"
         lines = ", ".join(versions.ETCD_LINES)
         fix = f"use {oldest} or later from the release lines {lines}, such as '{_default_version(inventory)}'"
-        yield about(inventory, "E0508", name, wrong, fix, observed=f"etcd {version}")
+        yield about(inventory, "E0508", name, problem, fix, observed=f"etcd {version}")
     elif patched is not None and version < patched:
-        wrong = "can be blocked by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
-        yield about(inventory, "W0611", name, wrong, f"write '{patched}' or later", observed=f"etcd {version}")
+        problem = "can be blocked by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
+        yield about(inventory, "W0611", name, problem, f"set it to '{patched}' or later", observed=f"etcd {version}")
 
 
 def members(inventory: Inventory) -> Iterator[Finding]:
-    """There is an odd number of external members, at most seven."""
+    """Check that there is an odd number of external members, at most seven."""
     count = len(inventory.etcd_hosts)
     if count > _MAX_MEMBERS:
         yield Finding("E0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
     elif count and count % 2 == 0:
-        wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
-        yield Finding("W0602", "etcd", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
+        problem = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
+        yield Finding("W0602", "etcd", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 
 def quota(inventory: Inventory) -> Iterator[Finding]:
-    """The quota is 2-8 GiB: etcd's default is 2, and it recommends at most 8."""
+    """Check that the quota is 2-8 GiB: etcd's default is 2, and it recommends at most 8."""
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
-        yield about(inventory, "E0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "write 2048 to 8192")
+        yield about(
+            inventory, "E0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "use a value from 2048 to 8192, such as 4096"
+        )
     text = extra_flags(inventory).get(_QUOTA)
     if text is None:
         return
     size = int(text) if text.isdigit() else 0
     if not 2 * GIB <= size <= 8 * GIB:
-        wrong = "must be 2-8 GiB"
+        problem = "must be 2-8 GiB"
         fix = f"use a number of bytes from {2 * GIB} to {8 * GIB}"
-        yield about(inventory, "E0604", _VARIABLE, wrong, fix, observed=f"etcd quota-backend-bytes {text}")
+        yield about(inventory, "E0604", _VARIABLE, problem, fix, observed=f"etcd quota-backend-bytes {text}")
 
 
 def retention(inventory: Inventory) -> Iterator[Finding]:
-    """The retention is a duration or a number of hours."""
+    """Check that the retention is a duration or a number of hours."""
     text = inventory.text("kube_etcd_compaction_retention")
     if not text.isdigit() and seconds(text) is None:
-        wrong = "is neither a duration nor a number of hours"
-        yield about(inventory, "E0612", "kube_etcd_compaction_retention", wrong, "use a duration such as 8h")
+        problem = "is neither a duration nor a number of hours"
+        yield about(inventory, "E0612", "kube_etcd_compaction_retention", problem, "use a duration such as 8h")
 
 
 def schedule(inventory: Inventory) -> Iterator[Finding]:
-    """The snapshot schedule is a systemd calendar event."""
+    """Check that the snapshot schedule is a systemd calendar event."""
     text = inventory.text("kube_etcd_snapshot_schedule")
     if text and not _EVENT.fullmatch(text):
         fix = "use a schedule such as daily or '*-*-* 00/4:00', and test it with systemd-analyze calendar"
@@ -143,15 +145,15 @@ def schedule(inventory: Inventory) -> Iterator[Finding]:
 
 
 def election(inventory: Inventory) -> Iterator[Finding]:
-    """The election timeout is several heartbeats long, and not too long (etcd's tuning guide)."""
-    for variable, given in _settings(inventory):
-        heartbeat = _milliseconds(given.get("heartbeat-interval"), _DEFAULT_HEARTBEAT_MS)
-        timeout = _milliseconds(given.get("election-timeout"), _DEFAULT_ELECTION_MS)
+    """Check that the election timeout is several heartbeats long, and not too long (etcd's tuning guide)."""
+    for variable, configured in _settings(inventory):
+        heartbeat = _milliseconds(configured.get("heartbeat-interval"), _DEFAULT_HEARTBEAT_MS)
+        timeout = _milliseconds(configured.get("election-timeout"), _DEFAULT_ELECTION_MS)
         if not 0 < 5 * heartbeat <= timeout <= _LONGEST_ELECTION_MS:
-            wrong = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_LONGEST_ELECTION_MS}"
+            problem = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_LONGEST_ELECTION_MS}"
             suggested = heartbeat if 0 < 10 * heartbeat <= _LONGEST_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
             fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
-            yield about(inventory, "E0607", variable, wrong, fix, observed=f"etcd election-timeout {timeout}")
+            yield about(inventory, "E0607", variable, problem, fix, observed=f"etcd election-timeout {timeout}")
 
 
 def _settings(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
@@ -165,27 +167,27 @@ def _milliseconds(text: str | None, default: int) -> int:
 
 
 def managed_flags(inventory: Inventory) -> Iterator[Finding]:
-    """No flag is set that this collection manages."""
-    for variable, given in _settings(inventory):
-        for name in given:
-            if name.replace("_", "-") in _MANAGED:
-                wrong = "is managed by this collection"
-                yield about(inventory, "E0815", variable, wrong, "remove it", observed=f"etcd flag '{name}'")
+    """Check that no flag is set that this collection manages."""
+    for variable, configured in _settings(inventory):
+        for name in configured:
+            if name.replace("_", "-") in _MANAGED_FLAGS:
+                problem = "is managed by this collection"
+                yield about(inventory, "E0815", variable, problem, "remove it", observed=f"etcd flag '{name}'")
 
 
 def removed_flags(inventory: Inventory) -> Iterator[Finding]:
-    """No flag is set that this version of etcd has removed, because etcd would not start."""
-    wanted = target(inventory)
-    parts = versions.components(wanted) if wanted else None
+    """Check that no flag is set that this version of etcd has removed, because etcd would not start."""
+    desired = target(inventory)
+    parts = versions.components(desired) if desired else None
     stacked = versions.etcd_version(parts.etcd) if parts else None
-    for variable, given in _settings(inventory):
+    for variable, configured in _settings(inventory):
         deployed = stacked if variable == _VARIABLE else external_version(inventory)
-        for name in given:
+        for name in configured:
             line = _removed_in(name, deployed) if deployed else ""
             if line:
-                wrong = f"was removed in etcd {line}, so {deployed} would not start"
+                problem = f"was removed in etcd {line}, so {deployed} would not start"
                 fix = "remove it, or use the name without experimental-"
-                yield about(inventory, "E0610", variable, wrong, fix, observed=f"etcd flag '{name}'")
+                yield about(inventory, "E0610", variable, problem, fix, observed=f"etcd flag '{name}'")
 
 
 def _removed_in(flag: str, deployed: versions.Version) -> str:
@@ -194,7 +196,7 @@ def _removed_in(flag: str, deployed: versions.Version) -> str:
 
 
 def known_flags(inventory: Inventory) -> Iterator[Finding]:
-    """etcd knows each flag and can parse its value.
+    """Check that etcd knows each flag and can parse its value.
 
     External etcd gets its flags as environment variables, and merely logs unknown ones.
     """
@@ -207,8 +209,8 @@ def known_flags(inventory: Inventory) -> Iterator[Finding]:
             fix = f"remove it{', or use ' + similar if similar else ''}"
             yield flag.finding(inventory, code, f"is unknown: {effect}", fix, f"etcd flag '{name}'")
         elif flag.text and name != _QUOTA and not re.fullmatch((kind := KINDS[FLAGS.get(name, "")]).form, flag.text):
-            wrong = f"must be {kind.name}, or etcd would not start"
-            yield flag.finding(inventory, "E0842", wrong, f"write its value as {kind.example}")
+            problem = f"must be {kind.name}, or etcd would not start"
+            yield flag.finding(inventory, "E0842", problem, f"set its value to {kind.example}")
 
 
 def for_stacked(inventory: Inventory, variable: str) -> str:

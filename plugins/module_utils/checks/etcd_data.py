@@ -23,7 +23,7 @@ RESTORED = "quorum_restored"
 
 
 def _member(context: Context, view: HostFacts, host: str) -> MemberStatus | None:
-    """The entry of `host` in the etcd member list of another host, `view`."""
+    """The entry of `host` in the etcd member list reported by the host with the facts `view`."""
     name = context.inventory.node_name(host)
     return next((one for one in view.etcd_members if one["name"] == name or _is_at(one, context.facts[host])), None)
 
@@ -38,8 +38,8 @@ def _are_separate(context: Context, one: str, other: str) -> bool:
     return len(ids) > 1 or not (_member(context, views[0], other) and _member(context, views[1], one))
 
 
-def one_etcd(context: Context) -> Iterator[Finding]:
-    """All members with a quorum belong to one etcd cluster.
+def single_etcd_cluster(context: Context) -> Iterator[Finding]:
+    """Check that all members with a quorum belong to one etcd cluster.
 
     Two copies of the same data have the same UID of kube-system, so that comparison does not tell them apart. A host
     that was waited for may have joined after the others were queried.
@@ -51,14 +51,14 @@ def one_etcd(context: Context) -> Iterator[Finding]:
     for host, facts in found.items():
         member = _member(context, facts, host)
         if member and member["healthy"] and not (member["is_learner"] or facts.waited):
-            same = next((group for group in groups if not _are_separate(context, group[0], host)), None)
-            if same is None:
+            matching_group = next((group for group in groups if not _are_separate(context, group[0], host)), None)
+            if matching_group is None:
                 groups.append([host])
             else:
-                same.append(host)
+                matching_group.append(host)
     if len(groups) > 1:
         problem = f"run separate etcd clusters: {'; '.join(' and '.join(group) for group in groups)}"
-        fix = f"decide which has the data that you need. On the others move {ETCD_MANIFEST} out of {MANIFESTS}, "
+        fix = f"choose the etcd cluster to keep; on the other hosts move {ETCD_MANIFEST} out of {MANIFESTS}, "
         fix += "then run cluster.yml, which renames their data and joins them again"
         yield Finding("W1040" if context.maintains else "E1031", "control planes", "", problem, fix)
 
@@ -89,22 +89,22 @@ def rejoins(context: Context) -> Iterator[Finding]:
 
 
 def confirmed(context: Context) -> Iterator[Finding]:
-    """Replacing the data of most control planes needs a confirmation, because the minority may have older data.
+    """Require confirmation to replace the etcd data of most control planes: the minority may have older data.
 
     Hosts that are etcd members of the minority do not count. They have the same history, as after an interrupted join.
     """
-    first, staying = context.first_control_plane(), context.existing()
-    if first is None or not _member(context, first, staying[0]):
+    first, remaining = context.first_control_plane(), context.existing()
+    if first is None or not _member(context, first, remaining[0]):
         return
     restored = context.inventory.groups.get(RESTORED, ())
-    others = [host for host in _rejoining(context) if host not in restored and not _member(context, first, host)]
-    given = split_list(context.inventory.text("kube_confirm_rejoin"))
-    if len(others) > len(staying) and not set(others) <= set(given):
-        source = ", ".join(staying)
+    non_members = [host for host in _rejoining(context) if host not in restored and not _member(context, first, host)]
+    confirmed_hosts = split_list(context.inventory.text("kube_confirm_rejoin"))
+    if len(non_members) > len(remaining) and not set(non_members) <= set(confirmed_hosts):
+        source = ", ".join(remaining)
         problem = f"have etcd data that would be replaced by that of {source}, whose etcd does not list them as members"
-        fix = f"if {source} has the data that you need, run again with -e kube_confirm_rejoin={','.join(others)}; "
+        fix = f"if {source} has the data that you need, run again with -e kube_confirm_rejoin={','.join(non_members)}; "
         fix += f"otherwise stop etcd on {source} and start it on these hosts"
-        yield Finding("E1038", ", ".join(others), "", problem, fix)
+        yield Finding("E1038", ", ".join(non_members), "", problem, fix)
 
 
 def copies(context: Context) -> Iterator[Finding]:
@@ -118,7 +118,7 @@ def copies(context: Context) -> Iterator[Finding]:
 
 
 def same_machine(context: Context) -> Iterator[Finding]:
-    """A join removes the etcd member with the host's name. That must not be a healthy one on another machine."""
+    """Check that a join, which removes the etcd member of its name, spares a healthy member on another machine."""
     first = context.first_control_plane()
     if first is None or context.purpose != BUILD:
         return
@@ -132,7 +132,7 @@ def same_machine(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("W1040", one_etcd),
+    Rule("W1040", single_etcd_cluster),
     Rule("W1037", rejoins),
     Rule("E1038", confirmed),
     Rule("W1039", copies),

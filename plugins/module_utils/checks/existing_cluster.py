@@ -29,7 +29,7 @@ _REBUILD = "build a new cluster with this value and migrate the workloads"
 
 
 def api_available(context: Context) -> Iterator[Finding]:
-    """At least one API server of an existing cluster is ready, so that hosts can join."""
+    """Check that at least one API server of an existing cluster is ready, so that hosts can join."""
     existing = context.existing()
     is_ready = any(context.facts[host].api_ready for host in existing)
     rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
@@ -40,12 +40,12 @@ def api_available(context: Context) -> Iterator[Finding]:
 
 
 def single_partial_control_plane(context: Context) -> Iterator[Finding]:
-    """An interrupted build leaves at most one incomplete control plane. Several indicate a damaged cluster."""
+    """Report a damaged cluster. An interrupted build leaves at most one incomplete control plane."""
     partial = cluster.incomplete_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
         problem = f"only parts of a cluster exist, and no control plane is complete ({_reasons(context, partial)})"
-        fix = "repair one of them, restore the cluster with restore.yml, or remove it with reset.yml"
+        fix = "repair one of these control planes, restore the cluster with restore.yml, or remove it with reset.yml"
         yield Finding("E1014", ", ".join(partial), "", problem, fix)
 
 
@@ -54,7 +54,7 @@ def _reasons(context: Context, hosts: list[str]) -> str:
 
 
 def one_cluster(context: Context) -> Iterator[Finding]:
-    """All control planes serve the same cluster.
+    """Check that all control planes serve the same cluster.
 
     A control plane that lost its data may have started an empty cluster. Load balancers also send clients there, and a
     kubelet that connects to it stops its pods.
@@ -67,9 +67,9 @@ def one_cluster(context: Context) -> Iterator[Finding]:
         return
     # The real cluster has the most control planes, or else the most nodes.
     groups = sorted(clusters.values(), key=lambda hosts: (-len(hosts), -_node_count(context, hosts)))
-    others = ",".join(host for hosts in groups[1:] for host in hosts)
+    stray_hosts = ",".join(host for hosts in groups[1:] for host in hosts)
     problem = f"belong to different clusters: {'; '.join(' and '.join(hosts) for hosts in groups)}"
-    fix = f"if nothing on {others} is needed, run reset.yml --limit {others}, then cluster.yml"
+    fix = f"if nothing on {stray_hosts} is needed, run reset.yml --limit {stray_hosts}, then cluster.yml"
     yield Finding("E1031", "control planes", "", problem, fix)
 
 
@@ -78,12 +78,12 @@ def _node_count(context: Context, hosts: list[str]) -> int:
 
 
 def etcd_data_present(context: Context) -> Iterator[Finding]:
-    """The disk with etcd's data is mounted. A member without its data has to join again."""
+    """Check that the disk with etcd's data is mounted. A member without its data has to join again."""
     for host, facts in context.found(context.inventory.etcd_hosts or context.inventory.control_planes):
         directory = context.inventory.text("kube_etcd_data_directory") if context.inventory.etcd_hosts else ETCD_DATA
         missing = predicates.missing_mounts(directory, facts.unmounted or ())
-        serves = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # then it has its data
-        if missing and not serves and context.purpose != MAINTAIN:
+        is_listening = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # a running etcd has its data
+        if missing and not is_listening and context.purpose != MAINTAIN:
             problem = f"belongs on {missing[-1]}, which is listed in /etc/fstab or a mount unit but is not mounted"
             yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
@@ -91,7 +91,7 @@ def etcd_data_present(context: Context) -> Iterator[Finding]:
 
 
 def postponed_changes(context: Context) -> Iterator[Finding]:
-    """Changed settings wait for the next run while this one replaces a lost control plane."""
+    """Warn that changed settings are postponed while this run replaces a lost control plane."""
     replaced = cluster.replaced_control_planes(context.inventory, context.facts) if context.purpose == BUILD else []
     postponed = cluster.make(context.inventory, context.facts)["postponed"] if replaced else ()
     if postponed:
@@ -102,7 +102,7 @@ def postponed_changes(context: Context) -> Iterator[Finding]:
 
 
 def same_cluster(context: Context) -> Iterator[Finding]:
-    """Every host with a CA has the CA of this cluster.
+    """Check that every host with a CA has the CA of this cluster.
 
     If all control planes are lost, there is nothing to compare with. restore.yml then compares the CA of the backup.
     """
@@ -133,7 +133,7 @@ def _short(digest: str) -> str:
 
 
 def same_role(context: Context) -> Iterator[Finding]:
-    """A node keeps its role. kubeadm cannot change it."""
+    """Check that a node keeps its role. kubeadm cannot change it."""
     for host, facts in context.found(context.inventory.nodes):
         desired = CONTROL_PLANE if context.inventory.is_control_plane(host) else WORKER
         if facts.state == COMPLETE and facts.role and facts.role != desired:
@@ -143,7 +143,7 @@ def same_role(context: Context) -> Iterator[Finding]:
 
 
 def same_name(context: Context) -> Iterator[Finding]:
-    """A node keeps its name, which is in its certificates and its Node object."""
+    """Check that a node keeps its name, which is in its certificates and its Node object."""
     for host, facts in context.found(context.inventory.nodes):
         name = context.inventory.node_name(host)
         if facts.state == COMPLETE and facts.node_name and facts.node_name != name:
@@ -153,7 +153,7 @@ def same_name(context: Context) -> Iterator[Finding]:
 
 
 def same_runtime(context: Context) -> Iterator[Finding]:
-    """A node keeps its container runtime. Another runtime does not know its pods."""
+    """Check that a node keeps its container runtime. Another runtime does not know its pods."""
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == COMPLETE and facts.cri_socket and socket_path(facts.cri_socket) != socket_path(CRI_SOCKET):
             problem = (
@@ -164,7 +164,7 @@ def same_runtime(context: Context) -> Iterator[Finding]:
 
 
 def immutable_settings(context: Context) -> Iterator[Finding]:
-    """Settings that certificates, nodes and Services depend on do not change."""
+    """Check that settings that certificates, nodes and Services depend on do not change."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
     if not configuration or context.maintains:
@@ -186,7 +186,7 @@ def immutable_settings(context: Context) -> Iterator[Finding]:
 
 
 def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
-    """The etcd topology does not change. An unmanaged external etcd is accepted unless it runs on control planes."""
+    """Check that the etcd topology is unchanged. Unmanaged external etcd is accepted, except on control planes."""
     inventory = context.inventory
     external = nested(configuration, "etcd", "external") is not None
     if external != bool(inventory.etcd_hosts):
@@ -194,16 +194,16 @@ def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterato
         problem = f"cannot change between {kinds[0]} and {kinds[1]} etcd on the existing cluster"
         fix = f"{'add the hosts to the etcd group again' if external else 'empty the etcd group'}, or {_REBUILD}"
         urls = nested(configuration, "etcd", "external", "endpoints")
-        served = (
+        etcd_addresses = (
             {url.rpartition(":")[0].rpartition("/")[2].strip("[]") for url in urls} if isinstance(urls, list) else set()
         )
-        if served & {address for host in inventory.control_planes for address in context.addresses(host)}:
+        if etcd_addresses & {address for host in inventory.control_planes for address in context.addresses(host)}:
             problem = (
                 "runs on the control planes outside kubeadm, as with Kubespray; such a cluster cannot be taken over"
             )
             fix = "keep using that tool, or build a new cluster on other hosts and migrate the workloads"
         elif changes.has_unmanaged_etcd(inventory, configuration):
-            problem = f"runs on {', '.join(sorted(served))} and is not managed by this collection"
+            problem = f"runs on {', '.join(sorted(etcd_addresses))} and is not managed by this collection"
             fix = "keep maintaining it yourself: no playbook backs it up, upgrades it or renews its certificates"
             yield Finding("W1056", "etcd", "", problem, fix)
             return
@@ -211,7 +211,7 @@ def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterato
 
 
 def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
-    """The node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
+    """Check that the node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
     generated = find(documents.of_existing_cluster(documents.settings(context.inventory)), "ClusterConfiguration") or {}
     current, desired = (
         dict(flags(nested(one, "controllerManager", "extraArgs"))) for one in (configuration, generated)
@@ -229,7 +229,7 @@ def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterat
 
 
 def same_port(context: Context) -> Iterator[Finding]:
-    """The API server port does not change. It is in the manifests and kubeconfigs of every control plane."""
+    """Check that the API server port does not change. It is in the manifests and kubeconfigs of every control plane."""
     port = str(context.inventory.number("kube_api_port"))
     for host in context.existing():
         settings = context.facts[host].running_config.components.get(API_SERVER, ())
@@ -240,7 +240,7 @@ def same_port(context: Context) -> Iterator[Finding]:
 
 
 def version(context: Context) -> Iterator[Finding]:
-    """cluster.yml does not change the version. upgrade.yml goes up one minor version at a time."""
+    """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
     desired = target(context.inventory)
     first = context.first_control_plane()
     current = versions.parse(first.cluster_version) if first else None
@@ -318,25 +318,25 @@ def _upgrade(context: Context, current: versions.Version, desired: versions.Vers
         yield from _etcd_upgrade(context, desired)
         if not versions.rolls_back_etcd(desired):
             problem = "has a kubeadm that restores etcd's data to the wrong directory if the etcd upgrade fails"
-            fix = "use a later patch release, or have a backup ready: docs/upgrade.md says how to restore the data"
+            fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
             yield about(context.inventory, "W0516", "kube_version", problem, fix)
 
 
 def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
-    """kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
+    """Check that kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
     parts = versions.components(desired)
-    to = versions.etcd_version(parts.etcd) if parts else None
+    target_etcd = versions.etcd_version(parts.etcd) if parts else None
     first = context.first_control_plane()
     for member in first.etcd_members if first else ():
         running = versions.parse(member["version"] or "")
-        reason = versions.etcd_upgrade_problem(running, to) if running and to else None
-        if reason is None or running is None or to is None:
+        reason = versions.etcd_upgrade_problem(running, target_etcd) if running and target_etcd else None
+        if reason is None or running is None or target_etcd is None:
             continue
-        is_next_minor = to[:2] == (running.major, running.minor + 1)
-        problem = f"cannot be upgraded to {to}, which comes with Kubernetes {desired}: {reason}"
+        is_next_minor = target_etcd[:2] == (running.major, running.minor + 1)
+        problem = f"cannot be upgraded to {target_etcd}, which comes with Kubernetes {desired}: {reason}"
         fix = "first upgrade to the Kubernetes versions that come with the intermediate etcd versions"
         if is_next_minor:
-            problem = f"is upgraded to {to} with Kubernetes {desired}; etcd's upgrade guide says: {reason}"
+            problem = f"is upgraded to {target_etcd} with Kubernetes {desired}; etcd's upgrade guide says: {reason}"
             fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
         yield Finding(
             "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
@@ -344,7 +344,7 @@ def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Findi
 
 
 def ready(context: Context) -> Iterator[Finding]:
-    """Every node is Ready before an upgrade, except workers without facts. `version` checks their version skew."""
+    """Check that every node is Ready before an upgrade, except workers without facts."""
     skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
     for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
         if not node["ready"] and node["name"] not in skipped:
@@ -352,7 +352,7 @@ def ready(context: Context) -> Iterator[Finding]:
 
 
 def not_joined(context: Context) -> Iterator[Finding]:
-    """All hosts of an upgrade are nodes of the cluster, because upgrade.yml joins none."""
+    """Check that all hosts of an upgrade are nodes of the cluster, because upgrade.yml joins none."""
     first = context.first_control_plane()
     if first is None or context.purpose != UPGRADE:
         return
@@ -371,15 +371,15 @@ def nodes_not_in_inventory(context: Context) -> list[str]:
 
 
 def unknown_nodes(context: Context) -> Iterator[Finding]:
-    """The inventory has all nodes of the cluster. Other nodes are reported but not changed."""
+    """Check that the inventory has all nodes of the cluster. Other nodes are reported but not changed."""
     extra = nodes_not_in_inventory(context)
     if extra and not context.maintains:
-        fix = "add them to the inventory, or remove them with remove_node.yml"
+        fix = "add these nodes to the inventory, or remove them with remove_node.yml"
         yield Finding("W1027", "cluster", f"has {', '.join(extra)}", "which the inventory does not have", fix)
 
 
 def drift(context: Context) -> Iterator[Finding]:
-    """The cluster has the settings of the inventory that cluster.yml does not change."""
+    """Warn if the image repository, which cluster.yml does not change, differs from the cluster's."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
     if not configuration or context.purpose != BUILD:

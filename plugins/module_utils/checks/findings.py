@@ -18,26 +18,26 @@ _MAX_HOSTS_LISTED = 3
 class Finding:
     """One problem.
 
-    `subject` is usually a variable or a group, `observed` its value (never a secret). `wrong` describes the problem,
-    and `fix` the remedy. `host` is set if the problem is specific to a host, and `file` if Ansible knows where the
-    value is defined. `blocks` says whether an error also stops a run on an existing cluster. `waived` is the reason
-    why an error is downgraded to a warning in this run.
+    `subject` is usually a variable or a group, `observed` its value (never a secret). `problem` says what is wrong,
+    and `fix` what to do. `host` is set if the problem is specific to a host, and `file` if Ansible knows where the
+    value is defined. `blocks` says whether an error also stops a run on an existing cluster. `downgrade_reason`
+    says why an error is only a warning in this run.
     """
 
     code: str
     subject: str
     observed: str
-    wrong: str
+    problem: str
     fix: str
     host: str = ""
     file: str = ""
     blocks: str = ALWAYS
-    waived: str = ""
+    downgrade_reason: str = ""
 
     @property
     def severity(self) -> str:
         """E (error) stops the run; W (warning) does not."""
-        return WARNING if self.waived else codes.severity(self.code)
+        return WARNING if self.downgrade_reason else codes.severity(self.code)
 
     @property
     def override(self) -> str:
@@ -51,12 +51,12 @@ class Finding:
         return f"{place} ({self.file})" if self.file else place
 
     def __str__(self) -> str:
-        problem = " ".join(part for part in (self.observed, self.wrong) if part)
+        problem = " ".join(part for part in (self.observed, self.problem) if part)
         alternative = f", or set {self.override}: true" if self.override else ""
         if self.override == OVERWRITE:  # E0915 rejects it in a file
             alternative = f", or run with -e {self.override}=true"
         label = self.severity + codes.number(self.code)
-        line = f"{label} {self.place}: {problem}. Fix: {self.fix}{alternative}. {self.waived}"
+        line = f"{label} {self.place}: {problem}. Fix: {self.fix}{alternative}. {self.downgrade_reason}"
         return " ".join(line.split())
 
 

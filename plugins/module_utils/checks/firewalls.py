@@ -33,28 +33,28 @@ _REPLIES = "nft insert rule {chain} ip{six} daddr {source} accept"
 
 
 def blocked_traffic(context: Context) -> Iterator[Finding]:
-    """A new host's firewall allows traffic from the other hosts and from pods."""
+    """Check that a new host's firewall allows traffic from the other hosts and from pods."""
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
     kinds, flows = ports.kinds(inventory), list(ports.flows(inventory))
     clients = {kind: _clients(hosts, addresses) for kind, hosts in kinds.items()}
     for host, facts in context.found(inventory.hosts if context.purpose != MAINTAIN else ()):
-        rules, carrier = facts.packet_filter, facts.interface_of(addresses[host])
+        rules, link = facts.packet_filter, facts.interface_of(addresses[host])
         inbound = [flow for flow in flows if host in kinds[flow.listen]]
-        if not rules or carrier is None or any(str(flow.port) in (facts.ports or ()) for flow in inbound):
+        if not rules or link is None or any(str(flow.port) in (facts.ports or ()) for flow in inbound):
             continue  # it has no rules, or already serves cluster traffic
-        refused: dict[str, str] = {}
+        blocked: dict[str, str] = {}
         for flow in inbound:
             for source in (one for kind in flow.connect for one in clients[kind] if one != addresses[host]):
-                packet = Packet(flow.protocol, int(flow.port), source, addresses[host], carrier.interface)
+                packet = Packet(flow.protocol, int(flow.port), source, addresses[host], link.interface)
                 if chain := refused_by(rules, packet):
                     label = f"{flow.port}/{flow.protocol}" if flow.port else "VRRP"
-                    refused.setdefault(label, _command(rules, chain, packet, source))
-        refused.update(_blocked_pod_traffic(context, host, rules, addresses[host]))
-        if refused:
-            fix = "; ".join(dict.fromkeys(refused.values()))
+                    blocked.setdefault(label, _command(rules, chain, packet, source))
+        blocked.update(_blocked_pod_traffic(context, host, rules, addresses[host]))
+        if blocked:
+            fix = "; ".join(dict.fromkeys(blocked.values()))
             fix += "; firewall-cmd --reload" if "firewall-cmd" in fix else ""
-            problem = f"blocks traffic that the cluster needs: {', '.join(refused)}"
+            problem = f"blocks traffic that the cluster needs: {', '.join(blocked)}"
             yield Finding("E0850", "firewall", "", problem, fix, host)
 
 

@@ -53,7 +53,7 @@ _MOUNTED = {
 }
 _KUBECONFIGS = ("kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig")
 # Flags that kubeadm or this collection sets, and that have no variable. For the others see `Variable.flags`.
-_MANAGED = {
+_MANAGED_FLAGS = {
     API_SERVER: (
         "etcd-servers",
         "etcd-cafile",
@@ -84,7 +84,7 @@ _MANAGED = {
     KUBELET: ("kubeconfig", "bootstrap-kubeconfig", "container-runtime-endpoint", "cluster-dns", "cgroup-driver"),
 }
 # Kubelet settings that a node relies on: the required value, and the effect of any other.
-_KUBELET_NEEDS: dict[str, tuple[object, str]] = {
+_KUBELET_REQUIREMENTS: dict[str, tuple[object, str]] = {
     "staticPodPath": (paths.MANIFESTS, f"is not {paths.MANIFESTS}, where kubeadm puts the control plane"),
     "enableServer": (True, "disables the kubelet API, which kubectl logs and exec need"),
     "registerNode": (True, "keeps the kubelet from registering its node"),
@@ -95,29 +95,29 @@ _KUBELET_NEEDS: dict[str, tuple[object, str]] = {
 }
 
 
-def _finding(inventory: Inventory, code: str, flag: Setting, wrong: str, fix: str, observed: str = "") -> Finding:
-    return flag.finding(inventory, code, wrong, fix, observed or f"{flag.component} flag {show(flag.name)}")
+def _finding(inventory: Inventory, code: str, flag: Setting, problem: str, fix: str, observed: str = "") -> Finding:
+    return flag.finding(inventory, code, problem, fix, observed or f"{flag.component} flag {show(flag.name)}")
 
 
 def _managed_by(component: str, name: str) -> str | None:
     """The variable that sets a managed flag, "" if it has no variable, None if the flag is not managed."""
-    return "" if name in _MANAGED[component] else documents.FLAG_VARIABLES.get(f"{component} --{name}")
+    return "" if name in _MANAGED_FLAGS[component] else documents.FLAG_VARIABLES.get(f"{component} --{name}")
 
 
 def names(inventory: Inventory) -> Iterator[Finding]:
-    """Flags are written without dashes, none contradicts this collection, and this version accepts them."""
+    """Check that flags have no leading dashes, are not managed by this collection, and exist in this version."""
     for flag in all_flags(inventory):
         variable = _managed_by(flag.component, flag.name)
         # ClusterConfiguration may override certificate and leader election flags: nothing else depends on them.
         may_override = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
         if not _FLAG.fullmatch(flag.name):
-            fix = f"write '{flag.name.lstrip('-').split('=')[0]}', without leading dashes and without the value"
+            fix = f"change it to '{flag.name.lstrip('-').split('=')[0]}', without leading dashes and without the value"
             yield _finding(inventory, "E0913", flag, "is not a flag name", fix)
         elif variable is None or may_override or _is_harmless(inventory, flag, variable):
             yield from accepted(inventory, flag)
         elif flag.name == "allocate-node-cidrs":
-            wrong = f"leaves nodes without the pod CIDR that {inventory.text('kube_network_plugin')} needs"
-            yield flag.finding(inventory, "E0815", wrong, "remove it, or use a CNI with its own IPAM")
+            problem = f"leaves nodes without the pod CIDR that {inventory.text('kube_network_plugin')} needs"
+            yield flag.finding(inventory, "E0815", problem, "remove it, or use a CNI with its own IPAM")
         else:
             fix = f"remove it and set {variable}" if variable else "remove it"
             yield _finding(inventory, "E0815", flag, "is managed by this collection", fix)
@@ -135,7 +135,7 @@ def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
 
 
 def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
-    """This version has the flag, can parse its value, and has the admission plugins that it lists."""
+    """Check that this version has the flag, can parse its value, and has the admission plugins that it lists."""
     known = accepted_by(inventory)
     section = f"flags of {flag.component}"
     if known and flag.name not in known[section]:
@@ -144,9 +144,9 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     elif known:
         kind = KINDS[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
-            wrong = f"must be {kind.name}, or the {flag.component} would not start"
+            message = f"must be {kind.name}, or the {flag.component} would not start"
             observed = f"{flag.component} flag {flag.name} {show(flag.value)}"
-            yield _finding(inventory, "E0842", flag, wrong, f"write its value as {kind.example}", observed)
+            yield _finding(inventory, "E0842", flag, message, f"set its value to {kind.example}", observed)
         elif flag.component == KUBELET:
             yield from _as_kubelet_field(inventory, flag)
     for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
@@ -156,23 +156,25 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
 
 
 def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
-    """The value of a kubelet flag is valid for the corresponding KubeletConfiguration field."""
+    """Check that the value of a kubelet flag is valid for the corresponding KubeletConfiguration field."""
     known = accepted_by(inventory)
     field, value = settings.as_field(known, flag)
     kind = known["KubeletConfiguration"].get(field, "")
     if kind.lstrip("[]{}").startswith(("=", "size", "threshold", "duration")):
         for problem in documents.problems(known, kind, flag.name, value):
-            yield _finding(inventory, "E0842", flag, problem.wrong, "correct its value", f"kubelet flag {problem.path}")
+            yield _finding(
+                inventory, "E0842", flag, problem.message, "correct its value", f"kubelet flag {problem.path}"
+            )
 
 
 def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
     """The message and the fix for a name that this version does not have."""
-    gone = removed_in(section, name)
-    suggestion = "" if gone else closest(name, known)
-    wrong = f"was removed in Kubernetes {gone}" if gone else "is unknown to this version of Kubernetes"
+    release = removed_in(section, name)
+    suggestion = "" if release else closest(name, known)
+    problem = f"was removed in Kubernetes {release}" if release else "is unknown to this version of Kubernetes"
     return (
-        f"{wrong}: the {flag.component} would not start",
-        f"remove it{', or write ' + suggestion if suggestion else ''}",
+        f"{problem}: the {flag.component} would not start",
+        f"remove it{', or use ' + suggestion if suggestion else ''}",
     )
 
 
@@ -201,22 +203,22 @@ def _gates(inventory: Inventory) -> Iterator[_Gate]:
 
 
 def feature_gates(inventory: Inventory) -> Iterator[Finding]:
-    """This version has every feature gate, and none is locked to another value."""
+    """Check that this version has every feature gate, and none is locked to another value."""
     for gate in _gates(inventory):
         known = accepted_by(inventory).get(gate.section, {})
-        fixed = known.get(gate.name, "")
+        locked = known.get(gate.name, "")
         if known and gate.name not in known:
             problem = _unknown(gate.flag, gate.section, gate.name, known)
-        elif fixed and is_true(gate.value) != is_true(fixed):
-            fixed_value = "true" if is_true(fixed) else "false"
-            problem = f"is locked to {fixed_value}: the {gate.flag.component} would not start", "remove it"
+        elif locked and is_true(gate.value) != is_true(locked):
+            locked_value = "true" if is_true(locked) else "false"
+            problem = f"is locked to {locked_value}: the {gate.flag.component} would not start", "remove it"
         else:
             continue
         yield _finding(inventory, "E0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
 
 
-def service(inventory: Inventory) -> Iterator[Finding]:
-    """No flag makes a running API server unusable."""
+def api_server_usable(inventory: Inventory) -> Iterator[Finding]:
+    """Check that no flag makes a running API server unusable."""
     for flag in all_flags(inventory):
         problem = _out_of_service(flag) if flag.component == API_SERVER else None
         if problem:
@@ -225,10 +227,10 @@ def service(inventory: Inventory) -> Iterator[Finding]:
 
 def _out_of_service(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
-        wrong = "takes API servers out of service: the health checks of the kubelet and haproxy are anonymous"
-        return wrong, "remove it, and list the anonymous paths in the file for authentication-config"
+        problem = "takes API servers out of service: the health checks of the kubelet and haproxy are anonymous"
+        return problem, "remove it, and list the anonymous paths in the file for authentication-config"
     if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
-        return "denies access to nodes and control plane components", "write Node,RBAC, followed by any other modes"
+        return "denies access to nodes and control plane components", "use Node,RBAC, followed by any other modes"
     address = parse_address(flag.text) if flag.name == "bind-address" else None
     if address is not None and address.is_loopback:
         return "makes API servers unreachable from load balancers and all other hosts", "remove it"
@@ -236,20 +238,20 @@ def _out_of_service(flag: Setting) -> tuple[str, str] | None:
 
 
 def kubelet(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet serves its health endpoint, runs the control plane's static pods, and uses the default paths."""
+    """Check for kubelet settings that disable its APIs or node registration, or change its default paths."""
     for host in inventory.nodes:
-        given = settings.of_kubelet(inventory, host)
-        for name, (needed, wrong) in _KUBELET_NEEDS.items():
-            one = given.get(name)
+        configured = settings.of_kubelet(inventory, host)
+        for name, (needed, problem) in _KUBELET_REQUIREMENTS.items():
+            one = configured.get(name)
             is_optional = name == "staticPodPath" and not inventory.is_control_plane(host)
             if one and not is_optional and isinstance(one.value, type(needed)) and _differs(one, needed):
-                yield one.finding(inventory, "E0837", wrong, "remove it")
-        if (port := given.get("healthzPort")) and port.value == 0:
-            wrong = "disables the kubelet's health endpoint, which kubeadm checks"
-            yield port.finding(inventory, "E0837", wrong, "remove it")
-        if (root := given.get("root-dir")) and _differs(root, paths.KUBELET):
-            wrong = "is not checked for free space, and reset.yml leaves the pods' volumes there"
-            yield root.finding(inventory, "W0858", wrong, f"remove it, and mount the disk at {paths.KUBELET}")
+                yield one.finding(inventory, "E0837", problem, "remove it")
+        if (port := configured.get("healthzPort")) and port.value == 0:
+            problem = "disables the kubelet's health endpoint, which kubeadm checks"
+            yield port.finding(inventory, "E0837", problem, "remove it")
+        if (root := configured.get("root-dir")) and _differs(root, paths.KUBELET):
+            problem = "is not checked for free space, and reset.yml leaves the pods' volumes there"
+            yield root.finding(inventory, "W0858", problem, f"remove it, and mount the disk at {paths.KUBELET}")
 
 
 def _differs(setting: Setting, needed: object) -> bool:
@@ -257,53 +259,53 @@ def _differs(setting: Setting, needed: object) -> bool:
 
 
 def reservations(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet reserves what its other settings need.
+    """Check that the kubelet reserves what its other settings need.
 
     These are warnings, because /etc/default/kubelet on the host may have the missing flags.
     """
     configured = inventory.mapping(KUBELET_CONFIG)
     for host in inventory.nodes:
-        given = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
-        for key, wrong, fix in _unreserved(configured, given):
+        args = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
+        for key, problem, fix in _missing_reservations(configured, args):
             fix = f"set {fix}, unless /etc/default/kubelet does"
             observed = f"{key} {show(configured[key])}"
-            yield about(inventory, "W0838", KUBELET_CONFIG, wrong, fix, host=host, observed=observed)
+            yield about(inventory, "W0838", KUBELET_CONFIG, problem, fix, host=host, observed=observed)
 
 
-def _unreserved(configured: Mapping[str, object], given: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
+def _missing_reservations(configured: Mapping[str, object], args: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
     reserved = [configured.get(f"{part}Reserved") for part in _RESERVATIONS]
     has_cpu = any(isinstance(resources, Mapping) and resources.get("cpu") for resources in reserved)
-    by_flag = "reserved-cpus" in given or any("cpu=" in given.get(f"{part}-reserved", "") for part in _RESERVATIONS)
-    is_static = configured.get("cpuManagerPolicy") == "static" and "cpu-manager-policy" not in given
+    by_flag = "reserved-cpus" in args or any("cpu=" in args.get(f"{part}-reserved", "") for part in _RESERVATIONS)
+    is_static = configured.get("cpuManagerPolicy") == "static" and "cpu-manager-policy" not in args
     if is_static and not (has_cpu or configured.get("reservedSystemCPUs") or by_flag):
-        wrong = "requires reserved CPUs: the kubelet would not start"
-        yield "cpuManagerPolicy", wrong, "cpu in kubeReserved, or reservedSystemCPUs"
-    enforced = configured.get("enforceNodeAllocatable") if "enforce-node-allocatable" not in given else None
+        problem = "requires reserved CPUs: the kubelet would not start"
+        yield "cpuManagerPolicy", problem, "cpu in kubeReserved, or reservedSystemCPUs"
+    enforced = configured.get("enforceNodeAllocatable") if "enforce-node-allocatable" not in args else None
     for part in _RESERVATIONS:
         cgroup = f"{part}ReservedCgroup"
         is_enforced = isinstance(enforced, list) and any(str(one).startswith(f"{part}-reserved") for one in enforced)
-        if is_enforced and not (configured.get(cgroup) or given.get(f"{part}-reserved-cgroup")):
+        if is_enforced and not (configured.get(cgroup) or args.get(f"{part}-reserved-cgroup")):
             yield "enforceNodeAllocatable", f"requires {cgroup}: the kubelet would not start", cgroup
 
 
 def files(inventory: Inventory) -> Iterator[Finding]:
-    """The files that a flag names are mounted into the component's container."""
+    """Check that the files that a flag names are mounted into the component's container."""
     for flag in all_flags(inventory):
         if flag.component not in SECTIONS or not _FILE_FLAG.fullmatch(flag.name):
             continue
         for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
             if path.startswith("/") and _mount(inventory, flag.component, path) is None:
-                wrong = f"is not mounted into the container of the {flag.component}, so it would not start"
+                problem = f"is not mounted into the container of the {flag.component}, so it would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
                 fix = f"add it to {volumes}, and put it on every control plane"
-                yield _finding(inventory, "E0836", flag, wrong, fix, f"{flag.name} {show(path)}")
+                yield _finding(inventory, "E0836", flag, problem, fix, f"{flag.name} {show(path)}")
 
 
 def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
     """The innermost volume that contains this container path."""
-    own = inventory.nested(CONFIGURATION, f"{SECTIONS[component]}.extraVolumes")
+    extra_volumes = inventory.nested(CONFIGURATION, f"{SECTIONS[component]}.extraVolumes")
     volumes = [
-        *(own if isinstance(own, list) else []),
+        *(extra_volumes if isinstance(extra_volumes, list) else []),
         *({"mountPath": one, "readOnly": True} for one in _MOUNTED[component]),
     ]
     by_path = {
@@ -313,10 +315,10 @@ def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, obje
 
 
 def audit(inventory: Inventory) -> Iterator[Finding]:
-    """Auditing has a policy and a backend, and its log is written to the host."""
-    given = {name: one for name, one in settings.of_control_plane(inventory, API_SERVER).items() if one.value}
-    backends = [given[name] for name in _AUDIT_BACKENDS if name in given]
-    policy, log = given.get("audit-policy-file"), given.get("audit-log-path")
+    """Check that auditing has a policy and a backend, and its log is written to the host."""
+    configured = {name: one for name, one in settings.of_control_plane(inventory, API_SERVER).items() if one.value}
+    backends = [configured[name] for name in _AUDIT_BACKENDS if name in configured]
+    policy, log = configured.get("audit-policy-file"), configured.get("audit-log-path")
     if backends and not policy:
         yield backends[0].finding(inventory, "W0857", "records no events without a policy", "set audit-policy-file too")
     if policy and not backends:
@@ -334,22 +336,22 @@ def audit(inventory: Inventory) -> Iterator[Finding]:
 
 
 def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
-    """If API servers verify the kubelets' serving certificates, those are not self-signed."""
+    """Check that if API servers verify the kubelets' serving certificates, those are not self-signed."""
     flag = settings.of_control_plane(inventory, API_SERVER).get("kubelet-certificate-authority")
     if not (flag and flag.value) or addons.kubelet_settings(inventory):
         return
     for host in inventory.nodes:
-        given = settings.of_kubelet(inventory, host)
-        if not any(name in given and given[name].value for name in (addons.SIGNED, "tlsCertFile")):
-            wrong = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
-            yield flag.finding(inventory, "W0857", wrong, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
+        configured = settings.of_kubelet(inventory, host)
+        if not any(name in configured and configured[name].value for name in (addons.SIGNED, "tlsCertFile")):
+            problem = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
+            yield flag.finding(inventory, "W0857", problem, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
             return
 
 
 RULES = (
     Rule("E0815", names),
     Rule("E0830", feature_gates),
-    Rule("E0835", service),
+    Rule("E0835", api_server_usable),
     Rule("E0836", files),
     Rule("E0837", kubelet),
     Rule("W0838", reservations),

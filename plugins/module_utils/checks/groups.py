@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Inventory groups: their names, their sizes, and conflicts between the roles of a host."""
+"""Checks of inventory groups: their names, their sizes, and conflicts between the roles of a host."""
 
 from __future__ import annotations
 
@@ -19,39 +19,45 @@ _MAX_CONTROL_PLANES = 7
 
 
 def misspelt(raw: RawInventory) -> Iterator[Finding]:
-    """An unknown group whose name resembles a known group."""
+    """Report unknown groups whose name resembles a known group."""
     for name, intended in misspelt_groups(raw.groups, own_groups(raw)).items():
-        wrong = f"has hosts that are not in '{intended}'"
-        fix = f"did you mean '{intended}'? Rename it, add it to [{intended}:children], or name it in kube_own_groups"
+        problem = f"has hosts that are not in '{intended}'"
+        fix = f"did you mean '{intended}'? Rename it, add it to [{intended}:children], or list it in kube_own_groups"
         blocks = ALWAYS
         if may_be_unrelated(name, intended):
             blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(name) else IF_CLUSTER_IS_NEW
-        yield Finding("E0116", "inventory", f"unknown group '{name}'", wrong, fix, blocks=blocks)
+        yield Finding("E0116", "inventory", f"unknown group '{name}'", problem, fix, blocks=blocks)
 
 
 def children(raw: RawInventory) -> Iterator[Finding]:
-    """A group that is listed as a host of another group was meant to be a child group."""
+    """Report groups that are listed as a host of another group instead of as its child."""
     for host, name in groups_as_hosts(raw.groups).items():
-        wrong = f"is a group, but is listed as a host of '{name}'"
+        problem = f"is a group, but is listed as a host of '{name}'"
         fix = f"list it under [{name}:children], or under children in YAML"
-        yield Finding("E0124", "inventory", f"'{host}'", wrong, fix)
+        yield Finding("E0124", "inventory", f"'{host}'", problem, fix)
 
 
 def unused_hosts(inventory: Inventory) -> Iterator[Finding]:
-    """Every host is in a group of this collection, or kube_own_groups lists the host or one of its groups."""
-    own = {name for host in inventory.values for name in inventory.strings("kube_own_groups", host)}
-    used = {*inventory.hosts, *own, *(host for name in own for host in inventory.groups.get(name, ()))}
+    """Warn about hosts that are in no group of this collection, unless kube_own_groups covers them."""
+    unmanaged_groups = {name for host in inventory.values for name in inventory.strings("kube_own_groups", host)}
+    used = {
+        *inventory.hosts,
+        *unmanaged_groups,
+        *(host for name in unmanaged_groups for host in inventory.groups.get(name, ())),
+    }
     unused = [
         host for host in inventory.groups.get("all", ()) if host not in used and not _is_controller(inventory, host)
     ]
-    names, rest = [], set(unused)
+    names, ungrouped = [], set(unused)
     for name, members in sorted(inventory.groups.items(), key=lambda group: -len(group[1])):
-        if name not in ("all", "ungrouped") and rest & set(members) and not used & set(members):
+        if name not in ("all", "ungrouped") and ungrouped & set(members) and not used & set(members):
             names.append(name)
-            rest -= set(members)
-    wrong = f"not in any of the groups {', '.join(GROUPS)}, and therefore ignored"
-    fix = f"add cluster hosts to one of these groups, or add {', '.join([*names, *sorted(rest)])} to kube_own_groups"
-    yield from (Finding("W0123", "", "", wrong, fix, host) for host in unused)  # merged into one line
+            ungrouped -= set(members)
+    problem = f"not in any of the groups {', '.join(GROUPS)}, and therefore ignored"
+    fix = (
+        f"add cluster hosts to one of these groups, or add {', '.join([*names, *sorted(ungrouped)])} to kube_own_groups"
+    )
+    yield from (Finding("W0123", "", "", problem, fix, host) for host in unused)  # merged into one line
 
 
 def _is_controller(inventory: Inventory, host: str) -> bool:
@@ -59,7 +65,7 @@ def _is_controller(inventory: Inventory, host: str) -> bool:
 
 
 def control_planes(inventory: Inventory) -> Iterator[Finding]:
-    """At least one control plane, an odd number, and not too many."""
+    """Check that there is an odd number of control planes, from one to seven."""
     count = len(inventory.control_planes)
     if not count:
         present = "is empty" if "kube_control_plane" in inventory.groups else "is missing"
@@ -68,63 +74,67 @@ def control_planes(inventory: Inventory) -> Iterator[Finding]:
     elif count > _MAX_CONTROL_PLANES:
         yield Finding("E0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
     elif count % 2 == 0 and not inventory.etcd_hosts:
-        wrong = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
-        yield Finding("W0102", "kube_control_plane", f"{count} hosts", wrong, f"use {count - 1} or {count + 1}")
+        problem = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
+        yield Finding("W0102", "kube_control_plane", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 
 def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
-    """At least one host must accept workload pods."""
+    """Warn if no host accepts workload pods."""
     if inventory.control_planes and not inventory.groups.get("kube_node"):
-        wrong = "has no hosts, so workload pods would stay Pending"
+        problem = "has no hosts, so workload pods would stay Pending"
         fix = "add workers, or also list the control planes in kube_node"
-        yield Finding("W0104", "inventory", "group 'kube_node'", wrong, fix)
+        yield Finding("W0104", "inventory", "group 'kube_node'", problem, fix)
 
 
 def shared_port(inventory: Inventory) -> Iterator[Finding]:
-    """haproxy and the API server on one host need two ports."""
+    """Check that haproxy and the API server use different ports if they share a host."""
     port = inventory.number("kube_load_balancer_port")
     for host in inventory.load_balancers:
         if inventory.is_control_plane(host) and port == inventory.number("kube_api_port"):
-            wrong = f"would bind port {port} twice, for haproxy and for the API server"
-            usable = free_port(inventory, "kube_load_balancer_port")
-            fix = f"set kube_load_balancer_port to {usable}, or use another host"
-            yield Finding("E0110", "load_balancer", "", wrong, fix, host)
+            problem = f"would bind port {port} twice, for haproxy and for the API server"
+            suggested_port = free_port(inventory, "kube_load_balancer_port")
+            fix = f"set kube_load_balancer_port to {suggested_port}, or use another host"
+            yield Finding("E0110", "load_balancer", "", problem, fix, host)
 
 
 def local_port(inventory: Inventory) -> Iterator[Finding]:
-    """The local load balancer also runs on control planes, so its port must differ from the API server's."""
+    """Check that the local load balancer, which also runs on control planes, does not use the API server's port."""
     port = inventory.number("kube_local_load_balancer_port")
     if endpoint.kind_of(inventory) == endpoint.LOCAL and port == inventory.number("kube_api_port"):
-        wrong = "is also the API server's port, and both listen on every control plane"
+        problem = "is also the API server's port, and both listen on every control plane"
         fix = f"choose another port, such as {free_port(inventory, 'kube_local_load_balancer_port')}"
-        yield about(inventory, "E0111", "kube_local_load_balancer_port", wrong, fix)
+        yield about(inventory, "E0111", "kube_local_load_balancer_port", problem, fix)
 
 
 def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
-    """Several load balancers need a virtual IP, or a user-provided endpoint in front of them."""
+    """Check that multiple load balancers have a virtual IP, or a user-provided endpoint in front of them."""
     count = len(inventory.load_balancers)
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
-        wrong = "need kube_api_vip, the virtual IP that fails over between them"
+        problem = "need kube_api_vip, the virtual IP that fails over between them"
         fix = "set kube_api_vip to a free address in their subnet"
-        yield Finding("E0112", "kube_api_vip", f"{count} load balancers", wrong, fix)
+        yield Finding("E0112", "kube_api_vip", f"{count} load balancers", problem, fix)
 
 
 def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
-    """Other nodes cannot reach a node at a loopback address, so it needs kube_node_ip."""
+    """Check that no host is known only by a loopback address, which other nodes cannot reach."""
     for host in inventory.hosts:
         address = inventory.plain_text(host, "ansible_host")
         by_name = endpoint.is_loopback(host)
         if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
             subject, shown = ("", host) if by_name else ("ansible_host", f"ansible_host {address}")
             fix = "list it by its routable address" if by_name else "set kube_node_ip to its routable address"
-            yield Finding("E0113", subject, f"host {shown}", "is loopback, so it cannot be a cluster node", fix, host)
+            yield Finding(
+                "E0113", subject, f"host {shown}", "is a loopback address, which other nodes cannot reach", fix, host
+            )
 
 
 def same_machine(inventory: Inventory) -> Iterator[Finding]:
-    """Two hosts with the same address and port are the same machine."""
+    """Check that no two hosts have the same connection address and port."""
     for host, other, target in duplicates((host, _connection(inventory, host)) for host in inventory.hosts):
-        wrong = f"both have ansible_host {target[0]}" if target and target[0] else "both have ansible_connection local"
-        yield Finding("E0117", f"{other} and {host}", "", wrong, "give each host its own address, or remove one")
+        problem = (
+            f"both have ansible_host {target[0]}" if target and target[0] else "both have ansible_connection local"
+        )
+        yield Finding("E0117", f"{other} and {host}", "", problem, "give each host its own address, or remove one")
 
 
 def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:

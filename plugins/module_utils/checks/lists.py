@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Settings that replace a list of defaults. `kubeadm.defaults` keeps the defaults where it can."""
+"""Checks of settings that replace a list of defaults. `kubeadm.defaults` keeps the defaults where it can."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .context import BUILD, Context
 from .findings import Finding
 from .settings import API_SERVER, CONTROLLER_MANAGER, KUBELET_ARGS, KUBELET_CONFIG
 
-_FOR_JOINS = ("bootstrapsigner", "csrapproving", "csrsigning")
+_JOIN_CONTROLLERS = ("bootstrapsigner", "csrapproving", "csrsigning")
 _OPT_OUT = {
     "enable-admission-plugins": ", or to disable-admission-plugins to disable it",
     "controllers": "; prefix a controller with - to disable it",
@@ -22,7 +22,7 @@ _OPT_OUT = {
 
 
 def flag_lists(inventory: Inventory) -> Iterator[Finding]:
-    """List flags include kubeadm's defaults, and the controllers needed to join nodes are enabled."""
+    """Check that list flags include kubeadm's defaults, and the controllers needed to join nodes are enabled."""
     for component in (API_SERVER, CONTROLLER_MANAGER):
         configured = settings.of_control_plane(inventory, component)
         args = [{"name": name, "value": one.value} for name, one in configured.items()]
@@ -32,29 +32,29 @@ def flag_lists(inventory: Inventory) -> Iterator[Finding]:
                 yield configured[name].finding(
                     inventory, "W0851", f"omits kubeadm's default {omitted}, which is kept", fix
                 )
-        for name in _FOR_JOINS:
+        for name in _JOIN_CONTROLLERS:
             if f"-{name}" in defaults.list_items(args, "controllers"):
-                wrong = f"disables {name}, so no node can join"
-                yield configured["controllers"].finding(inventory, "W0852", wrong, "enable it before you add nodes")
+                problem = f"disables {name}, so no node can join"
+                yield configured["controllers"].finding(inventory, "W0852", problem, "enable it before you add nodes")
 
 
 def eviction(inventory: Inventory) -> Iterator[Finding]:
-    """Hard eviction thresholds cover all signals that have a default."""
+    """Check that hard eviction thresholds cover all signals that have a default."""
     if omitted := defaults.omitted_thresholds(inventory.mapping(KUBELET_CONFIG)):
-        wrong = f"omits the kubelet's defaults {_thresholds(omitted)}, which are kept"
+        problem = f"omits the kubelet's defaults {_thresholds(omitted)}, which are kept"
         fix = f"set {defaults.MERGE_EVICTION}: true to silence this warning, or false to drop them"
-        yield about(inventory, "W0851", KUBELET_CONFIG, wrong, fix, observed="evictionHard")
+        yield about(inventory, "W0851", KUBELET_CONFIG, problem, fix, observed="evictionHard")
     for host in inventory.nodes:
         flag = settings.of_kubelet(inventory, host).get("evictionHard")
         if not flag or flag.variable != KUBELET_ARGS:
             continue
         if omitted := defaults.omitted_thresholds({"evictionHard": flag.value}):
-            wrong = f"replaces all thresholds, so nothing is evicted for {', '.join(omitted)}"
-            yield flag.finding(inventory, "W0852", wrong, f"add {_thresholds(omitted)} to it", flag.name)
+            problem = f"replaces all thresholds, so nothing is evicted for {', '.join(omitted)}"
+            yield flag.finding(inventory, "W0852", problem, f"add {_thresholds(omitted)} to it", flag.name)
 
 
 def immediate_eviction(context: Context) -> Iterator[Finding]:
-    """Adding a default threshold to a running kubelet does not make it evict pods immediately."""
+    """Check that adding a default threshold to a running kubelet does not make it evict pods immediately."""
     omitted = defaults.omitted_thresholds(context.inventory.mapping(KUBELET_CONFIG))
     for host, facts in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
         running = facts.running_config.kubelet
@@ -63,9 +63,9 @@ def immediate_eviction(context: Context) -> Iterator[Finding]:
             space = (facts.disk or {}).get(path)
             if space and space["available_mib"] < disk_limits.least_mib(added, path, space["total_mib"]):
                 free = f"{space['available_mib']} of {space['total_mib']} MiB"
-                wrong = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
+                problem = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
-                yield Finding("E0821", path, "", wrong, fix, host)
+                yield Finding("E0821", path, "", problem, fix, host)
 
 
 def _thresholds(limits: dict[str, str]) -> str:

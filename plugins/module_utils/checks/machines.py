@@ -41,7 +41,7 @@ _READY_PORT = 8404
 
 
 def system(context: Context) -> Iterator[Finding]:
-    """The operating system and the architecture are supported."""
+    """Check that the operating system and the architecture are supported."""
     for host, facts in context.found(context.inventory.hosts):
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
@@ -50,7 +50,7 @@ def system(context: Context) -> Iterator[Finding]:
 
 
 def control_plane_size(context: Context) -> Iterator[Finding]:
-    """A control plane has the memory and the CPUs that kubeadm requires."""
+    """Check that a control plane has the memory and the CPUs that kubeadm requires."""
     for host, facts in context.joining():
         if not (facts.machine and context.inventory.is_control_plane(host)):
             continue
@@ -66,7 +66,7 @@ def control_plane_size(context: Context) -> Iterator[Finding]:
 
 
 def reserved_memory(context: Context) -> Iterator[Finding]:
-    """The kubelet reserves less memory than the host has."""
+    """Check that the kubelet reserves less memory than the host has."""
     configured = context.inventory.mapping("kube_kubelet_config")
     parts = {key: mib(nested(configured, key, "memory")) for key in ("kubeReserved", "systemReserved")}
     for host, facts in context.found(context.inventory.nodes):
@@ -74,12 +74,12 @@ def reserved_memory(context: Context) -> Iterator[Finding]:
             observed = " and ".join(f"{key} {mib:.0f} MiB" for key, mib in parts.items() if mib)
             problem = f"would use all of the host's memory ({facts.machine['memory_mib']} MiB)"
             yield Finding(
-                "E0813", "kube_kubelet_config", observed, problem, "reserve less, or give it more memory", host
+                "E0813", "kube_kubelet_config", observed, problem, "reserve less, or add memory to the host", host
             )
 
 
 def swap(context: Context) -> Iterator[Finding]:
-    """Swap is off, or the kubelet accepts it."""
+    """Check that swap is off, or the kubelet accepts it."""
     inventory = context.inventory
     is_allowed = inventory.mapping("kube_kubelet_config").get("failSwapOn") is False
     for host, facts in context.joining():
@@ -90,7 +90,7 @@ def swap(context: Context) -> Iterator[Finding]:
 
 
 def cgroups(context: Context) -> Iterator[Finding]:
-    """The host has cgroup v2. From 1.35 on, kubelet and kubeadm both refuse cgroup v1 by default."""
+    """Check that the host has cgroup v2. From 1.35 on, kubelet and kubeadm both refuse cgroup v1 by default."""
     desired = target(context.inventory)
     if desired is None or desired.minor < versions.minor_number(versions.FAIL_CGROUP_V1_SINCE):
         return
@@ -107,7 +107,7 @@ def cgroups(context: Context) -> Iterator[Finding]:
 
 
 def kernel(context: Context) -> Iterator[Finding]:
-    """The kernel is new enough for kube-proxy's nftables mode."""
+    """Check that the kernel is new enough for kube-proxy's nftables mode."""
     if context.inventory.text("kube_proxy_mode") != "nftables":
         return
     for host, facts in context.found(context.inventory.nodes):
@@ -115,11 +115,11 @@ def kernel(context: Context) -> Iterator[Finding]:
         match = re.match(r"(\d+)\.(\d+)", release)
         if match and (int(match[1]), int(match[2])) < _NFTABLES_KERNEL:
             problem = "is too old for kube_proxy_mode nftables, which needs 5.13"
-            yield Finding("E0832", "kernel", release, problem, "use iptables, or a newer kernel", host)
+            yield Finding("E0832", "kernel", release, problem, "use iptables mode, or upgrade the kernel", host)
 
 
 def clocks(context: Context) -> Iterator[Finding]:
-    """The clocks of the hosts agree."""
+    """Check that the clocks of the hosts agree."""
     offsets = {
         host: predicates.clock_offset(facts.asked, facts.epoch, facts.epoch, context.now)
         for host, facts in context.found(context.inventory.hosts)
@@ -133,13 +133,13 @@ def clocks(context: Context) -> Iterator[Finding]:
 
 
 def ports(context: Context) -> Iterator[Finding]:
-    """The ports that Kubernetes needs are free on new hosts."""
+    """Check that the ports that Kubernetes needs are free on new hosts."""
     for host, facts in context.found(context.inventory.hosts):
         if not facts.ports or (facts.existing_setup and facts.existing_setup.distribution):  # E1055 covers the latter
             continue
-        for port, allowed in _needed_ports(context, host, facts).items():
+        for port, expected_processes in _needed_ports(context, host, facts).items():
             listener = facts.ports.get(str(port))
-            if listener is not None and listener["process"] not in allowed:
+            if listener is not None and listener["process"] not in expected_processes:
                 problem = f"is in use by {listener['process'] or 'an unknown process'}"
                 owner = listener["unit"] or listener["process"] or "it"
                 yield Finding("E0820", "port", str(port), problem, f"stop {owner}, or configure another port", host)
@@ -170,7 +170,7 @@ def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tu
 
 
 def disks(context: Context) -> Iterator[Finding]:
-    """There is enough free space for images, pods and etcd."""
+    """Check that there is enough free space for images, pods and etcd."""
     quota = etcd.extra_flags(context.inventory).get("quota-backend-bytes", "0")
     for host, facts in context.joining():
         for path, needed_mib in _DISK_MIB.items():
@@ -185,7 +185,7 @@ def disks(context: Context) -> Iterator[Finding]:
 
 
 def disk_pressure(context: Context) -> Iterator[Finding]:
-    """Available disk space is above the kubelet's hard eviction threshold."""
+    """Check that available disk space is above the kubelet's hard eviction threshold."""
     limits = defaults.with_default_thresholds(context.inventory.mapping("kube_kubelet_config")).get(
         "evictionHard", disk_limits.DEFAULTS
     )
@@ -218,7 +218,7 @@ def _quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterat
 
 
 def unique(context: Context) -> Iterator[Finding]:
-    """No two machines have the same host name or machine ID."""
+    """Check that no two machines have the same host name or machine ID."""
     nodes = context.inventory.nodes
     for host, other, name in duplicates((host, facts.hostname) for host, facts in context.found(nodes)):
         problem, fix = f"both have the host name {show(name)}", "give each host its own name (hostnamectl hostname)"
@@ -226,7 +226,7 @@ def unique(context: Context) -> Iterator[Finding]:
     machine_ids = ((host, facts.machine["machine_id"]) for host, facts in context.found(nodes) if facts.machine)
     for host, other, machine_id in duplicates(machine_ids):
         problem = f"both have the machine ID {show(machine_id)}"
-        fix = "remove /etc/machine-id and run systemd-machine-id-setup on one of them"
+        fix = "remove /etc/machine-id and run systemd-machine-id-setup on one of the two hosts"
         yield Finding("W0217", f"{other} and {host}", "", problem, fix)
 
 
@@ -242,7 +242,7 @@ def static_pods(context: Context) -> Iterator[Finding]:
 
 
 def containerd(context: Context) -> Iterator[Finding]:
-    """The installed containerd works with the new kubelet."""
+    """Check that the installed containerd works with the new kubelet."""
     desired = target(context.inventory)
     if desired is None or context.purpose != "upgrade":
         return

@@ -17,13 +17,11 @@ from .context import Context
 from .findings import Finding
 from .releases import target
 
-_FIX = (
-    "write your network's name servers into a file on every node, and set resolvConf in kube_kubelet_config to its path"
-)
+_FIX = "list your network's name servers in a file on every node, and set resolvConf in kube_kubelet_config to its path"
 
 
 def in_ranges(context: Context) -> Iterator[Finding]:
-    """No name server is in the pod or Service CIDR."""
+    """Check that no name server is in the pod or Service CIDR."""
     ranges = [(name, network) for name in RANGES for network in networks(context.inventory, name)]
     for host, facts in context.joining():
         for server in facts.resolvers or ():
@@ -35,12 +33,12 @@ def in_ranges(context: Context) -> Iterator[Finding]:
                     yield Finding("E0306", "", f"resolver {server}", problem, fix, host)
 
 
-def reached_by_pods(context: Context) -> Iterator[Finding]:
-    """The kubelet's resolv.conf exists and lists a name server that pods can reach."""
+def reachable_from_pods(context: Context) -> Iterator[Finding]:
+    """Check that the kubelet's resolv.conf exists and lists a name server that pods can reach."""
     if nested(context.inventory.mapping("kube_cluster_configuration"), "dns", "disabled") is True:
         return
     for host, facts in context.joining():
-        path = _file(context, host, facts)
+        path = _resolv_conf_path(context, host, facts)
         if not path or not facts.resolver_files:
             continue
         servers = facts.resolver_files.get(path)
@@ -54,27 +52,24 @@ def reached_by_pods(context: Context) -> Iterator[Finding]:
                 yield Finding("E0848", path, f"name server {server}", problem, _FIX, host)
 
 
-def _file(context: Context, host: str, facts: HostFacts) -> str:
+def _resolv_conf_path(context: Context, host: str, facts: HostFacts) -> str:
     """The resolv.conf that this host's kubelet reads, "" if its --resolv-conf flag sets one.
 
     Before 1.36.5 and 1.37.1, kubeadm stores the path that it detects on the first control plane for all kubelets.
     """
     if "resolv-conf" in dict(flags(context.inventory.records("kube_kubelet_extra_args", host))):
         return ""
-    chosen = context.inventory.mapping("kube_kubelet_config").get("resolvConf")
+    configured = context.inventory.mapping("kube_kubelet_config").get("resolvConf")
     first = context.facts.get(cluster.first_control_plane(context.inventory, context.facts), facts)
     stored = first.stored_config.kubelet.get("resolvConf")
-    if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE and _is_shared(context):
+    if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE and _kubeadm_shares_resolv_conf(context):
         stored = SYSTEMD_RESOLVER_FILE
-    return str(chosen or stored or facts.resolver_file or "")
+    return str(configured or stored or facts.resolver_file or "")
 
 
-def _is_shared(context: Context) -> bool:
+def _kubeadm_shares_resolv_conf(context: Context) -> bool:
     version = target(context.inventory)
     return version is not None and (version < (1, 36, 5) or version == (1, 37, 0))
 
 
-RULES = (
-    Rule("E0306", in_ranges),
-    Rule("E0848", reached_by_pods),
-)
+RULES = (Rule("E0306", in_ranges), Rule("E0848", reachable_from_pods))

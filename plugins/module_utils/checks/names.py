@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Node names and addresses, the cluster name and DNS domain, labels and taints."""
+"""Checks of node names and addresses, the cluster name and DNS domain, labels and taints."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.values import show, type_name
 from .common import Rule, about, duplicates, is_dns_name, is_host
 from .findings import Finding
-from .proposals import corrected, write
+from .proposals import corrected, correction_fix
 
 _CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _LABEL_NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _LOOKS_LIKE_ADDRESS = re.compile(r"[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")
-_SEVERAL = re.compile(r"[{},;]")
+_HOST_LIST_CHARACTERS = re.compile(r"[{},;]")
 # A host name, an SSH alias (prod/w1, gateway+w1), or an address with a zone, but not with a prefix length.
-_TARGET = re.compile(r"(?![0-9.]+/)[\w.%@+-]+(/[\w.%@+-]+)*|[0-9A-Fa-f:.]+%[\w.-]+|")
+_CONNECTION_TARGET = re.compile(r"(?![0-9.]+/)[\w.%@+-]+(/[\w.%@+-]+)*|[0-9A-Fa-f:.]+%[\w.-]+|")
 
 
 def node_names(inventory: Inventory) -> Iterator[Finding]:
-    """Node names must be lowercase DNS names (RFC 1123). The API server rejects others."""
+    """Check that node names are lowercase DNS names (RFC 1123). The API server rejects others."""
     for host in inventory.nodes:
         name = inventory.node_name(host)
         declared = inventory.text("kube_node_name", host)
@@ -31,12 +31,12 @@ def node_names(inventory: Inventory) -> Iterator[Finding]:
         suffix = "" if declared else ", or set kube_node_name"
         if "@" in name:
             suffix = f" and ansible_user={name.partition('@')[0]}"
-        plain = corrected(name, lambda text: parse_address(text) is not None) or _plain_name(name)
-        fix = (f"write '{plain}'" if is_dns_name(plain) else "give it another name") + suffix
-        if _SEVERAL.search(name):
+        suggestion = corrected(name, lambda text: parse_address(text) is not None) or _sanitized_name(name)
+        fix = (f"change it to '{suggestion}'" if is_dns_name(suggestion) else "give it another name") + suffix
+        if _HOST_LIST_CHARACTERS.search(name):
             fix = "put each host on its own line, or use a host range like cp[1:3]"
-        for code, wrong in _name_problems(name):
-            yield Finding(code, subject, show(name), wrong, fix, host, file)
+        for code, problem in _name_problems(name):
+            yield Finding(code, subject, show(name), problem, fix, host, file)
 
 
 def _name_problems(name: str) -> Iterator[tuple[str, str]]:
@@ -49,37 +49,37 @@ def _name_problems(name: str) -> Iterator[tuple[str, str]]:
         yield "E0203", "is not a DNS name: at most 253 characters, 1-63 per label, alphanumeric at both ends of a label"
 
 
-def _plain_name(name: str) -> str:
+def _sanitized_name(name: str) -> str:
     labels = (re.sub(r"[^a-z0-9-]", "-", label).strip("-") for label in name.lower().split("."))
     return ".".join(label for label in labels if label)
 
 
 def duplicate_names(inventory: Inventory) -> Iterator[Finding]:
-    """Two hosts with the same node name would use the same Node object."""
+    """Check that node names are unique. Otherwise two hosts would use the same Node object."""
     for host, other, name in duplicates((host, inventory.node_name(host)) for host in inventory.nodes):
-        wrong = f"is also used by {other}"
-        yield about(inventory, "E0204", "kube_node_name", wrong, "use a unique name", host=host, observed=show(name))
+        problem = f"is also used by {other}"
+        yield about(inventory, "E0204", "kube_node_name", problem, "use a unique name", host=host, observed=show(name))
 
 
 def cluster_name(inventory: Inventory) -> Iterator[Finding]:
-    """The cluster name is part of file names and kubeconfig contexts."""
+    """Check that the cluster name can be used in file names and kubeconfig contexts."""
     if not _CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
-        wrong = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
-        plain = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
-        fix = f"use a valid name, such as '{plain if _CLUSTER_NAME.fullmatch(plain) else 'production'}'"
-        yield about(inventory, "E0206", "kube_cluster_name", wrong, fix)
+        problem = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
+        suggestion = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
+        fix = f"use a valid name, such as '{suggestion if _CLUSTER_NAME.fullmatch(suggestion) else 'production'}'"
+        yield about(inventory, "E0206", "kube_cluster_name", problem, fix)
 
 
 def dns_domain(inventory: Inventory) -> Iterator[Finding]:
-    """CoreDNS and the kubelets must accept the domain."""
+    """Check that the cluster domain is a lowercase DNS name."""
     text = inventory.text("kube_dns_domain")
     if not is_dns_name(text):
-        fix = write(text, is_dns_name, "use a domain such as 'cluster.local'")
+        fix = correction_fix(text, is_dns_name, "use a domain such as 'cluster.local'")
         yield about(inventory, "E0212", "kube_dns_domain", "is not a lowercase DNS name", fix)
 
 
 def addresses(inventory: Inventory) -> Iterator[Finding]:
-    """Node addresses must be valid and reachable by other nodes, with at most one for each IP family."""
+    """Check that node addresses are valid and routable, with at most one for each IP family."""
     for host in inventory.hosts:
         name = "kube_node_ip" if inventory.text("kube_node_ip", host) else "ansible_host"
         families: list[int] = []
@@ -87,12 +87,12 @@ def addresses(inventory: Inventory) -> Iterator[Finding]:
             address = parse_address(text)
             problem = _address_problem(text)
             if problem:
-                fix = write(text, _is_node_address, "use the address at which other nodes reach it")
+                fix = correction_fix(text, _is_node_address, "use the address at which other nodes reach it")
                 yield about(inventory, problem[0], name, problem[1], fix, host=host, observed=show(text))
             if address is not None:
                 families.append(address.version)
         if len(families) != len(set(families)):
-            fix = f"write {_configured_addresses(inventory, host)[0]} alone, or a comma-separated IPv4 and IPv6 pair"
+            fix = f"use a single address, such as {_configured_addresses(inventory, host)[0]}, or one per IP family"
             yield about(inventory, "E0215", name, "has two addresses of the same IP family", fix, host=host)
 
 
@@ -130,18 +130,18 @@ def _address_problem(text: str) -> tuple[str, str] | None:
 
 
 def connections(inventory: Inventory) -> Iterator[Finding]:
-    """The connection target is a valid host name. Other rules check IP addresses and node names."""
+    """Check that the connection target is a valid host name. Other rules check IP addresses and node names."""
     for host in inventory.hosts:
         ansible_host = inventory.plain_text(host, "ansible_host")
         text = ansible_host or ("" if host in inventory.nodes else host)
-        if not _TARGET.fullmatch(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
-            fix = write(text, is_host, "specify only its IP address or host name")
+        if not _CONNECTION_TARGET.fullmatch(text) and not _LOOKS_LIKE_ADDRESS.fullmatch(text):
+            fix = correction_fix(text, is_host, "specify only its IP address or host name")
             subject, file = ("ansible_host", inventory.origin("ansible_host", host)) if ansible_host else ("name", "")
             yield Finding("E0920", subject, show(text), "is neither an IP address nor a host name", fix, host, file)
 
 
 def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
-    """Two hosts must not have the same node address. A duplicate ansible_host is reported as E0117."""
+    """Check that two hosts do not have the same node address. A duplicate ansible_host is reported as E0117."""
     declared = (
         (host, str(parse_address(text) or ""))
         for host in inventory.hosts
@@ -149,12 +149,12 @@ def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
     )
     for host, other, address in duplicates(declared):
         if inventory.text("kube_node_ip", host) or inventory.text("kube_node_ip", other):
-            wrong, fix = f"is also the address of {other}", "give each host its own address"
-            yield about(inventory, "E0211", "kube_node_ip", wrong, fix, host=host, observed=show(address))
+            problem, fix = f"is also the address of {other}", "give each host its own address"
+            yield about(inventory, "E0211", "kube_node_ip", problem, fix, host=host, observed=show(address))
 
 
 def labels(inventory: Inventory) -> Iterator[Finding]:
-    """Labels must be valid for the API server."""
+    """Check that labels are valid for the API server."""
     fix = "use a name and a quoted value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
         for key, value in inventory.mapping("kube_node_labels", host).items():
@@ -166,7 +166,7 @@ def labels(inventory: Inventory) -> Iterator[Finding]:
 
 
 def taints(inventory: Inventory) -> Iterator[Finding]:
-    """Taints must be valid for the API server."""
+    """Check that taints are valid for the API server."""
     fix = "use a key and a value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
         for taint in inventory.records("kube_node_taints", host):

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""CNI settings apply to the selected plugin and are consistent with the other variables."""
+"""Checks that CNI settings apply to the selected plugin and are consistent with the other variables."""
 
 from __future__ import annotations
 
@@ -48,17 +48,17 @@ _AUTODETECTION = re.compile(r"first-found|kubernetes-internal-ip|(can-reach|inte
 
 
 def unused(inventory: Inventory) -> Iterator[Finding]:
-    """Settings are for the CNI that is installed."""
+    """Warn about settings for a CNI plugin other than the selected one."""
     plugin = inventory.text("kube_network_plugin")
     for name, plugins in _SETTINGS.items():
         if plugin not in plugins and inventory.deciding_host(name) and inventory.value(name) != default_of(name):
-            wrong = f"has no effect, because kube_network_plugin is {plugin}"
+            problem = f"has no effect, because kube_network_plugin is {plugin}"
             choose = f", or choose {plugins[0]} before you build the cluster" if len(plugins) == 1 else ""
-            yield about(inventory, "W0940", name, wrong, f"remove it{choose}", observed="")
+            yield about(inventory, "W0940", name, problem, f"remove it{choose}", observed="")
 
 
 def calico(inventory: Inventory) -> Iterator[Finding]:
-    """calico-node exits if it does not know the autodetection method."""
+    """Check the IP autodetection method. calico-node exits if it is unknown."""
     name = "kube_calico_ip_autodetection"
     method = inventory.text(name)
     if method and inventory.text("kube_network_plugin") == "calico" and not _AUTODETECTION.fullmatch(method):
@@ -75,8 +75,10 @@ def cilium(inventory: Inventory) -> Iterator[Finding]:
             yield from check(inventory)
 
 
-def _finding(inventory: Inventory, code: str, path: str, wrong: str, fix: str) -> Finding:
-    return about(inventory, code, _VALUES, wrong, fix, observed=f"{path}: {json.dumps(cilium_value(inventory, path))}")
+def _finding(inventory: Inventory, code: str, path: str, problem: str, fix: str) -> Finding:
+    return about(
+        inventory, code, _VALUES, problem, fix, observed=f"{path}: {json.dumps(cilium_value(inventory, path))}"
+    )
 
 
 def _cidrs(inventory: Inventory) -> dict[int, str]:
@@ -116,12 +118,12 @@ def _services(inventory: Inventory) -> Iterator[Finding]:
     if has_kube_proxy(inventory):
         return
     if as_text(cilium_value(inventory, "kubeProxyReplacement", True)) == "false":
-        wrong = "leaves Services without an implementation, because kube_cluster_configuration disables kube-proxy"
-        yield _finding(inventory, "E0454", "kubeProxyReplacement", wrong, "delete this value, or enable kube-proxy")
-    elsewhere = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
-    if cilium_value(inventory, "k8sServiceHost") == "" and not elsewhere:
-        wrong = "leaves Cilium unable to reach the API server, because kube_cluster_configuration disables kube-proxy"
-        yield _finding(inventory, "E0454", "k8sServiceHost", wrong, "delete this value")
+        problem = "leaves Services without an implementation, because kube_cluster_configuration disables kube-proxy"
+        yield _finding(inventory, "E0454", "kubeProxyReplacement", problem, "delete this value, or enable kube-proxy")
+    has_other_source = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
+    if cilium_value(inventory, "k8sServiceHost") == "" and not has_other_source:
+        problem = "leaves Cilium unable to reach the API server, because kube_cluster_configuration disables kube-proxy"
+        yield _finding(inventory, "E0454", "k8sServiceHost", problem, "delete this value")
 
 
 def _api_address(inventory: Inventory) -> Iterator[Finding]:
@@ -132,8 +134,8 @@ def _api_address(inventory: Inventory) -> Iterator[Finding]:
         return
     fix = "delete k8sServiceHost and k8sServicePort: the role sets them where they are needed"
     if endpoint.is_loopback(host) and not endpoint.is_loopback(api.host) and inventory.workers:
-        wrong = "is a loopback address, but workers run no local load balancer for the API"
-        yield _finding(inventory, "W0455", "k8sServiceHost", wrong, fix)
+        problem = "is a loopback address, but workers run no local load balancer for the API"
+        yield _finding(inventory, "W0455", "k8sServiceHost", problem, fix)
     elif port and host != "auto" and port not in (str(api.port), str(inventory.number("kube_api_port"))):
         yield _finding(inventory, "W0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
 
@@ -151,13 +153,11 @@ def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
         if not pools or any(
             pool.network_address not in pod_cidr or pool.prefixlen < pod_cidr.prefixlen for pool in pools
         ):
-            wrong = "assigns pod IPs outside kube_pod_subnet, which are not checked for overlap with hosts and Services"
+            problem = (
+                "assigns pod IPs outside kube_pod_subnet, which are not checked for overlap with hosts and Services"
+            )
             fix = f"before you build the cluster, add {path}: [{cidr}]"
-            yield _finding(inventory, "W0455", "ipam.mode", wrong, fix)
+            yield _finding(inventory, "W0455", "ipam.mode", problem, fix)
 
 
-RULES = (
-    Rule("W0940", unused),
-    Rule("E0456", calico),
-    Rule("E0453", cilium),
-)
+RULES = (Rule("W0940", unused), Rule("E0456", calico), Rule("E0453", cilium))

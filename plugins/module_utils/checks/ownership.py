@@ -22,16 +22,16 @@ _TEMPORARY_DIRECTORIES = ("/tmp", "/run", "/var/run", "/dev/shm")  # noqa: S108 
 
 
 def confirmations(raw: RawInventory) -> Iterator[Finding]:
-    """A confirmation applies to one run. In a file it would confirm all later runs too."""
+    """Check that no confirmation is stored in a file, where it would also confirm all later runs."""
     for host, found in raw.stored_confirmations.items():
         for name, file in found.items():
-            wrong = "would confirm every run, not only this one"
+            problem = "would confirm every run, not only this one"
             fix = f"remove it from the file, and pass it with -e {name}={'true' if name == OVERWRITE else 'NAME'}"
-            yield Finding("E0915", name, "", wrong, fix, host, file)
+            yield Finding("E0915", name, "", problem, fix, host, file)
 
 
 def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
-    """The admin kubeconfig has a dedicated path, because cluster.yml overwrites it and reset.yml removes it."""
+    """Check that the admin kubeconfig has a dedicated path: cluster.yml overwrites it and reset.yml removes it."""
     for host, values in raw.values.items():
         path = values.get(_KUBECONFIG)
         problem = raw.occupied.get(path, "") if isinstance(path, str) else ""
@@ -42,16 +42,16 @@ def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
 
 
 def data_directory(inventory: Inventory) -> Iterator[Finding]:
-    """External etcd has a dedicated data directory. The variable has no effect on stacked etcd."""
+    """Check that external etcd has a dedicated data directory. The variable has no effect on stacked etcd."""
     path = inventory.text(_DATA)
     if inventory.etcd_hosts and path.startswith("/") and etcd_data_directory.is_system_directory(path):
-        wrong = "is a shared directory: the etcd user would become its owner, and other users would lose access"
+        problem = "is a shared directory: the etcd user would become its owner, and other users would lose access"
         fix = "use a dedicated directory, such as /var/lib/etcd or /data/etcd"
-        yield about(inventory, "E0614", _DATA, wrong, fix)
+        yield about(inventory, "E0614", _DATA, problem, fix)
 
 
 def backups(inventory: Inventory) -> Iterator[Finding]:
-    """Backups are not in a directory that is lost together with etcd's data."""
+    """Check that backups are not in a directory that is lost together with etcd's data."""
     path, data_path = inventory.text(_BACKUPS), inventory.text(_DATA)
     if not path.startswith("/"):
         return
@@ -61,11 +61,11 @@ def backups(inventory: Inventory) -> Iterator[Finding]:
     cleared = [part for parent in data if (part := etcd_data_directory.managed_entry_of(path, parent))]
     cleared += [parent for parent in cleanup.DIRECTORIES if etcd_data_directory.is_inside(path, parent)]
     if cleared:
-        wrong = f"is inside {cleared[0]}, so the backups would be deleted together with that directory"
-        yield about(inventory, "E0615", _BACKUPS, wrong, fix)
+        problem = f"is inside {cleared[0]}, so the backups would be deleted together with that directory"
+        yield about(inventory, "E0615", _BACKUPS, problem, fix)
     elif data:
-        wrong = f"is inside {data[0]}, so the backups would be lost together with the etcd data disk"
-        yield about(inventory, "W0616", _BACKUPS, wrong, fix)
+        problem = f"is inside {data[0]}, so the backups would be lost together with the etcd data disk"
+        yield about(inventory, "W0616", _BACKUPS, problem, fix)
     temporary = [parent for parent in _TEMPORARY_DIRECTORIES if etcd_data_directory.is_inside(path, parent)]
     if temporary:
         yield about(inventory, "W0945", _BACKUPS, f"is inside {temporary[0]}, which is emptied on reboot", fix)

@@ -31,7 +31,7 @@ def _installing(context: Context) -> Iterator[tuple[str, HostFacts]]:
 
 
 def newer_kubernetes(context: Context) -> Iterator[Finding]:
-    """No node has a newer kubeadm, kubelet or kubectl than the run installs: apt would refuse the downgrade."""
+    """Check that no node has a newer kubeadm, kubelet or kubectl than the run installs. apt would not downgrade it."""
     inventory, first = context.inventory, context.first_control_plane()
     desired = target(inventory)
     running = versions.parse(first.cluster_version) if first else None
@@ -55,7 +55,7 @@ def newer_kubernetes(context: Context) -> Iterator[Finding]:
 
 
 def newer_containerd(context: Context) -> Iterator[Finding]:
-    """No node has a newer containerd than the inventory asks for."""
+    """Check that no node has a newer containerd than the inventory asks for."""
     inventory = context.inventory
     for host, facts in _installing(context):
         found = packages.installed(facts, CONTAINERD)
@@ -66,20 +66,25 @@ def newer_containerd(context: Context) -> Iterator[Finding]:
             yield about(inventory, "E0517", CONTAINERD_VARIABLE, problem, fix, host)
 
 
-def kept_containerd(context: Context) -> Iterator[Finding]:
-    """An installed containerd that the run does not upgrade is still supported upstream."""
+def containerd_end_of_life(context: Context) -> Iterator[Finding]:
+    """Check that an installed containerd that the run does not upgrade is still supported upstream."""
     for host, _facts in _installing(context):
         found = packages.retained_containerd(context.inventory, context.facts, host)
-        ended = versions.containerd_end_of_life(found, context.inventory.today) if found else None
-        if ended:
+        end_of_life = versions.containerd_end_of_life(found, context.inventory.today) if found else None
+        if end_of_life:
             fix = f"set {CONTAINERD_VARIABLE} to '{default_of(CONTAINERD_VARIABLE)}'"
             yield Finding(
-                "W0514", CONTAINERD, str(found), f"is not upgraded, and has been end-of-life since {ended}", fix, host
+                "W0514",
+                CONTAINERD,
+                str(found),
+                f"is not upgraded, and has been end-of-life since {end_of_life}",
+                fix,
+                host,
             )
 
 
 def runc(context: Context) -> Iterator[Finding]:
-    """Docker's containerd.io contains runc and conflicts with that package. One from another repository may not."""
+    """Check for the runc package, which conflicts with containerd.io from Docker's repository."""
     for host, facts in _installing(context):
         from_docker = not context.inventory.has(host, "kube_containerd_repository")
         if from_docker and "runc" in facts.packages and not {CONTAINERD, "containerd"} & set(facts.packages):
@@ -96,19 +101,17 @@ def apparmor_restriction(context: Context) -> Iterator[Finding]:
         is_needed = packages.disables_apparmor_restriction(inventory, context.facts, host)
         if is_needed and facts.machine and facts.machine["apparmor"] == apparmor.RESTRICTED:
             problem = (
-                "is 1 and will be set to 0, unless node_sysctls sets it: with it, containerd before 2.3.8 and 2.4.3 "
-                "denies signals inside containers"
+                "is 1 and will be set to 0, unless node_sysctls sets it: while it is 1, containerd before 2.3.8 and "
+                "2.4.3 denies signals inside containers"
             )
-            fix = (
-                f"restart pods that already run there; new hosts keep it with {CONTAINERD_VARIABLE}: '2.4.3*' or later"
-            )
+            fix = f"restart this host's pods; to keep it at 1 on new hosts, use {CONTAINERD_VARIABLE} '2.4.3*' or later"
             yield Finding("W0890", apparmor.RESTRICTION, "", problem, fix, host)
 
 
 RULES = (
     Rule("E0517", newer_kubernetes),
     Rule("E0517", newer_containerd),
-    Rule("W0514", kept_containerd),
+    Rule("W0514", containerd_end_of_life),
     Rule("E1054", runc),
     Rule("W0890", apparmor_restriction),
 )

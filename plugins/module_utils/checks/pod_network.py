@@ -26,7 +26,7 @@ def _pod_network(context: Context) -> PodNetwork:
 
 
 def cilium(context: Context) -> Iterator[Finding]:
-    """Cilium changes by at most one minor version, as its upgrade guide requires."""
+    """Check that Cilium changes by at most one minor version, as its upgrade guide requires."""
     inventory, name = context.inventory, "kube_cilium_version"
     desired, running = versions.parse(inventory.text(name)), versions.parse(_pod_network(context).cilium)
     if desired is None or running is None or inventory.text("kube_network_plugin") != "cilium":
@@ -38,7 +38,7 @@ def cilium(context: Context) -> Iterator[Finding]:
 
 
 def tested(context: Context) -> Iterator[Finding]:
-    """The CNI is known to work with the Kubernetes of a new cluster, or with the one that an upgrade installs."""
+    """Warn if the CNI plugin is untested with the Kubernetes version of a new cluster or an upgrade."""
     inventory, is_new = context.inventory, context.purpose == BUILD and not context.existing()
     if not (is_new or context.purpose == UPGRADE):
         return
@@ -58,7 +58,7 @@ def tested(context: Context) -> Iterator[Finding]:
 
 
 def takeover(context: Context) -> Iterator[Finding]:
-    """An unmanaged CNI plugin keeps its settings when cluster.yml takes it over."""
+    """Check that an unmanaged CNI plugin keeps its settings when cluster.yml takes it over."""
     inventory, name, cni = context.inventory, "kube_network_plugin", _pod_network(context).unmanaged
     if context.maintains or cni is None or cni.plugin != inventory.text(name):
         return
@@ -75,7 +75,7 @@ def takeover(context: Context) -> Iterator[Finding]:
 
 
 def calico(context: Context) -> Iterator[Finding]:
-    """An existing Calico matches the one that the run would install, whose manifest supports only IPv4."""
+    """Check that an existing Calico matches the one that the run would install, whose manifest supports only IPv4."""
     inventory, running = context.inventory, _pod_network(context)
     if inventory.text("kube_network_plugin") != "calico":
         return
@@ -96,7 +96,7 @@ def calico(context: Context) -> Iterator[Finding]:
 
 
 def policies(context: Context) -> Iterator[Finding]:
-    """Something enforces NetworkPolicies if there are any."""
+    """Warn if NetworkPolicies exist but nothing enforces them."""
     policy = _pod_network(context).unenforced
     if policy and context.inventory.text("kube_network_plugin") == "flannel":
         problem = f"does not enforce NetworkPolicies, so {policy} has no effect"

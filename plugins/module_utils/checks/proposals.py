@@ -19,13 +19,13 @@ def corrected(text: str, is_valid: Callable[[str], bool]) -> str:
     """Strip extra parts from the text until it is valid; "" if it stays invalid."""
     for pattern in _EXTRAS:
         text = re.sub(pattern, "", text)
-        for plain in (text, text.lower()):
-            if is_valid(plain):
-                return plain
+        for candidate in (text, text.lower()):
+            if is_valid(candidate):
+                return candidate
     return ""
 
 
-def write(text: str, is_valid: Callable[[str], bool], otherwise: str) -> str:
-    """The advice to write the corrected value, or `otherwise` if there is none."""
-    plain = corrected(text, is_valid)
-    return f"write '{plain}'" if plain else otherwise
+def correction_fix(text: str, is_valid: Callable[[str], bool], fallback: str) -> str:
+    """A fix that suggests the corrected value, or `fallback` if the text cannot be corrected."""
+    candidate = corrected(text, is_valid)
+    return f"change it to '{candidate}'" if candidate else fallback

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Pod and Service CIDRs: syntax, size, and addresses that they must not contain."""
+"""Checks of the pod and Service CIDRs: syntax, size, and addresses that they must not contain."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from ..inventory.variables import RANGES
 from . import settings
 from .address_space import (
     DEFAULT_PODS,
-    LARGEST_DIFFERENCE,
+    MAX_MASK_DIFFERENCE,
     NODE_MASKS,
     POD,
     RESERVED,
     SERVICE,
     SERVICE_LENGTHS,
+    host_and_endpoint_addresses,
     networks,
     node_mask,
-    outside,
     overlap,
     sources,
     suggest_value,
@@ -41,36 +41,36 @@ def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "
 
 
 def syntax(inventory: Inventory) -> Iterator[Finding]:
-    """Each variable has one CIDR, or one for each IP family."""
+    """Check that each variable has one CIDR, or one for each IP family."""
     for name in RANGES:
         parts = split_list(inventory.text(name))
         for part in parts:
             problem = _syntax_problem(name, part)
             if problem:
-                wrong, corrected = problem
+                message, corrected = problem
                 fix = f"use CIDR notation{_example(inventory, name, part, corrected)}"
-                yield about(inventory, "E0301", name, wrong, fix, observed=show(part))
+                yield about(inventory, "E0301", name, message, fix, observed=show(part))
         if not 1 <= len(parts) <= 2:
-            wrong = "is empty" if not parts else "has more than two CIDRs"
+            message = "is empty" if not parts else "has more than two CIDRs"
             fix = f"specify one CIDR, or one for each IP family{_example(inventory, name)}"
-            yield about(inventory, "E0302", name, wrong, fix, observed=None if parts else "")
+            yield about(inventory, "E0302", name, message, fix, observed=None if parts else "")
         families = [network.version for network in networks(inventory, name)]
         if len(parts) == 2 and families in ([4, 4], [6, 6]):
-            wrong = f"lists two IPv{families[0]} CIDRs, but dual-stack needs one IPv4 and one IPv6 CIDR"
-            yield about(inventory, "E0311", name, wrong, f"change the IP family of one, or write {parts[0]}")
+            message = f"lists two IPv{families[0]} CIDRs, but dual-stack needs one IPv4 and one IPv6 CIDR"
+            yield about(inventory, "E0311", name, message, f"change the IP family of one, or set it to {parts[0]}")
 
 
 def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
     """The syntax error in a CIDR, and the corrected CIDR if it can be guessed."""
-    plain = re.sub(r"^['\" ]*([a-z]+://)?|[/.'\" ]+$", "", part)
-    address, slash, length = plain.partition("/")
+    stripped = re.sub(r"^['\" ]*([a-z]+://)?|[/.'\" ]+$", "", part)
+    address, slash, length = stripped.partition("/")
     try:
-        network = ipaddress.ip_network(plain, strict=False)
+        network = ipaddress.ip_network(stripped, strict=False)
     except ValueError:
         return "is not a valid CIDR", ""
     if not slash:
         return "has no prefix length", f"{address}/{_LENGTHS[name][network.version]}"
-    if plain != part:
+    if stripped != part:
         return "is not a valid CIDR", str(network)
     if not length.isdigit():
         return "has a netmask instead of a prefix length", str(network)
@@ -80,18 +80,18 @@ def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
 
 
 def reserved(inventory: Inventory) -> Iterator[Finding]:
-    """A CIDR must not overlap a reserved range, such as the loopback addresses."""
+    """Check that a CIDR does not overlap a reserved range, such as the loopback addresses."""
     for name in RANGES:
         for network in networks(inventory, name):
-            special = next((other for other in RESERVED if overlap(network, other)), None)
-            if special is not None:
-                wrong = f"overlaps the reserved range {special}"
+            reserved_range = next((other for other in RESERVED if overlap(network, other)), None)
+            if reserved_range is not None:
+                problem = f"overlaps the reserved range {reserved_range}"
                 fix = f"choose another CIDR{_example(inventory, name, str(network))}"
-                yield about(inventory, "E0315", name, wrong, fix, observed=str(network))
+                yield about(inventory, "E0315", name, problem, fix, observed=str(network))
 
 
 def disjoint(inventory: Inventory) -> Iterator[Finding]:
-    """Pod and Service CIDRs must not overlap."""
+    """Check that pod and Service CIDRs do not overlap."""
     for pod in inventory.pod_networks():
         for service in inventory.service_networks():
             if overlap(pod, service):
@@ -105,66 +105,68 @@ def disjoint(inventory: Inventory) -> Iterator[Finding]:
 
 
 def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
-    """The CIDRs must not contain the address of a host or of the API endpoint."""
+    """Check that the CIDRs do not contain the address of a host or of the API endpoint."""
     for name in RANGES:
         for network in networks(inventory, name):
-            inside = [(owner, address) for owner, address in outside(inventory) if address in network]
+            inside = [
+                (owner, address) for owner, address in host_and_endpoint_addresses(inventory) if address in network
+            ]
             example = _example(inventory, name, str(network)) if inside else ""
             for owner, address in inside:
-                wrong = f"contains {address}, the address of {owner}"
+                problem = f"contains {address}, the address of {owner}"
                 fix = f"choose a CIDR that excludes the hosts' addresses{example}"
-                yield about(inventory, "E0304", name, wrong, fix, observed=str(network))
+                yield about(inventory, "E0304", name, problem, fix, observed=str(network))
 
 
 def sources_outside(inventory: Inventory) -> Iterator[Finding]:
-    """Registries and repositories are outside the CIDRs, because nodes need them before the cluster network is up."""
+    """Check that registries and repositories are outside the CIDRs: nodes need them before the pod network is up."""
     for variable, host, address in sources(inventory):
         for name in RANGES:
             for network in networks(inventory, name):
                 if address in network:
-                    wrong = f"is in {name} {network}, which is reachable only while the cluster is running"
+                    problem = f"is in {name} {network}, which is reachable only while the cluster is running"
                     fix = "use an address outside this CIDR, unless you know that it is reachable"
-                    yield about(inventory, "W0418", variable, wrong, fix, host=host, observed=str(address))
+                    yield about(inventory, "W0418", variable, problem, fix, host=host, observed=str(address))
 
 
 def service_size(inventory: Inventory) -> Iterator[Finding]:
-    """A Service CIDR has at least 10 addresses, and at most 20 bits for the host part."""
+    """Check that a Service CIDR has at least 10 addresses, and at most 20 bits for the host part."""
     for network in inventory.service_networks():
         shortest, longest = SERVICE_LENGTHS[network.version]
         if not shortest <= network.prefixlen <= longest:
-            wrong = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
+            problem = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
             resized = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
             fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), resized)}"
-            yield about(inventory, "E0307", SERVICE, wrong, fix, observed=str(network))
+            yield about(inventory, "E0307", SERVICE, problem, fix, observed=str(network))
 
 
 def node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
-    """A node CIDR is smaller than the pod CIDR, which has enough node CIDRs for all nodes."""
+    """Check that a node CIDR is smaller than the pod CIDR, which has enough node CIDRs for all nodes."""
     for network in inventory.pod_networks():
         name = NODE_MASKS[network.version]
         mask = inventory.number(name)
         width = network.max_prefixlen
         if mask <= network.prefixlen or mask > width - 2:
-            wrong = f"must be longer than the pod CIDR's prefix /{network.prefixlen} and at most {width - 2}"
-            yield about(inventory, "E0308", name, wrong, _node_mask_fix(inventory, network))
-        elif mask - network.prefixlen > LARGEST_DIFFERENCE:
-            wrong = f"is more than 16 bits longer than the pod CIDR's prefix /{network.prefixlen}"
-            yield about(inventory, "E0308", name, wrong, _node_mask_fix(inventory, network))
+            problem = f"must be longer than the pod CIDR's prefix /{network.prefixlen} and at most {width - 2}"
+            yield about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
+        elif mask - network.prefixlen > MAX_MASK_DIFFERENCE:
+            problem = f"is more than 16 bits longer than the pod CIDR's prefix /{network.prefixlen}"
+            yield about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
         elif len(inventory.nodes) > 1 << (mask - network.prefixlen):
             capacity = 1 << (mask - network.prefixlen)
-            wrong = f"holds only {capacity} node CIDRs of /{mask}, but there are {len(inventory.nodes)} nodes"
-            yield about(inventory, "E0309", POD, wrong, _node_mask_fix(inventory, network), observed=str(network))
+            problem = f"holds only {capacity} node CIDRs of /{mask}, but there are {len(inventory.nodes)} nodes"
+            yield about(inventory, "E0309", POD, problem, _node_mask_fix(inventory, network), observed=str(network))
 
 
 def _node_mask_fix(inventory: Inventory, network: IPNetwork) -> str:
-    usable = node_mask(inventory, network)
-    if usable:
-        return f"set {NODE_MASKS[network.version]} to {usable}"
+    new_mask = node_mask(inventory, network)
+    if new_mask:
+        return f"set {NODE_MASKS[network.version]} to {new_mask}"
     return f"use a larger {POD}{_example(inventory, POD, str(network))}"
 
 
 def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
-    """A node CIDR has an address for each of its pods."""
+    """Check that a node CIDR has an address for each of its pods."""
     name = "kube_kubelet_config"
     max_pods = nested(inventory.mapping(name), "maxPods")
     limit = max_pods if isinstance(max_pods, int) and not isinstance(max_pods, bool) else DEFAULT_PODS
@@ -176,14 +178,16 @@ def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         capacity = (1 << (network.max_prefixlen - mask)) - 2
         if limit <= capacity:
             continue
-        wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
-        usable = node_mask(inventory, network)
-        fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {usable}" if usable else "")
-        yield about(inventory, "W0317" if max_pods is None else "E0310", name, wrong, fix, observed=f"maxPods {limit}")
+        problem = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
+        new_mask = node_mask(inventory, network)
+        fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {new_mask}" if new_mask else "")
+        yield about(
+            inventory, "W0317" if max_pods is None else "E0310", name, problem, fix, observed=f"maxPods {limit}"
+        )
 
 
 def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
-    """The kubelet flag --max-pods fits the node CIDR. Only a warning: the node works until it runs out of IPs."""
+    """Warn if the kubelet flag --max-pods exceeds the node CIDR. The node works until it runs out of IPs."""
     for host in inventory.nodes:
         flag = settings.of_kubelet(inventory, host).get("maxPods")
         if not (flag and flag.host and isinstance(flag.value, int)):
@@ -192,35 +196,35 @@ def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
             mask = inventory.number(NODE_MASKS[network.version])
             capacity = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
             if flag.value > capacity:
-                wrong = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
-                yield flag.finding(inventory, "W0317", wrong, f"remove it, or lower it to {capacity}")
+                problem = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
+                yield flag.finding(inventory, "W0317", problem, f"remove it, or lower it to {capacity}")
 
 
 def families(inventory: Inventory) -> Iterator[Finding]:
-    """Services use only IP families that pods use too."""
+    """Check that Services use only IP families that pods use too."""
     pods = {network.version for network in inventory.pod_networks()}
     for network in inventory.service_networks():
         if pods and network.version not in pods:
-            wrong = f"is IPv{network.version}, but {POD} has no CIDR of that family"
-            fix = f"leave it out, or add an IPv{network.version} CIDR to {POD}"
-            yield about(inventory, "E0312", SERVICE, wrong, fix, observed=str(network))
+            problem = f"is IPv{network.version}, but {POD} has no CIDR of that family"
+            fix = f"remove it, or add an IPv{network.version} CIDR to {POD}"
+            yield about(inventory, "E0312", SERVICE, problem, fix, observed=str(network))
 
 
 def node_families(inventory: Inventory) -> Iterator[Finding]:
-    """The declared address of a node is of an IP family that pods use."""
+    """Check that the declared address of a node is of an IP family that pods use."""
     pods = {network.version for network in inventory.pod_networks()}
     for host in inventory.nodes:
         declared = (parse_address(text) for text in inventory.declared_addresses(host))
-        own = {address.version for address in declared if address is not None and not address.is_link_local}
-        if pods and own and not own & pods:
+        host_families = {address.version for address in declared if address is not None and not address.is_link_local}
+        if pods and host_families and not host_families & pods:
             missing = min(pods)
-            wrong = f"has no IPv{missing} address, but {POD} is IPv{missing} only"
+            problem = f"has no IPv{missing} address, but {POD} is IPv{missing} only"
             fix = f"set kube_node_ip to its IPv{missing} address"
-            yield Finding("E0313", "", "", wrong, fix, host, inventory.origin("kube_node_ip", host))
+            yield Finding("E0313", "", "", problem, fix, host, inventory.origin("kube_node_ip", host))
 
 
 def dns_address(inventory: Inventory) -> Iterator[Finding]:
-    """The DNS address is in the Service CIDR, and is not its first address, which the API server uses.
+    """Check that clusterDNS is in the Service CIDR, and is not its first address, which the API server uses.
 
     A DNS cache on every node (NodeLocal DNSCache) listens on a link-local address, or with IPv6 on a unique local one.
     """
@@ -231,18 +235,18 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
         address = parse_address(str(text))
         inside = next((network for network in services if address is not None and address in network), None)
         if address is not None and inside is None and address in _UNIQUE_LOCAL:
-            wrong = f"is outside {SERVICE}, so only NodeLocal DNSCache can serve it"
-            fix = "run that cache on every node, or leave clusterDNS out"
-            yield about(inventory, "W0318", name, wrong, fix, observed=f"clusterDNS {text}")
+            problem = f"is outside {SERVICE}, so only NodeLocal DNSCache can serve it"
+            fix = "run that cache on every node, or omit clusterDNS"
+            yield about(inventory, "W0318", name, problem, fix, observed=f"clusterDNS {text}")
             continue
         if address is not None and inside is None and services and not address.is_link_local:
-            wrong = f"is outside {SERVICE} {', '.join(str(network) for network in services)}"
+            problem = f"is outside {SERVICE} {', '.join(str(network) for network in services)}"
         elif inside is not None and address == inside.network_address + 1:
-            wrong = f"is the first address of {inside}, which is reserved for the Service 'kubernetes'"
+            problem = f"is the first address of {inside}, which is reserved for the Service 'kubernetes'"
         else:
             continue
-        fix = "leave clusterDNS out: kubeadm sets the tenth address"
-        yield about(inventory, "E0314", name, wrong, fix, observed=f"clusterDNS {text}")
+        fix = "omit clusterDNS: kubeadm uses the tenth address of the Service CIDR"
+        yield about(inventory, "E0314", name, problem, fix, observed=f"clusterDNS {text}")
 
 
 RULES = (

@@ -13,7 +13,7 @@ from .findings import Finding
 
 
 def missing_hosts(context: Context) -> Iterator[Finding]:
-    """A run continues without workers. Other hosts must be excluded explicitly, since the cluster depends on them."""
+    """Report hosts without facts. A run continues without workers; other hosts must be excluded with --limit."""
     inventory, exists = context.inventory, bool(context.existing())
     for host in (host for host in inventory.hosts if host not in context.facts and host not in context.skipped):
         if inventory.is_control_plane(host) and not exists:
@@ -33,7 +33,7 @@ def missing_hosts(context: Context) -> Iterator[Finding]:
 
 
 def cluster_wide_changes(context: Context) -> Iterator[Finding]:
-    """Settings of the whole cluster are stored by a control plane, so they wait for a run that includes one."""
+    """Warn if cluster-wide changes are postponed because --limit excludes all control planes."""
     existing = context.existing()
     if context.purpose != BUILD or not existing or existing[0] not in context.delegates:
         return
@@ -43,7 +43,4 @@ def cluster_wide_changes(context: Context) -> Iterator[Finding]:
         yield Finding("W1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
 
 
-RULES = (
-    Rule("E1012", missing_hosts),
-    Rule("W1016", cluster_wide_changes),
-)
+RULES = (Rule("E1012", missing_hosts), Rule("W1016", cluster_wide_changes))

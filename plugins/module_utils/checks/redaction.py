@@ -22,7 +22,7 @@ def words(value: object) -> frozenset[str]:
     return frozenset(word.strip(".-") for word in re.findall(r"[\w.-]+", str(value).lower()))
 
 
-def hide(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
+def redact(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     """The findings, with the text of any that would reveal a secret replaced by the title of its code."""
     findings = list(findings)
     if not findings:
@@ -39,9 +39,9 @@ def hide(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
 
 def _reveals(finding: Finding, subject_words: frozenset[str] | None, secret_words: set[str]) -> bool:
     """`subject_words` is None unless the finding is about a secret variable."""
-    printed = words((finding.observed, finding.wrong, finding.fix))
+    printed = words((finding.observed, finding.problem, finding.fix))
     return bool(printed & secret_words or (subject_words is not None and (finding.observed or printed & subject_words)))
 
 
 def _redacted(finding: Finding) -> Finding:
-    return replace(finding, observed="(value not shown)", wrong=codes.title(finding.code), fix="correct the value")
+    return replace(finding, observed="(value not shown)", problem=codes.title(finding.code), fix="correct the value")

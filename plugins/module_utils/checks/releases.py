@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The versions in the inventory are valid, supported and work together."""
+"""Checks that the versions in the inventory are valid, supported and work together."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..inventory.values import show
 from ..inventory.variables import default_of
 from .common import Rule, about
 from .findings import Finding
-from .proposals import write
+from .proposals import correction_fix
 
 _MINOR_IN_URL = re.compile(r"/v(1\.\d+)(?:/|$)")
 _PACKAGE_PATTERN = re.compile(r"[0-9*?\[][A-Za-z0-9.+~:*?\[\]-]*(?<!\.)")
@@ -25,43 +25,43 @@ def target(inventory: Inventory) -> versions.Version | None:
     return versions.parse(inventory.text("kube_version"))
 
 
-def untested(inventory: Inventory, code: str, program: str, newest: str, newer: str) -> Iterator[Finding]:
-    """Warn if upstream has tested `program` only up to Kubernetes `newest`. The fix suggests a newer `newer`."""
-    wanted = target(inventory)
-    if wanted and wanted.minor > versions.minor_number(newest):
-        wrong = f"is newer than {newest}, the last Kubernetes version that {program} is tested with"
-        fix = f"check for a newer {newer} first, or try it on a test cluster"
-        yield about(inventory, code, "kube_version", wrong, fix)
+def untested(inventory: Inventory, code: str, program: str, newest: str, product: str) -> Iterator[Finding]:
+    """Warn if upstream has tested `program` only up to Kubernetes `newest`. The fix suggests updating `product`."""
+    desired = target(inventory)
+    if desired and desired.minor > versions.minor_number(newest):
+        problem = f"is newer than {newest}, the last Kubernetes version that {program} is tested with"
+        fix = f"check for a newer {product} first, or try it on a test cluster"
+        yield about(inventory, code, "kube_version", problem, fix)
 
 
 def accepted_by(inventory: Inventory) -> Table:
     """The settings that kube_version accepts: none known if it is untested, the newest table if it is invalid."""
-    wanted = target(inventory)
-    return accepted(wanted.line if wanted else versions.SUPPORTED[-1])
+    desired = target(inventory)
+    return accepted(desired.line if desired else versions.SUPPORTED[-1])
 
 
 def kubernetes(inventory: Inventory) -> Iterator[Finding]:
-    """The Kubernetes version has the form X.Y.Z, is supported, and has not reached end of life."""
+    """Check that the Kubernetes version has the form X.Y.Z, is supported, and has not reached end of life."""
     text = inventory.text("kube_version")
     version = versions.parse(text)
     if not text:
         return
     if version is None:
         found = re.search(r"\d+\.\d+(\.\d+)?", text)  # 1.36, v1.36.x or 1.36.3-1.1
-        near = found[0] if found else ""
-        near = versions.example(near) if near in versions.SUPPORTED else near
-        fix = f"use a version such as '{near if _is_supported(near) else versions.DEFAULT}'"
+        suggestion = found[0] if found else ""
+        suggestion = versions.example(suggestion) if suggestion in versions.SUPPORTED else suggestion
+        fix = f"use a version such as '{suggestion if _is_supported(suggestion) else versions.DEFAULT}'"
         yield about(inventory, "E0502", "kube_version", "is not a version of the form X.Y.Z", fix)
         return
     release = versions.RELEASES.get(version.line)
     if version.line not in versions.SUPPORTED:
         supported = ", ".join(versions.SUPPORTED)
-        wrong = f"is not a minor version that this collection supports ({supported})"
-        fix = f"choose one of them, such as '{versions.DEFAULT}'"
-        yield about(inventory, "E0503", "kube_version", wrong, fix)
+        problem = f"is not a minor version that this collection supports ({supported})"
+        fix = f"use a supported version, such as '{versions.DEFAULT}'"
+        yield about(inventory, "E0503", "kube_version", problem, fix)
     elif release is not None and inventory.today > release.end_of_life:
-        wrong = f"reached end of life on {release.end_of_life}"
-        yield about(inventory, "W0506", "kube_version", wrong, f"plan an upgrade to {versions.SUPPORTED[-1]}")
+        problem = f"reached end of life on {release.end_of_life}"
+        yield about(inventory, "W0506", "kube_version", problem, f"plan an upgrade to {versions.SUPPORTED[-1]}")
 
 
 def _is_supported(text: str) -> bool:
@@ -70,16 +70,16 @@ def _is_supported(text: str) -> bool:
 
 
 def containerd(inventory: Inventory) -> Iterator[Finding]:
-    """The containerd version is an apt version pattern, and works with this Kubernetes version."""
+    """Check that the containerd version is an apt version pattern, and works with this Kubernetes version."""
     name = "kube_containerd_version"
     for host in inventory.holders(name):
         pattern = inventory.text(name, host)
         if not _is_package_version(pattern):
-            plain = re.sub(r"^v(?=[0-9])|\.$", "", pattern.strip(" '\""))
-            candidates = (plain, f"{plain}{'*' if plain.count('.') == 2 else '.*'}")
-            fix = f"write '{next((one for one in candidates if _is_package_version(one)), default_of(name))}'"
-            wrong = "is neither a full apt package version nor a pattern that ends in *"
-            yield about(inventory, "E0515", name, wrong, fix, host=host)
+            stripped = re.sub(r"^v(?=[0-9])|\.$", "", pattern.strip(" '\""))
+            candidates = (stripped, f"{stripped}{'*' if stripped.count('.') == 2 else '.*'}")
+            fix = f"set it to '{next((one for one in candidates if _is_package_version(one)), default_of(name))}'"
+            problem = "is neither a full apt package version nor a pattern that ends in *"
+            yield about(inventory, "E0515", name, problem, fix, host=host)
         else:
             yield from _containerd_line(inventory, host, pattern)
 
@@ -91,37 +91,37 @@ def _is_package_version(pattern: str) -> bool:
 
 def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[Finding]:
     name = "kube_containerd_version"
-    wanted = target(inventory)
+    desired = target(inventory)
     matched = versions.pattern_range(pattern)
-    if wanted is None or matched is None:
+    if desired is None or matched is None:
         return
-    newest, fix = matched[1], f"write '{default_of(name)}'"
-    if not versions.containerd_accepted(wanted, newest):
-        floors = ", ".join(str(floor) for floor in versions.RELEASES[wanted.line].containerd)
-        wrong = f"is too old for Kubernetes {wanted}, which needs at least one of {floors} (per release line)"
-        yield about(inventory, "E0512", name, wrong, fix, host=host)
+    newest, fix = matched[1], f"set it to '{default_of(name)}'"
+    if not versions.containerd_accepted(desired, newest):
+        minimums = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
+        problem = f"is too old for Kubernetes {desired}, which needs at least one of {minimums} (per release line)"
+        yield about(inventory, "E0512", name, problem, fix, host=host)
     elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
         major = versions.CONTAINERD_CONFIG_MAJOR
-        wrong = f"cannot read the containerd {major} configuration that this collection writes"
-        yield about(inventory, "E0512", name, wrong, fix, host=host)
+        problem = f"cannot read the containerd {major} configuration that this collection writes"
+        yield about(inventory, "E0512", name, problem, fix, host=host)
     end_of_life = versions.containerd_end_of_life(newest, inventory.today)
     if end_of_life:
         yield about(inventory, "W0514", name, f"reached end of life on {end_of_life}", fix, host=host)
 
 
 def repository(inventory: Inventory) -> Iterator[Finding]:
-    """The package repository matches the minor version. Only a warning: hosts with the packages installed work."""
-    name, wanted = "kube_package_repository", target(inventory)
-    for host in inventory.holders(name) if wanted else ():
+    """Warn if the package repository is for another minor version. Hosts that have the packages still work."""
+    name, desired = "kube_package_repository", target(inventory)
+    for host in inventory.holders(name) if desired else ():
         found = _MINOR_IN_URL.search(inventory.text(name, host))
-        if wanted and found and found[1] != wanted.line:
-            wrong = f"is the repository for Kubernetes {found[1]}, which has no packages for {wanted}"
+        if desired and found and found[1] != desired.line:
+            problem = f"is the repository for Kubernetes {found[1]}, which has no packages for {desired}"
             fix = f"replace {found[1]} in the URL with {{minor}}, which follows kube_version"
-            yield about(inventory, "W0518", name, wrong, fix, host=host, observed="")
+            yield about(inventory, "W0518", name, problem, fix, host=host, observed="")
 
 
 def flannel(inventory: Inventory) -> Iterator[Finding]:
-    """The flannel version supports the pod CIDR."""
+    """Check that the flannel version supports the pod CIDR."""
     name = "kube_flannel_version"
     if inventory.text("kube_network_plugin") != "flannel":
         return
@@ -129,18 +129,20 @@ def flannel(inventory: Inventory) -> Iterator[Finding]:
     version = versions.parse(text)
     families = {network.version for network in inventory.pod_networks()}
     if version and families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
-        wrong = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
+        problem = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
         fix = f"use a newer flannel, such as '{default_of(name)}'"
-        yield about(inventory, "E0806", name, wrong, fix, observed=f"flannel {show(text)}")
+        yield about(inventory, "E0806", name, problem, fix, observed=f"flannel {show(text)}")
 
 
 def cni_versions(inventory: Inventory) -> Iterator[Finding]:
-    """The versions of the CNI plugin and of Helm have the form X.Y.Z, if they are used."""
+    """Check that the versions of the CNI plugin and of Helm have the form X.Y.Z, if they are used."""
     used = {"flannel": ("flannel",), "calico": ("calico",), "cilium": ("cilium", "helm")}
     for name in (f"kube_{one}_version" for one in used.get(inventory.text("kube_network_plugin"), ())):
         text = inventory.text(name)
         if versions.parse(text) is None:
-            fix = write(text, lambda one: bool(versions.parse(one)), f"use a version such as '{default_of(name)}'")
+            fix = correction_fix(
+                text, lambda one: bool(versions.parse(one)), f"use a version such as '{default_of(name)}'"
+            )
             yield about(inventory, "E0515", name, "is not a version of the form X.Y.Z", fix)
 
 

@@ -101,33 +101,33 @@ HOST_RULES: tuple[Rule[Context], ...] = (
 
 Subject = TypeVar("Subject")
 
-_MISREAD = "E0919"
+_NEEDS_QUOTES_CODE = "E0919"
 
 
 @dataclass(frozen=True)
 class Report:
-    """The sorted findings, and those that a kube_allow_* variable allows.
+    """The sorted findings. `allowed` are those that the user suppressed with a kube_allow_* variable.
 
-    `waived` are the errors that do not stop `operation`, each with its host. `restore_only` says that restore.yml must
+    `downgraded` are the errors that do not stop `operation`, one per host. `restore_only` says that restore.yml must
     finish without applying the settings, because one of them is invalid.
     """
 
     findings: tuple[Finding, ...]
     allowed: tuple[Finding, ...]
     operation: str = ""
-    waived: tuple[Finding, ...] = ()
+    downgraded: tuple[Finding, ...] = ()
     restore_only: bool = False
 
     @property
     def deferred(self) -> Deferred:
-        """Data for later tasks, which re-evaluate the waived errors once the state of the hosts is known."""
-        findings = [asdict(finding) for finding in self.waived]
-        return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.waived)}
+        """The downgraded errors in serialized form, for `check_hosts` to re-evaluate once facts are gathered."""
+        findings = [asdict(finding) for finding in self.downgraded]
+        return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.downgraded)}
 
     @property
     def unrelated(self) -> tuple[Finding, ...]:
         """Errors that would stop cluster.yml, but are only warnings for this operation."""
-        return tuple(finding for finding in self.findings if finding.waived and finding.blocks == ALWAYS)
+        return tuple(finding for finding in self.findings if finding.downgrade_reason and finding.blocks == ALWAYS)
 
     @property
     def errors(self) -> tuple[Finding, ...]:
@@ -157,18 +157,20 @@ def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]
 
 
 def _crashed(code: str, error: Exception) -> Finding:
-    wrong = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
-    return Finding("E0999", f"check {number(code)}", "", wrong, "report the bug, with your inventory minus its secrets")
+    problem = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
+    return Finding(
+        "E0999", f"check {number(code)}", "", problem, "report the bug, with your inventory minus its secrets"
+    )
 
 
-def report(inventory: Inventory, findings: Iterable[Finding], within: scope.Scope, operation: str) -> Report:
+def report(inventory: Inventory, findings: Iterable[Finding], run_scope: scope.Scope, operation: str) -> Report:
     """Build the report. Errors outside the scope are downgraded to warnings."""
-    hidden = redaction.hide(findings, inventory)
-    allowed = {finding for finding in hidden if finding.override and inventory.flag(finding.override)}
-    judged = scope.judge((finding for finding in hidden if finding not in allowed), within, inventory)
-    waived = tuple(finding for finding in judged if finding.waived)
-    sorted_allowed = in_order(finding for finding in hidden if finding in allowed)
-    return Report(tuple(in_order(judged)), tuple(sorted_allowed), operation, waived)
+    redacted = redaction.redact(findings, inventory)
+    allowed = {finding for finding in redacted if finding.override and inventory.flag(finding.override)}
+    scoped = scope.downgrade_errors((finding for finding in redacted if finding not in allowed), run_scope, inventory)
+    downgraded = tuple(finding for finding in scoped if finding.downgrade_reason)
+    sorted_allowed = in_order(finding for finding in redacted if finding in allowed)
+    return Report(tuple(in_order(scoped)), tuple(sorted_allowed), operation, downgraded)
 
 
 def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
@@ -178,24 +180,26 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     if not any(part.is_fatal for part in raw.unread):
         found += run_rules(RAW_RULES, raw) + run_rules(RULES, inventory)
     # Advice to quote a value is useless if the value is invalid even when quoted.
-    invalid = {finding.subject for finding in found if finding.code != _MISREAD and finding.severity == ERROR}
-    found = [one for one in found if one.code != _MISREAD or one.subject not in invalid]
+    invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
+    found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
     return report(inventory, found, scope.SCOPES[operation], operation)
 
 
 def check_hosts(context: Context) -> Report:
     """Check the hosts, and what the inventory would change in a running cluster.
 
-    Errors that the inventory check waived are reported again if the state of the hosts makes them matter.
+    Errors that the inventory check downgraded are reported again if the state of the hosts makes them blocking.
     """
     inventory = context.inventory
     operation = str(inventory.deferred.get("operation", ""))
-    within = scope.on_hosts(operation, context)
-    deferred = scope.judge((Finding(**one) for one in inventory.deferred.get("findings", ())), within, inventory)
+    run_scope = scope.on_hosts(operation, context)
+    deferred = scope.downgrade_errors(
+        (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory
+    )
     # An invalid variable falls back to its default, so findings about it would be misleading.
     found = [one for one in run_rules(HOST_RULES, context) if one.subject not in inventory.invalid]
-    result = report(inventory, [*(one for one in deferred if not one.waived), *found], within, operation)
+    result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(
-        result, restore_only=is_after_restore and scope.prevents_changes([*deferred, *result.waived], inventory)
+        result, restore_only=is_after_restore and scope.prevents_changes([*deferred, *result.downgraded], inventory)
     )

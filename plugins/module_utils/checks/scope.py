@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which errors stop which playbook. An error that does not affect a playbook is printed as a warning.
+"""Defines which errors stop which playbook. An error that does not affect a playbook is printed as a warning.
 
 Playbooks that apply no settings have an explicit list of errors, so a new check only stops them once it is added here.
 """
@@ -35,16 +35,16 @@ _EXTERNAL_ETCD = frozenset(
 class Scope:
     """The errors that stop an operation, and the purpose of its host checks.
 
-    `codes`: the errors that stop it; None for all. `uses`: variables in which any error stops it. `evaluates`:
-    variables that must be defined, because a task templates them. `never`: prefixes of variables that it does not
-    read. `only_servers`: it only touches control plane and etcd hosts. `stops_at`: see `Finding.blocks`.
+    `codes`: the errors that stop it; None for all. `used_variables`: any error in them stops it.
+    `templated_variables`: they must be defined. `ignored_prefixes`: prefixes of variables that it does not read.
+    `only_servers`: it only touches control plane and etcd hosts. `stops_at`: the `Finding.blocks` values that stop it.
     """
 
     purpose: str = BUILD
     codes: frozenset[str] | None = None
-    uses: frozenset[str] = frozenset()
-    evaluates: frozenset[str] = frozenset()
-    never: tuple[str, ...] = ()
+    used_variables: frozenset[str] = frozenset()
+    templated_variables: frozenset[str] = frozenset()
+    ignored_prefixes: tuple[str, ...] = ()
     only_servers: bool = False
     stops_at: tuple[str, ...] = (ALWAYS,)
 
@@ -52,11 +52,11 @@ class Scope:
         """Whether the error is about something that the operation depends on."""
         host, name = finding.host, finding.subject
         if self.codes is None:
-            return not name.startswith(self.never)
+            return not name.startswith(self.ignored_prefixes)
         if self.only_servers and host and host not in (*inventory.control_planes, *inventory.etcd_hosts):
             return False
-        is_used = name in self.uses and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD)
-        return finding.code in self.codes or is_used or (finding.code in _NO_VALUE and name in self.evaluates)
+        is_used = name in self.used_variables and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD)
+        return finding.code in self.codes or is_used or (finding.code in _NO_VALUE and name in self.templated_variables)
 
 
 def _codes(*groups: str) -> frozenset[str]:
@@ -68,27 +68,29 @@ def _variables(*groups: str) -> frozenset[str]:
 
 
 # The inventory is unreadable, group membership is ambiguous, or a confirmation is stored in a file.
-_GROUPS = "E0101 E0116 E0118 E0119 E0120 E0124 E0916 E0915"
+_GROUP_ERRORS = "E0101 E0116 E0118 E0119 E0120 E0124 E0916 E0915"
 # A host name points to the wrong machine, or a host has two mutually exclusive roles.
-_MACHINES = "E0113 E0117 E0603"
+_HOST_ERRORS = "E0113 E0117 E0603"
 # A host belongs to another cluster, or has a different role or node name in the cluster.
-_MEMBERS = "E0204 E1007 E1008 E1024 E1031"
-_ADDRESSES = "E0207 E0208 E0209 E0210 E0211 E0215"
-_FOR_FACTS = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
+_MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1024 E1031"
+_ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
+_FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE = "etcd_archive_url etcd_archive_checksum"
 _DRAIN = "drain_timeout drain_empty_dir drain_unmanaged node_name"
 _CHECK = "check_accept check_strict check_json check_page check_service"
 
 _RESTORE = Scope(
     RESTORE,
-    _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES, "E1032"),
+    _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1032"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
     | _EXTERNAL_ETCD,
-    _variables(_FOR_FACTS, _ARCHIVE, "backup_passphrase"),
+    _variables(_FACT_VARIABLES, _ARCHIVE, "backup_passphrase"),
     only_servers=True,
 )
-_OF_OTHER_PLAYBOOKS = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot"
-_REBUILD = Scope(never=tuple(_variables(_OF_OTHER_PLAYBOOKS, "backup_fetch_directory backup_keep backup_passphrase")))
+_OTHER_PLAYBOOK_PREFIXES = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot"
+_REBUILD = Scope(
+    ignored_prefixes=tuple(_variables(_OTHER_PLAYBOOK_PREFIXES, "backup_fetch_directory backup_keep backup_passphrase"))
+)
 """A restore that has to join nodes applies the settings as cluster.yml does."""
 
 SCOPES: dict[str, Scope] = {
@@ -96,40 +98,40 @@ SCOPES: dict[str, Scope] = {
     FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
     BUILD: Scope(),
     UPGRADE: Scope(UPGRADE),
-    "check": Scope(MAINTAIN, _codes(_GROUPS), _variables(_CHECK), _variables("version backup_directory")),
+    "check": Scope(MAINTAIN, _codes(_GROUP_ERRORS), _variables(_CHECK), _variables("version backup_directory")),
     "backup": Scope(
         MAINTAIN,
-        _codes(_GROUPS, "E0603 E1007 E1031"),
+        _codes(_GROUP_ERRORS, "E0603 E1007 E1031"),
         _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
-        _variables(_FOR_FACTS, _ARCHIVE),
+        _variables(_FACT_VARIABLES, _ARCHIVE),
         only_servers=True,
     ),
     RESTORE: _RESTORE,
-    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
+    AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERSHIP_ERRORS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
     "reset": Scope(
         MAINTAIN,
-        _codes(_GROUPS, _MACHINES, "E0615"),  # E0615: it would delete the backups
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, "E0615"),  # E0615: it would delete the backups
         _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages"),
         _variables("api_endpoint api_vip"),
     ),
     "maintenance": Scope(
         MAINTAIN,
-        _codes(_GROUPS, _MACHINES, _MEMBERS),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS),
         _variables(_DRAIN, "maintenance_hosts"),
-        _variables(_FOR_FACTS),
+        _variables(_FACT_VARIABLES),
     ),
     "remove_node": Scope(
         MAINTAIN,
-        _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
         _variables(_DRAIN, "remove_hosts cluster_name api_endpoint"),
-        _variables(_FOR_FACTS),
+        _variables(_FACT_VARIABLES),
     ),
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
     "renew_certs": Scope(
         MAINTAIN,
-        _codes(_GROUPS, _MACHINES, _MEMBERS, _ADDRESSES),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
         _variables(
-            _FOR_FACTS,
+            _FACT_VARIABLES,
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",
             "network_plugin",
         ),
@@ -152,9 +154,9 @@ def on_hosts(operation: str, context: Context) -> Scope:
     return SCOPES[FIRST_BUILD if context.purpose == BUILD and is_new else context.purpose]
 
 
-def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> list[Finding]:
-    """The findings, with `waived` set on each error that does not stop this operation."""
-    found = [replace(one, blocks=_blocks(one), waived="") for one in findings]
+def downgrade_errors(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> list[Finding]:
+    """The findings, with `downgrade_reason` set on each error that does not stop this operation."""
+    found = [replace(one, blocks=_blocks(one), downgrade_reason="") for one in findings]
     # Identical findings on several hosts are printed as one line, so they get one severity.
     relevant = {replace(one, host="") for one in found if scope.concerns(one, inventory)}
 
@@ -165,7 +167,7 @@ def judge(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> li
             return "This is an error only before the first build."
         return "" if replace(one, host="") in relevant else "This does not stop this playbook, but stops cluster.yml."
 
-    return [replace(one, waived=reason(one)) for one in found]
+    return [replace(one, downgrade_reason=reason(one)) for one in found]
 
 
 def _blocks(finding: Finding) -> str:
@@ -175,18 +177,18 @@ def _blocks(finding: Finding) -> str:
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
 
 
-def invalid_variables(waived: Iterable[Finding]) -> dict[str, list[str]]:
+def invalid_variables(downgraded: Iterable[Finding]) -> dict[str, list[str]]:
     """The invalid variables, which the plan must not use, each with its hosts. "" stands for all hosts."""
     found: dict[str, list[str]] = {}
-    for one in waived:
+    for one in downgraded:
         if one.blocks == ALWAYS and one.subject in VARIABLES:
             found.setdefault(one.subject, []).append(one.host if VARIABLES[one.subject].scope == HOST else "")
     return found
 
 
 def prevents_changes(findings: Iterable[Finding], inventory: Inventory) -> bool:
-    """Whether one of the waived errors is in a setting that cluster.yml would apply."""
-    return any(one.waived and one.blocks == ALWAYS and _REBUILD.concerns(one, inventory) for one in findings)
+    """Whether one of the downgraded errors is in a setting that cluster.yml would apply."""
+    return any(one.downgrade_reason and one.blocks == ALWAYS and _REBUILD.concerns(one, inventory) for one in findings)
 
 
 def plannable(context: Context) -> Inventory:

@@ -26,37 +26,37 @@ _WITHOUT_ML_DSA = (("debian", "12"), ("ubuntu", "22.04"), ("ubuntu", "24.04"))
 
 
 def exposed(raw: RawInventory) -> Iterator[Finding]:
-    """No secret is stored in plain text in a world-readable file."""
+    """Check that no secret is stored in plain text in a world-readable file."""
     for host, found in raw.exposed.items():
         for name, mode in found.items():
-            wrong = f"(value not shown) is stored in plain text in a world-readable file (mode {mode})"
+            problem = f"(value not shown) is stored in plain text in a world-readable file (mode {mode})"
             file = raw.origins.get(host, {}).get(name, "")
-            yield Finding("W0707", name, "", wrong, "use ansible-vault, or chmod 600 the file", host, file)
+            yield Finding("W0707", name, "", problem, "use ansible-vault, or chmod 600 the file", host, file)
 
 
 def fingerprints(inventory: Inventory) -> Iterator[Finding]:
-    """Fingerprints of signing keys are complete."""
+    """Check that fingerprints of signing keys are complete."""
     for name in _FINGERPRINTS:
         for host in inventory.holders(name):
             text = inventory.text(name, host)
             if not _FINGERPRINT.fullmatch(text):
-                plain = re.sub(r"^0x|[^0-9A-Za-z]", "", text)
-                fix = f"write '{plain}'" if _FINGERPRINT.fullmatch(plain) else "write the 40 digits without spaces"
+                digits = re.sub(r"^0x|[^0-9A-Za-z]", "", text)
+                fix = f"set it to '{digits}'" if _FINGERPRINT.fullmatch(digits) else "use all 40 digits, without spaces"
                 yield about(inventory, "E0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
 
 
 def checksum(inventory: Inventory) -> Iterator[Finding]:
-    """Checksums of archives are complete SHA-256 digests."""
+    """Check that checksums of archives are complete SHA-256 digests."""
     for name in (one for one in VARIABLES if one.endswith("_checksum")):
         text = inventory.text(name)
         if text and not _CHECKSUM.fullmatch(text):
             digits = re.search(r"(?<![0-9A-Fa-f])[0-9A-Fa-f]{64}(?![0-9A-Fa-f])", text)
-            fix = f"write sha256:{digits[0]}" if digits else "use sha256: followed by 64 hexadecimal digits"
+            fix = f"set it to sha256:{digits[0]}" if digits else "use sha256: followed by 64 hexadecimal digits"
             yield about(inventory, "E0712", name, "is not a SHA-256 checksum", fix)
 
 
 def lifetimes(inventory: Inventory) -> Iterator[Finding]:
-    """Validity periods are not zero, and no certificate outlives its CA."""
+    """Check that validity periods are not zero, and no certificate outlives its CA."""
     configuration = inventory.mapping(_CONFIGURATION)
     hours: dict[str, float] = {
         "certificateValidityPeriod": _DEFAULT_LIFETIME_H,
@@ -70,43 +70,43 @@ def lifetimes(inventory: Inventory) -> Iterator[Finding]:
             )
         hours[key] = lifetime / 3600 if lifetime else hours[key]
     if hours["certificateValidityPeriod"] > hours["caCertificateValidityPeriod"]:
-        wrong = f"is longer than caCertificateValidityPeriod, {hours['caCertificateValidityPeriod']:.0f}h"
+        problem = f"is longer than caCertificateValidityPeriod, {hours['caCertificateValidityPeriod']:.0f}h"
         observed = f"certificateValidityPeriod {hours['certificateValidityPeriod']:.0f}h"
         yield about(
-            inventory, "E0710", _CONFIGURATION, wrong, "shorten it, or extend the CA's validity", observed=observed
+            inventory, "E0710", _CONFIGURATION, problem, "shorten it, or extend the CA's validity", observed=observed
         )
 
 
 def passphrase(inventory: Inventory) -> Iterator[Finding]:
-    """The backup passphrase, if set, is one that backup.yml accepts."""
+    """Check that the backup passphrase, if set, is one that backup.yml accepts."""
     name = "kube_backup_passphrase"
     text = inventory.text(name)
     if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
-        wrong = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
-        yield about(inventory, "E0713", name, wrong, "choose a longer passphrase without line breaks", observed="")
+        problem = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
+        yield about(inventory, "E0713", name, problem, "choose a longer passphrase without line breaks", observed="")
 
 
 def key_algorithm(context: Context) -> Iterator[Finding]:
-    """The hosts' OpenSSL supports the key algorithm. Health checks and backups need it to use the cluster's keys."""
+    """Check that the hosts' OpenSSL supports the key algorithm. Health checks and backups depend on it."""
     algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
     for host, facts in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
         if facts.os and (facts.os["id"], facts.os["version_id"]) in _WITHOUT_ML_DSA:
-            wrong = f"needs OpenSSL 3.5, which {facts.os['id']} {facts.os['version_id']} does not have"
-            fix = "leave encryptionAlgorithm out, or use Debian 13 or Ubuntu 26.04"
+            problem = f"needs OpenSSL 3.5, which {facts.os['id']} {facts.os['version_id']} does not have"
+            fix = "omit encryptionAlgorithm, or use Debian 13 or Ubuntu 26.04"
             yield about(
-                context.inventory, "E0714", _CONFIGURATION, wrong, fix, host, f"encryptionAlgorithm {algorithm}"
+                context.inventory, "E0714", _CONFIGURATION, problem, fix, host, f"encryptionAlgorithm {algorithm}"
             )
 
 
 def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
-    """No URL has a password, because URLs appear in files, logs and error messages."""
-    wrong = "(value not shown) contains a URL with a password"
+    """Check that no URL has a password, because URLs appear in files, logs and error messages."""
+    problem = "(value not shown) contains a URL with a password"
     fix = "allow your hosts on the server without a password, or store the credentials in a file on the hosts"
     for name in VARIABLES:
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
             if any(has_password(text) for text in _strings(value)):
-                yield about(inventory, "W0711", name, wrong, fix, host=host, observed="")
+                yield about(inventory, "W0711", name, problem, fix, host=host, observed="")
 
 
 def _strings(value: object) -> Iterator[str]:

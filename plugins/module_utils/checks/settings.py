@@ -75,10 +75,12 @@ class Setting(NamedTuple):
             return [str(item) for item in self.value]
         return [item for item in split_list(self.text) if item]
 
-    def finding(self, inventory: Inventory, code: str, wrong: str, fix: str, observed: str = "") -> Finding:
+    def finding(self, inventory: Inventory, code: str, problem: str, fix: str, observed: str = "") -> Finding:
         """A finding about this setting. By default it shows the name and the value."""
         observed = observed or f"{self.name} {show(self.value)}"
-        return Finding(code, self.variable, observed, wrong, fix, self.host, inventory.origin(self.variable, self.host))
+        return Finding(
+            code, self.variable, observed, problem, fix, self.host, inventory.origin(self.variable, self.host)
+        )
 
 
 Settings = Mapping[str, Setting]
@@ -150,14 +152,14 @@ def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Se
     return {path: Setting(component, path, value, variable) for path, value in found.items() if value is not None}
 
 
-def of_kubelet(inventory: Inventory, host: str, more: Iterable[Setting] = ()) -> Settings:
-    """The kubelet's settings on a host, by field where there is one. Precedence: `more`, then flags, then fields."""
+def of_kubelet(inventory: Inventory, host: str, host_flags: Iterable[Setting] = ()) -> Settings:
+    """The kubelet's settings on a host, by field where there is one. Precedence: `host_flags`, flags, fields."""
     found = _fields(inventory, KUBELET, KUBELET_CONFIG)
     inventory_flags = (
         Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host))
     )
     table = accepted_by(inventory)
-    for flag in _by_name([*inventory_flags, *more]).values():
+    for flag in _by_name([*inventory_flags, *host_flags]).values():
         field, value = as_field(table, flag)
         found[field] = flag._replace(value=value)
     return found

@@ -12,7 +12,7 @@ from .findings import Finding
 
 
 def unread(raw: RawInventory) -> Iterator[Finding]:
-    """Ansible has read every inventory source as it was meant."""
+    """Report inventory sources that Ansible skipped or parsed incorrectly."""
     for part in raw.unread:
         place = f"{part.file} line {part.line}" if part.line else part.file
         yield Finding(part.code, place, "", part.wrong, part.fix, blocks=part.blocks)

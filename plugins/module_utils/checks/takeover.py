@@ -23,11 +23,11 @@ from .findings import Finding
 # Matches CNI plugins in the file names in /etc/cni/net.d.
 _NETWORKS = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
 _MANIFESTS = "static pod manifests"
-_KEEP = "set kube_network_plugin: none to leave it unchanged"
+_KEEP_CNI_FIX = "set kube_network_plugin: none to leave it unchanged"
 
 
 def distribution(context: Context) -> Iterator[Finding]:
-    """No node runs a Kubernetes distribution that does not use kubeadm."""
+    """Check that no node runs a Kubernetes distribution that does not use kubeadm."""
     for host, facts in context.found(context.inventory.nodes):
         name = facts.existing_setup.distribution if facts.existing_setup else ""
         if name:
@@ -37,7 +37,7 @@ def distribution(context: Context) -> Iterator[Finding]:
 
 
 def settings(context: Context) -> Iterator[Finding]:
-    """The inventory has all custom settings of the cluster. The first run would remove any that it lacks."""
+    """Check that the inventory has all custom settings of the cluster. The first run would remove any that it lacks."""
     existing = context.existing()
     nodes = [(host, facts) for host, facts in context.found(context.inventory.nodes) if facts.state == COMPLETE]
     unmanaged = [(host, facts) for host, facts in nodes if not facts.managed]
@@ -55,15 +55,15 @@ def settings(context: Context) -> Iterator[Finding]:
         found[host]["kube_containerd_config"] = _missing_containerd_settings(context.inventory, host, facts)
     for host, variables in found.items():
         for name, lines in variables.items():
-            lacking = [line for line in lines if not host or line not in common.get(name, ())]
-            if lacking:
-                problem = f"lacks settings that the cluster has, which this run would remove: {', '.join(lacking)}"
-                fix = "add them to the variable; you can remove them again after this run"
+            missing = [line for line in lines if not host or line not in common.get(name, ())]
+            if missing:
+                problem = f"lacks settings that the cluster has, which this run would remove: {', '.join(missing)}"
+                fix = "add these settings to the variable; you can remove them again after this run"
                 yield about(context.inventory, "E1050", name, problem, fix, host, observed="")
 
 
 def manifests(context: Context) -> Iterator[Finding]:
-    """No run drops a manual change of a static pod's manifest, or starts etcd on another directory."""
+    """Check that no run drops a manual change of a static pod's manifest, or starts etcd on another directory."""
     first = context.first_control_plane()
     if first is None or context.purpose not in (BUILD, UPGRADE):
         return
@@ -142,7 +142,7 @@ def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> 
 
 
 def data_directory(context: Context) -> Iterator[Finding]:
-    """kubeadm keeps etcd's data where this collection protects and removes it."""
+    """Check that kubeadm keeps etcd's data where this collection protects and removes it."""
     first = context.first_control_plane()
     directory = manual_changes.data_directory(first.cluster_configuration) if first else ETCD_DATA
     if context.purpose == BUILD and directory != ETCD_DATA:
@@ -155,7 +155,7 @@ def data_directory(context: Context) -> Iterator[Finding]:
 
 
 def graceful_shutdown(context: Context) -> Iterator[Finding]:
-    """systemd-logind lets the kubelet delay a shutdown for its grace period. unattended-upgrades sets a limit."""
+    """Check that logind allows the kubelet's shutdown grace period. unattended-upgrades sets a lower limit."""
     settings = context.inventory.mapping("kube_kubelet_config")
     period = seconds(settings.get("shutdownGracePeriod")) or 0
     for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
@@ -189,7 +189,7 @@ def restarts(context: Context) -> Iterator[Finding]:
 
 
 def balancers(context: Context) -> Iterator[Finding]:
-    """HAProxy and keepalived serve only this cluster's API, because their configuration is replaced."""
+    """Check that HAProxy and keepalived serve only this cluster's API, because their configuration is replaced."""
     for host in context.inventory.hosts if context.purpose == BUILD else ():
         for program, sections in load_balancer.unmanaged_sections(context.inventory, context.facts, host).items():
             problem = f"also serves other applications ({', '.join(sections)}), and its configuration would be replaced"
@@ -201,7 +201,7 @@ def balancers(context: Context) -> Iterator[Finding]:
 
 
 def network(context: Context) -> Iterator[Finding]:
-    """The run installs no second CNI plugin, and no flannel that conflicts with the existing one."""
+    """Check that the run installs no second CNI plugin, and no flannel that conflicts with the existing one."""
     first, plugin = context.first_control_plane(), context.inventory.text("kube_network_plugin")
     if first is None or context.purpose != BUILD or plugin in ("manifests", "none"):
         return
@@ -211,15 +211,15 @@ def network(context: Context) -> Iterator[Finding]:
     backend, namespace = (flannel.backend, flannel.namespace) if flannel else ("", "")
     if installed and installed[0] != plugin:
         problem = f"differs from the cluster's CNI plugin, {installed[0]} ({installed.string})"
-        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP)
+        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP_CNI_FIX)
     elif plugin == "flannel" and (namespace not in ("", "kube-flannel") or backend not in ("", "vxlan")):
         observed = f"the backend {backend}" if backend not in ("", "vxlan") else f"the namespace {namespace}"
         problem = f"runs with {observed} in the cluster, and would be installed a second time or change all routes"
-        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP)
+        yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP_CNI_FIX)
 
 
 def containerd(context: Context) -> Iterator[Finding]:
-    """containerd is not the distribution's own package, which containerd.io cannot replace on a running node."""
+    """Check for the distribution's containerd package, which containerd.io cannot replace on a running node."""
     for host, facts in context.found(context.inventory.nodes):
         package = (facts.package_states or {}).get("containerd")
         if package and package["version"] and package["status"].startswith("ii") and context.purpose == BUILD:
@@ -232,7 +232,7 @@ def containerd(context: Context) -> Iterator[Finding]:
 
 
 def kubelets(context: Context) -> Iterator[Finding]:
-    """Every node has the cluster's version."""
+    """Check that every node has the cluster's version."""
     for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
         older = cluster.older_kubelet(context.inventory, facts)
         if older:

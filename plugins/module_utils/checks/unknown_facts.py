@@ -12,46 +12,46 @@ from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 
-#: Without these the plan would skip changes and refusals. Tokens that cannot be listed are deleted anyway.
-_NEEDED = ("nodes", "configuration", "objects", "network", "flannel")
-_TRY = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
-_RESTORE = "run cluster.yml with the cluster's current kube_version first, which restores it"
+#: Without these queries the plan would miss changes and errors. Tokens that cannot be listed are deleted anyway.
+_REQUIRED_QUERIES = ("nodes", "configuration", "objects", "network", "flannel")
+_KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
+_RESTORE_FIX = "run cluster.yml with the cluster's current kube_version first, which restores it"
 
 
 def failed_queries(context: Context) -> Iterator[Finding]:
-    """The API server from which the plan is made returns the cluster's nodes and stored configuration."""
+    """Check that the API server from which the plan is made returns the cluster's nodes and stored configuration."""
     for host in context.existing()[:1]:
         facts = context.facts[host]
         failed = facts.cluster.failed if facts.cluster else {}
         if not context.maintains and repair.is_locked_out(facts):
             continue  # see deleted_objects
-        needed = {} if context.maintains else {name: failed[name] for name in _NEEDED if name in failed}
+        needed = {} if context.maintains else {name: failed[name] for name in _REQUIRED_QUERIES if name in failed}
         if needed:
-            problem = f"is ready, but the cluster's state is unknown: {_listed(needed)}"
-            fix = f"run '{_TRY}' on this host, correct what it reports, and run again; check.yml gives more detail"
+            problem = f"is ready, but the cluster's state is unknown: {_describe_failures(needed)}"
+            fix = f"run '{_KUBECTL}' on this host, correct what it reports, and run again; check.yml gives more detail"
             yield Finding("E1080", "API server", "", problem, fix, host)
         yield from _unknown(host, {name: reason for name, reason in failed.items() if name not in needed})
 
 
 def failed_probes(context: Context) -> Iterator[Finding]:
-    """Every fact of a host was gathered."""
+    """Check that every fact of a host was gathered."""
     for host, facts in context.found(context.inventory.hosts):
         yield from _unknown(host, facts.failed)
 
 
 def _unknown(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
     if failed:
-        problem = f"are unknown, so checks and changes that depend on them are skipped: {_listed(failed)}"
+        problem = f"are unknown, so checks and changes that depend on them are skipped: {_describe_failures(failed)}"
         yield Finding("W1082", "facts", "", problem, "correct the cause, and run again", host)
 
 
-def _listed(failed: Mapping[str, str]) -> str:
+def _describe_failures(failed: Mapping[str, str]) -> str:
     """The names with the first reason. Probes that fail together mostly have the same cause."""
     return f"{', '.join(failed)} ({next(iter(failed.values())).rstrip('.')})"
 
 
 def deleted_objects(context: Context) -> Iterator[Finding]:
-    """The objects that kubeadm created still exist. cluster.yml restores them, and an upgrade needs some of them."""
+    """Report missing kubeadm objects. cluster.yml restores them, and an upgrade needs some of them."""
     existing = context.existing()
     found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
     if not found or context.maintains:
@@ -61,18 +61,14 @@ def deleted_objects(context: Context) -> Iterator[Finding]:
     if cluster and ADMIN_BINDING in found:
         reason = cluster.failed["nodes"].rstrip(".")
         problem = f"denies access to admin.conf, which suggests that the {ADMIN_BINDING} is missing ({reason})"
-    hides_config = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
-    if context.purpose == UPGRADE and hides_config:
-        yield Finding("E1081", "cluster", "", problem, _RESTORE)
+    is_config_unreadable = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
+    if context.purpose == UPGRADE and is_config_unreadable:
+        yield Finding("E1081", "cluster", "", problem, _RESTORE_FIX)
     elif context.purpose == BUILD:
-        later = "; until then --check cannot show changed settings" if hides_config else ""
+        later = "; until then --check cannot show changed settings" if is_config_unreadable else ""
         yield Finding("W1083", "cluster", "", problem, f"run cluster.yml to restore it{later}")
     else:
-        yield Finding("W1083", "cluster", "", problem, _RESTORE)
+        yield Finding("W1083", "cluster", "", problem, _RESTORE_FIX)
 
 
-RULES = (
-    Rule("E1080", failed_queries),
-    Rule("W1082", failed_probes),
-    Rule("W1083", deleted_objects),
-)
+RULES = (Rule("E1080", failed_queries), Rule("W1082", failed_probes), Rule("W1083", deleted_objects))

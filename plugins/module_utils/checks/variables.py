@@ -21,7 +21,7 @@ from ..plan import endpoint
 from .common import Rule, about
 from .etcd import for_stacked
 from .findings import Finding
-from .proposals import write
+from .proposals import correction_fix
 
 _ROLE_PREFIXES = ("kube_packages_",)  # variables of the kube_packages role
 
@@ -39,15 +39,21 @@ _PLAY_VARIABLE = re.compile(r"ansible_(play|role|dependent_role|collection)_\w+|
 
 
 def unknown_names(raw: RawInventory) -> Iterator[Finding]:
-    """An unknown kube_* variable is a mistake, unless kube_own_variables lists it.
+    """Report unknown kube_* variables, unless kube_own_variables lists them.
 
     If no known name is similar, it probably belongs to another tool. Such variables are reported once per file.
     """
-    own = own_variables.listed(raw)
+    user_defined = own_variables.listed(raw)
     for host, values in raw.values.items():
-        others: dict[str, list[str]] = {}
+        unmatched: dict[str, list[str]] = {}
         for name in dict.fromkeys([*values, *(one for one in raw.broken.get(host, {}) if one.startswith("kube_"))]):
-            if name in VARIABLES or name in own or name in GROUPS or name.startswith(_ROLE_PREFIXES) or meanings(name):
+            if (
+                name in VARIABLES
+                or name in user_defined
+                or name in GROUPS
+                or name.startswith(_ROLE_PREFIXES)
+                or meanings(name)
+            ):
                 continue
             if replacement(name):  # other_tools.features reports it
                 continue
@@ -59,13 +65,13 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
                 blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
                 yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
             else:
-                others.setdefault(file, []).append(name)
-        for file, names in others.items():
-            wrong = "is not a variable of this collection and has no effect"
+                unmatched.setdefault(file, []).append(name)
+        for file, names in unmatched.items():
+            problem = "is not a variable of this collection and has no effect"
             if len(names) > 1:
-                wrong = "are not variables of this collection and have no effect"
+                problem = "are not variables of this collection and have no effect"
             fix = "remove what you do not need, and list the rest in kube_own_variables"
-            yield Finding("W0908", ", ".join(names), "", wrong, fix, host, file)
+            yield Finding("W0908", ", ".join(names), "", problem, fix, host, file)
 
 
 @cache  # the search is slow, and a group variable comes up once for each host
@@ -74,63 +80,63 @@ def _suggestion(name: str) -> str:
 
 
 def misspelt_connections(raw: RawInventory) -> Iterator[Finding]:
-    """Ansible ignores a misspelled ansible_host, and connects to the inventory hostname."""
-    own = own_variables.listed(raw)
+    """Report misspelled connection variables such as ansible_host, which Ansible silently ignores."""
+    user_defined = own_variables.listed(raw)
     for host, found in raw.misspelt.items():
-        for name, right in found.items():
-            if name not in own:
-                fix = f"did you mean {right}? If it is your own, list it in kube_own_variables"
+        for name, intended in found.items():
+            if name not in user_defined:
+                fix = f"did you mean {intended}? If it is your own, list it in kube_own_variables"
                 file = raw.origins.get(host, {}).get(name, "")
                 yield Finding("E0941", name, "", "is not an Ansible variable", fix, host, file, UNLESS_CLUSTER_EXISTS)
 
 
 def repeated(raw: RawInventory) -> Iterator[Finding]:
-    """No variable is defined twice in a file."""
+    """Check that no variable is defined twice in a file."""
     for name, file in raw.repeated.items():
         yield Finding("W0943", name, "", "is defined twice, and the last definition wins", "remove one", file=file)
 
 
 def orphans(raw: RawInventory) -> Iterator[Finding]:
-    """Every variables file belongs to a group or host. It is an error if a new cluster would lose settings."""
-    own, others = own_groups(raw), []
+    """Report variables files that match no group or host. It is an error if a new cluster would lose settings."""
+    user_defined, unmatched = own_groups(raw), []
     defined = {name for values in raw.values.values() for name in values}
     for one in raw.orphans:
         important = {name for name in one.variables if name in IMMUTABLE or name == "kube_version"}
         important |= {public for name in one.variables for public in meanings(name) if public in DECISIVE}
-        if one.owner in own:
+        if one.owner in user_defined:
             continue
-        # A group of this collection may be left out on purpose, and its file kept.
+        # A group of this collection may be omitted on purpose, and its file kept.
         if important <= defined or one.is_shared or one.owner in GROUPS or one.file.startswith("host_vars"):
-            others.append(one.file)
+            unmatched.append(one.file)
             continue
-        wrong = f"applies to no host because no group is named {one.owner}, but sets {', '.join(one.variables)}"
+        problem = f"applies to no host because no group is named {one.owner}, but sets {', '.join(one.variables)}"
         fix = f"add [{one.owner}:children] with kube_control_plane and kube_node, or move it into group_vars/all"
         blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(one.owner) else IF_CLUSTER_IS_NEW
-        yield Finding("E0926", one.file, "", wrong, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
-    if others:
-        fix = "rename or remove them, or add the names to kube_own_groups"
-        yield Finding("W0927", ", ".join(others), "", "ignored because no group or host has that name", fix)
+        yield Finding("E0926", one.file, "", problem, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
+    if unmatched:
+        fix = "rename or remove these files, or add the names to kube_own_groups"
+        yield Finding("W0927", ", ".join(unmatched), "", "ignored because no group or host has that name", fix)
 
 
 def broken_values(raw: RawInventory) -> Iterator[Finding]:
-    """Variables whose template fails, or whose vault cannot be decrypted."""
+    """Report variables whose template fails, or whose vault cannot be decrypted."""
     for host, found in raw.broken.items():
         for name, reason in found.items():
             if _needs_facts(name, reason) or (name.startswith("kube_") and name not in VARIABLES):
                 continue
             missing = _UNDEFINED.search(reason)
             secret = missing[0] if missing else "(the error is hidden because it may contain a secret)"
-            wrong = f"cannot be evaluated: {secret if name in raw.hidden else reason}"
+            problem = f"cannot be evaluated: {secret if name in raw.hidden else reason}"
             fix = f"define {missing[1] if missing else 'the variables that it uses'}, or correct the expression"
             if "decrypt" in reason:
-                wrong = "cannot be decrypted"
+                problem = "cannot be decrypted"
                 fix = "pass the vault password with --ask-vault-pass or --vault-password-file"
             elif missing and _PLAY_VARIABLE.fullmatch(missing[1]):
-                wrong = f"uses {missing[1]}, which has a different value in each play"
-                fix = "use groups['kube_node'] or another group, or write a literal value"
+                problem = f"uses {missing[1]}, which has a different value in each play"
+                fix = "use groups['kube_node'] or another group, or a literal value"
             elif re.search("ansible_(?!play)", reason):
-                fix = "write a literal value: this check runs before host facts are gathered"
-            yield Finding("E0904", name, "", wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
+                fix = "use a literal value: this check runs before host facts are gathered"
+            yield Finding("E0904", name, "", problem, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
 def _needs_facts(name: str, reason: str) -> bool:
@@ -138,83 +144,83 @@ def _needs_facts(name: str, reason: str) -> bool:
     return name in role_variables.NAMES and bool(re.search(r"\b(ansible_|quorum_|__preflight)", reason))
 
 
-def of_roles(raw: RawInventory) -> Iterator[Finding]:
-    """A control_plane or worker role variable has the same effect as the kube_* variable that it overrides."""
+def role_overrides(raw: RawInventory) -> Iterator[Finding]:
+    """Warn if a control_plane or worker role variable lacks the effect of the kube_* variable that it overrides."""
     for name, file in raw.partly_applied.items():
         public = role_variables.NAMES[name]
-        wrong = f"is used for kubeadm's configuration, but other roles use {public}, which differs"
-        yield Finding("W0947", name, "", wrong, f"rename it to {public}", file=file)
+        problem = f"is used for kubeadm's configuration, but other roles use {public}, which differs"
+        yield Finding("W0947", name, "", problem, f"rename it to {public}", file=file)
     for host, values in raw.plain.items():
         for name, public in role_variables.NAMES.items():
             file = raw.origins.get(host, {}).get(name, "")
             if _needs_facts(name, raw.broken.get(host, {}).get(name, "")):
-                wrong = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
-                yield Finding("W0947", name, "", wrong, "write a value that needs no facts", host, file)
+                problem = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
+                yield Finding("W0947", name, "", problem, "use a value that does not depend on facts", host, file)
             elif public in VERSIONS and name in values and values[name] != raw.values[host].get(public):
-                wrong = f"is ignored by the playbooks, which install {public}"
-                yield Finding("W0947", name, "", wrong, "remove it", host, file)
+                problem = f"is ignored by the playbooks, which install {public}"
+                yield Finding("W0947", name, "", problem, "remove it", host, file)
 
 
 def types(raw: RawInventory) -> Iterator[Finding]:
-    """Values are parsed as they were written, have the right type, and are among the choices."""
+    """Check that values are parsed as they were written, have the right type, and are among the choices."""
     for host, values in raw.values.items():
         for name, value in values.items():
-            problem = _misread(name, value) or _type_problem(name, value) if name in VARIABLES else None
+            problem = _yaml_parsing_problem(name, value) or _type_problem(name, value) if name in VARIABLES else None
             if problem:
-                code, observed, wrong, fix = problem
-                yield Finding(code, name, observed, wrong, fix, host, raw.origins.get(host, {}).get(name, ""))
+                code, observed, message, fix = problem
+                yield Finding(code, name, observed, message, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
-def _misread(name: str, value: object) -> tuple[str, str, str, str] | None:
+def _yaml_parsing_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
     """A value that YAML parses differently from how it was written. Other checks cover versions and booleans."""
     kind, found = VARIABLES[name].kind, next(misread(value), None)
     if found is None or name in VERSIONS or kind == "bool":
         return None
     if VARIABLES[name].secret:
-        return "E0919", "", "is not parsed as the literal text that was written", "write it in quotes"
+        return "E0919", "", "is not parsed as the literal text that was written", "put it in quotes"
     key, text = found
     number = int(text) if text.isdigit() else text.read
     if kind == "int" and not isinstance(number, int):
         return None
-    fix = f"write '{text}' in quotes"
+    fix = f"change it to '{text}' in quotes"
     if kind in ("int", "dict") and number is not None:
-        fix = f"write {number}" + (f", or '{text}' in quotes for text" if kind == "dict" else "")
-    wrong = "is read as a date" if text.read is None else f"is read as the number {text.read}"
-    return "E0919", f"{key} {text}".strip(), wrong, fix
+        fix = f"change it to {number}" + (f", or '{text}' in quotes for text" if kind == "dict" else "")
+    problem = "is read as a date" if text.read is None else f"is read as the number {text.read}"
+    return "E0919", f"{key} {text}".strip(), problem, fix
 
 
 def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
     variable = VARIABLES[name]
     if value is None and not variable.required:
-        return "E0906", "", "is null", "write a value, or remove the line to get the default"
+        return "E0906", "", "is null", "set a value, or remove the line to get the default"
     if value is None:
         return None
     try:
-        usable = typed(variable, value)
+        converted = typed(variable, value)
     except WrongType as error:
         fix = f"{error.fix}, such as {variable.default}" if "number" in error.fix else error.fix
         if variable.choices:
-            fix = f"write one of {', '.join(variable.choices)}"
+            fix = f"use one of {', '.join(variable.choices)}"
         if variable.kind == "dict":
             example = re.search(r"such as `(\{.+?\})`", variable.description)
-            fix = f"write it like {example[1] if example else variable.default}, in a YAML file"
+            fix = f"use a value such as {example[1] if example else variable.default}, in a YAML file"
         if name.endswith("_port"):
             return "E0403", show(value), "is not a port: a port must be 1-65535", fix
         return "E0903", "", error.wrong, fix
-    other = not_a_choice(variable, usable)
+    other = not_a_choice(variable, converted)
     if other is not None:
         suggestion = closest(str(other), variable.choices, likeness=0.6)
-        wrong = f"is not one of {', '.join(variable.choices)}"
+        problem = f"is not one of {', '.join(variable.choices)}"
         if name == "kube_network_plugin" and not suggestion:
             file = f"['{{{{ inventory_dir }}}}/{other}.yml']"
-            fix = f"write manifests, and list the files that install {other} in kube_network_manifests, such as {file}"
-            return "E0902", show(other), wrong, fix
-        return "E0902", show(other), wrong, f"write '{suggestion}'" if suggestion else "write one of them"
+            fix = f"use manifests, and list the files that install {other} in kube_network_manifests, such as {file}"
+            return "E0902", show(other), problem, fix
+        return "E0902", show(other), problem, f"change it to '{suggestion}'" if suggestion else "use a supported value"
     return None
 
 
 def required(inventory: Inventory) -> Iterator[Finding]:
-    """Required variables are set and not empty."""
+    """Check that required variables are set and not empty."""
     for name, variable in VARIABLES.items():
         if not variable.required or not inventory.nodes:
             continue
@@ -225,7 +231,7 @@ def required(inventory: Inventory) -> Iterator[Finding]:
 
 
 def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
-    """Cluster-wide variables have the same value on all hosts that need them."""
+    """Check that cluster-wide variables have the same value on all hosts that need them."""
     hosts = {
         "nodes": inventory.nodes,
         "control_planes": inventory.control_planes,
@@ -250,25 +256,25 @@ def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
 
 def _differs(inventory: Inventory, name: str, first: str, host: str) -> Finding:
     one, other = show(inventory.host_value(first, name)), show(inventory.host_value(host, name))
-    wrong = f"is {one} on {first} and {other} on {host}"
+    problem = f"is {one} on {first} and {other} on {host}"
     fix = _ADVICE_IF_DIFFERENT.get(name, "") + "set it once, in group_vars/all"
-    return Finding("E0909", name, "", wrong, fix, "", inventory.origin(name, host))
+    return Finding("E0909", name, "", problem, fix, "", inventory.origin(name, host))
 
 
 def numbers(inventory: Inventory) -> Iterator[Finding]:
-    """Numbers are not too small."""
+    """Check that numbers are at least their minimum."""
     for name, variable in VARIABLES.items():
         if (minimum := variable.minimum) is not None and inventory.number(name) < minimum:
-            yield about(inventory, "E0912", name, f"must be at least {minimum}", f"write {minimum} or more")
+            yield about(inventory, "E0912", name, f"must be at least {minimum}", f"set it to {minimum} or more")
     batch = inventory.text("kube_upgrade_batch")
     if not _BATCH.fullmatch(batch):
-        wrong = "must be a number of hosts or a percentage of them, at least 1"
-        fix = write(batch, lambda text: bool(_BATCH.fullmatch(text)), "write '1' or '25%'")
-        yield about(inventory, "E0912", "kube_upgrade_batch", wrong, fix)
+        problem = "must be a number of hosts or a percentage of them, at least 1"
+        fix = correction_fix(batch, lambda text: bool(_BATCH.fullmatch(text)), "set it to '1' or '25%'")
+        yield about(inventory, "E0912", "kube_upgrade_batch", problem, fix)
 
 
 def without_effect(inventory: Inventory) -> Iterator[Finding]:
-    """No variable configures a component that this cluster does not have."""
+    """Check that no variable configures a component that this cluster does not have."""
     components = {
         "external_etcd": (bool(inventory.etcd_hosts), "hosts in the group etcd"),
         "load_balancers": (bool(inventory.load_balancers), "hosts in the group load_balancer"),
@@ -283,41 +289,46 @@ def without_effect(inventory: Inventory) -> Iterator[Finding]:
 
 
 def paths(inventory: Inventory) -> Iterator[Finding]:
-    """Paths are absolute, so that they do not depend on the current directory."""
+    """Check that paths are absolute, so that they do not depend on the current directory."""
     for name, variable in VARIABLES.items():
         if not (variable.path_on and inventory.deciding_host(name)):
             continue
         for text in inventory.strings(name) if variable.kind == "list" else [inventory.text(name)]:
             path = text if variable.path_on == "hosts" else posixpath.normpath(text)  # {{ inventory_dir }}/../manifests
-            if (text or name != "kube_backup_fetch_directory") and not _is_plain_path(path):
-                wrong = "must be an absolute path without '..' and quotes"
+            if (text or name != "kube_backup_fetch_directory") and not _is_clean_absolute_path(path):
+                problem = "must be an absolute path without '..' and quotes"
                 yield about(
-                    inventory, "E0910", name, wrong, f"write '{_absolute(variable, text)}'", observed=show(text)
+                    inventory,
+                    "E0910",
+                    name,
+                    problem,
+                    f"change it to '{_suggested_path(variable, text)}'",
+                    observed=show(text),
                 )
 
 
-def _absolute(variable: Variable, text: str) -> str:
-    """The path to suggest. For a relative one that is below the inventory, or the default if it is on the hosts."""
+def _suggested_path(variable: Variable, text: str) -> str:
+    """An absolute path to suggest. A relative path becomes one below inventory_dir, or on hosts the default."""
     on_hosts = variable.path_on == "hosts"
-    plain = posixpath.normpath(re.sub(r"^file://|[\s'\"]+$|^[\s'\"]+", "", text))
-    if plain.startswith("~") and not on_hosts:
-        plain = posixpath.expanduser(plain)
-    if _is_plain_path(plain):
-        return plain
-    return str(variable.default) if on_hosts else f"{{{{ inventory_dir }}}}/{plain.lstrip('./')}"
+    cleaned = posixpath.normpath(re.sub(r"^file://|[\s'\"]+$|^[\s'\"]+", "", text))
+    if cleaned.startswith("~") and not on_hosts:
+        cleaned = posixpath.expanduser(cleaned)
+    if _is_clean_absolute_path(cleaned):
+        return cleaned
+    return str(variable.default) if on_hosts else f"{{{{ inventory_dir }}}}/{cleaned.lstrip('./')}"
 
 
-def _is_plain_path(text: str) -> bool:
+def _is_clean_absolute_path(text: str) -> bool:
     return text.startswith("/") and ".." not in text.split("/") and text == text.strip(" '\"")
 
 
 def files(raw: RawInventory) -> Iterator[Finding]:
-    """The files in kube_network_manifests exist."""
+    """Check that the files in kube_network_manifests exist."""
     for host, values in raw.values.items():
         for path in strings(values, "kube_network_manifests"):
             if path in raw.missing_files:
                 file = raw.origins.get(host, {}).get("kube_network_manifests", "")
-                fix = "write the path of a file on the controller"
+                fix = "use the path of a file on the controller"
                 yield Finding("E0911", "kube_network_manifests", show(path), "does not exist", fix, host, file)
 
 
@@ -327,7 +338,7 @@ RAW_RULES = (
     Rule("W0943", repeated),
     Rule("W0927", orphans),
     Rule("E0904", broken_values),
-    Rule("W0947", of_roles),
+    Rule("W0947", role_overrides),
     Rule("E0903", types),
     Rule("E0911", files),
 )

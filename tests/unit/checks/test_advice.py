@@ -25,13 +25,13 @@ WRITE = [
     for text in (
         rf"(?<!controller )\b(?:such as|e\.g\.|like) (?!kube_\w+: ){VALUE}(?: for (?P<name>kube_\w+))?",
         # What is to be written stands in quotes, or has a digit or a sign that words do not have.
-        rf"\b(?:write|set it (?:back )?to) (?=true$|false$|\S*['0-9/*{{]){VALUE}",
+        rf"\b(?:write|(?:set|change) it (?:back )?to) (?=true$|false$|\S*['0-9/*{{]){VALUE}",
         r"\b(?:set|write|or|and|such as) (?:(?P<key>\w+) in )?(?P<name>kube_\w+)(?: to|:) "
         rf"(?!its |an? |the |another |both ){VALUE}",
     )
 ]
 RENAME = re.compile(r"\b(?:rename it to|did you mean) (kube_\w+)")
-REMOVE = re.compile(r"\b(?:remove it(?! there| from the file)|remove the line|unset it|leave (?P<key>\w+) out)\b")
+REMOVE = re.compile(r"\b(?:remove it(?! there| from the file)|remove the line|unset it|omit (?P<key>\w+))\b")
 ADD = re.compile(r"(?:^|or )add (?P<item>\w+) to (?P<name>kube_\w+)")
 
 

@@ -75,7 +75,7 @@ def test_an_inventory_of_kubespray_is_accepted_by_the_third_run(site: Site) -> N
     without = KUBESPRAY.replace("[etcd:children]\nkube_control_plane\n", "")
     site.write("inventory.ini", f"{without}\n[k8s_cluster:children]\nkube_control_plane\nkube_node\n")
     assert codes(site) == {"E0907"}
-    assert "Fix: write kube_pod_subnet: 10.3.64.0/18." in site.output
+    assert "Fix: set kube_pod_subnet: 10.3.64.0/18." in site.output
     renamed = CLUSTER.replace("kube_service_addresses:", "kube_service_subnet:")
     renamed = renamed.replace("kube_pods_subnet:", "kube_pod_subnet:")
     site.write("group_vars/k8s_cluster/k8s-cluster.yml", renamed)
@@ -86,7 +86,7 @@ def test_an_inventory_of_kubespray_is_accepted_by_the_third_run(site: Site) -> N
 def test_an_inventory_of_k3s_ansible_keeps_its_groups(site: Site) -> None:
     site.write("inventory.ini", K3S)
     assert codes(site) == {"E0116", "E0905", "E0907"}
-    assert "Fix: write kube_api_endpoint: 192.0.2.100:6443" in site.output
+    assert "Fix: set kube_api_endpoint: 192.0.2.100:6443" in site.output
     assert "cluster-cidr '10.8.0.0/16' " in site.output
     assert "hunter2" not in site.output
     ours = "[kube_control_plane:children]\nserver\n[kube_node:children]\nagent\n"

@@ -70,12 +70,12 @@ def test_a_value_is_read_as_it_was_meant_or_written_so_by_the_advice(name: str, 
 )
 def test_what_does_not_belong_to_a_text_is_left_out(text: str, meant: str) -> None:
     assert proposals.corrected(text, lambda plain: plain in ("fd00::1", "node", "10.0.0.11")) == meant
-    assert proposals.write(text, lambda plain: False, "write another") == "write another"
+    assert proposals.correction_fix(text, lambda plain: False, "write another") == "write another"
 
 
 @pytest.mark.parametrize("name", [name for name, variable in VARIABLES.items() if variable.kind == "dict"])
 def test_who_writes_text_for_a_dict_is_shown_one(name: str) -> None:
     [line] = [line for line in world().set(name, "text").check().lines if line.startswith("E0903")]
-    shown = yaml.safe_load(line.partition("write it like ")[2].partition(", in a YAML file")[0])
+    shown = yaml.safe_load(line.partition("use a value such as ")[2].partition(", in a YAML file")[0])
     assert isinstance(shown, dict)
     assert shown

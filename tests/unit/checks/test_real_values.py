@@ -77,11 +77,11 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
 
 def test_what_is_read_as_something_else_is_told_with_what_was_read(site: Site) -> None:
     written = {
-        "kube_api_port: 06443": "06443 is read as the number 3363. Fix: write 6443.",
-        "kube_cluster_name: 2026-11-29": "2026-11-29 is read as a date. Fix: write '2026-11-29' in quotes.",
-        "kube_drain_timeout: 1:30": "1:30 is read as the number 90. Fix: write 90.",
+        "kube_api_port: 06443": "06443 is read as the number 3363. Fix: change it to 6443.",
+        "kube_cluster_name: 2026-11-29": "2026-11-29 is read as a date. Fix: change it to '2026-11-29' in quotes.",
+        "kube_drain_timeout: 1:30": "1:30 is read as the number 90. Fix: change it to 90.",
         "kube_kubelet_config: {port: 1, maxPods: &pods 0110}": (
-            "maxPods 0110 is read as the number 72. Fix: write 110, or '0110' in quotes for text."
+            "maxPods 0110 is read as the number 72. Fix: change it to 110, or '0110' in quotes for text."
         ),
     }
     site.write(
@@ -95,5 +95,5 @@ def test_what_is_read_as_something_else_is_told_with_what_was_read(site: Site) -
         # In quotes it would still be wrong.
         "E0209 w1 kube_node_ip (inventory.ini): '10.30' is not an IP address."
         " Fix: use the address at which other nodes reach it.",
-        "E0919 w1 kube_node_name (inventory.ini): 1.30 is read as the number 1.3. Fix: write '1.30' in quotes.",
+        "E0919 w1 kube_node_name (inventory.ini): 1.30 is read as the number 1.3. Fix: change it to '1.30' in quotes.",
     ]

@@ -29,7 +29,7 @@ def test_a_finding_that_would_tell_a_secret_tells_its_meaning(
     secret: str, subject: str, observed: str, said: str
 ) -> None:
     inventory = Inventory({}, {}, secrets={"kube_node_ip": [secret, {"more": [secret]}]})
-    [finding] = redaction.hide([Finding("E0209", subject, observed, "is not an address", "write another")], inventory)
+    [finding] = redaction.redact([Finding("E0209", subject, observed, "is not an address", "write another")], inventory)
     assert str(finding) == f"E0209 {subject}: {said}"
 
 

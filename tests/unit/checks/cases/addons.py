@@ -51,14 +51,14 @@ WRONG = [
         "E0460",
         value("kube_addons", ["metrics-servr"]),
         "kube_addons",
-        "'metrics-servr' is not an add-on of this collection. Fix: write metrics-server",
+        "'metrics-servr' is not an add-on of this collection. Fix: change it to metrics-server",
         fix=value("kube_addons", ["metrics-server"]),
     ),
     Case(
         "E0460",
         value("kube_addons", "local-storage,prometheus"),
         "kube_addons",
-        "'prometheus' is not an add-on of this collection. Fix: choose from ",
+        "'prometheus' is not an add-on of this collection. Fix: use one of ",
         fix=value("kube_addons", ["local-storage"]),
     ),
     Case(

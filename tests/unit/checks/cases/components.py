@@ -92,7 +92,7 @@ WRONG = [
         "E0849",
         value("kube_http_proxy", "proxy.example.com:3128"),
         "kube_http_proxy",
-        "is not an http or https URL. Fix: write http://proxy.example.com:3128",
+        "is not an http or https URL. Fix: set it to http://proxy.example.com:3128",
     ),
     Case("W0944", value("kube_no_proxy", "10.0.*,a.example.com", "w1"), "w1 kube_no_proxy", "'10.0.*'"),
     Case("E0849", value("kube_https_proxy", "socks5://me:hunter2@proxy:1080", "w1"), "w1 kube_https_proxy", "(hidden)"),

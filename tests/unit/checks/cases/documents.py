@@ -27,9 +27,17 @@ def elsewhere(wrong: dict[str, Any], text: str, right: Callable[[], World] = wor
 
 
 WRONG = [
-    of(CONF, "E0709", {"encryptionAlgorithm": "rsa-2048"}, "write RSA-2048", {"encryptionAlgorithm": "RSA-2048"}),
+    of(
+        CONF, "E0709", {"encryptionAlgorithm": "rsa-2048"}, "change it to RSA-2048", {"encryptionAlgorithm": "RSA-2048"}
+    ),
     of(CONF, "E0710", {"certificateValidityPeriod": "1 year"}, "duration", {"certificateValidityPeriod": "8760h"}),
-    of("kube_timeouts", "E0828", {"kubernetesApiCall": "2m"}, "write kubernetesAPICall", {"kubernetesAPICall": "2m"}),
+    of(
+        "kube_timeouts",
+        "E0828",
+        {"kubernetesApiCall": "2m"},
+        "rename it to kubernetesAPICall",
+        {"kubernetesAPICall": "2m"},
+    ),
     of("kube_timeouts", "E0828", {"discovery": 300}, "must be a duration", {"discovery": "5m"}),
     elsewhere({"networking": {"podSubnet": "10.1.0.0/16"}}, "remove it and set kube_pod_subnet"),
     elsewhere({"controlPlaneEndpoint": "x:1"}, "set kube_api_endpoint"),
@@ -53,7 +61,13 @@ WRONG = [
         fix=both(value(CONF, {}), value("kube_scheduler_extra_args", FLAGS["extraArgs"])),
     ),
     # Unknown settings
-    of(CONF, "E0839", {"apiserver": {}}, "apiserver is not a field of ClusterConfiguration. Fix: write apiServer.", {}),
+    of(
+        CONF,
+        "E0839",
+        {"apiserver": {}},
+        "apiserver is not a field of ClusterConfiguration. Fix: rename it to apiServer.",
+        {},
+    ),
     of(
         CONF,
         "E0839",
@@ -66,10 +80,10 @@ WRONG = [
     of(CONF, "E0839", {"networking": {"podsubnet": "10.1.0.0/16"}}, "Fix: set kube_pod_subnet", {}),
     of(CONF, "E0839", {"maxPods": 50}, "Fix: set maxPods in kube_kubelet_config", {}),
     of(CONF, "E0839", {"useHyperKubeImage": True}, "Fix: remove it", {}),
-    of(KUBELET, "E0839", {"max_pods": 50}, "Fix: write maxPods", {"maxPods": 50}),
-    of(PROXY, "E0839", {"ipvs": {"strictArp": True}}, "Fix: write strictARP", {"ipvs": {"strictARP": True}}),
+    of(KUBELET, "E0839", {"max_pods": 50}, "Fix: rename it to maxPods", {"maxPods": 50}),
+    of(PROXY, "E0839", {"ipvs": {"strictArp": True}}, "Fix: rename it to strictARP", {"ipvs": {"strictARP": True}}),
     # Values of the wrong type
-    of(CONF, "E0840", {"apiServer": {"extraArgs": {"v": "4"}}}, "write a list of {name, value}", {"apiServer": FLAGS}),
+    of(CONF, "E0840", {"apiServer": {"extraArgs": {"v": "4"}}}, "use a list of {name, value}", {"apiServer": FLAGS}),
     of(
         CONF,
         "E0840",
@@ -78,11 +92,13 @@ WRONG = [
         {"scheduler": FLAGS},
     ),
     of(CONF, "E0840", {"dns": ["v1.14.6"]}, "must be a dict, not the list", {"dns": {"imageTag": "v1.14.6"}}),
-    of(KUBELET, "E0840", {"maxPods": "50"}, "Fix: write it without quotes", {"maxPods": 50}),
+    of(KUBELET, "E0840", {"maxPods": "50"}, "Fix: remove the quotes", {"maxPods": 50}),
     of(KUBELET, "E0840", {"syncFrequency": 40}, "must be a duration, not the number 40", {"syncFrequency": "40s"}),
     of(KUBELET, "E0840", {"syncFrequency": None}, "must be a duration, not null", {"syncFrequency": "40s"}),
-    of(KUBELET, "E0840", {"clusterDNS": "10.96.0.10"}, "Fix: write [10.96.0.10]", {"clusterDNS": ["10.96.0.10"]}),
-    of(KUBELET, "E0840", {"systemReserved": {"cpu": 1}}, "Fix: write it in quotes", {"systemReserved": {"cpu": "1"}}),
+    of(
+        KUBELET, "E0840", {"clusterDNS": "10.96.0.10"}, "Fix: change it to [10.96.0.10]", {"clusterDNS": ["10.96.0.10"]}
+    ),
+    of(KUBELET, "E0840", {"systemReserved": {"cpu": 1}}, "Fix: add quotes", {"systemReserved": {"cpu": "1"}}),
     of(KUBELET, "E0840", {"kubeReserved": {"memory": "1GB"}}, "must be a quantity", {"kubeReserved": {"memory": "1G"}}),
     of(
         KUBELET,
@@ -91,15 +107,25 @@ WRONG = [
         "reservedMemory[0].limits.memory must",
         {},
     ),
-    of(KUBELET, "E0840", {"authentication": {"anonymous": False}}, "Fix: write {enabled}", {}),
+    of(KUBELET, "E0840", {"authentication": {"anonymous": False}}, "Fix: use the form {enabled}", {}),
     of(PROXY, "E0840", {"conntrack": {"min": "0"}}, "conntrack.min must be a whole number", {"conntrack": {"min": 0}}),
     # Values that are not among the choices
-    of(CONF, "E0841", {"apiVersion": "kubeadm.k8s.io/v1beta3"}, "write kubeadm.k8s.io/v1beta4", {}),
-    of(KUBELET, "E0841", {"topologyManagerScope": "Pod"}, "write pod", {"topologyManagerScope": "pod"}),
+    of(CONF, "E0841", {"apiVersion": "kubeadm.k8s.io/v1beta3"}, "change it to kubeadm.k8s.io/v1beta4", {}),
+    of(KUBELET, "E0841", {"topologyManagerScope": "Pod"}, "change it to pod", {"topologyManagerScope": "pod"}),
     of(
-        KUBELET, "E0841", {"enforceNodeAllocatable": ["all"]}, "write one of them", {"enforceNodeAllocatable": ["pods"]}
+        KUBELET,
+        "E0841",
+        {"enforceNodeAllocatable": ["all"]},
+        "change it to a supported value",
+        {"enforceNodeAllocatable": ["pods"]},
     ),
-    of(PROXY, "E0841", {"detectLocalMode": "clusterCIDR"}, "write ClusterCIDR", {"detectLocalMode": "ClusterCIDR"}),
+    of(
+        PROXY,
+        "E0841",
+        {"detectLocalMode": "clusterCIDR"},
+        "change it to ClusterCIDR",
+        {"detectLocalMode": "ClusterCIDR"},
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -119,7 +119,7 @@ WRONG = [
         "E0440",
         both(moves, reset("cp3")),
         "API endpoint",
-        "these are waiting to rejoin: cp3. Fix: let them join first, with kube_api_endpoint: '10.0.0.100:6443'",
+        "these are waiting to rejoin: cp3. Fix: join these nodes first, with kube_api_endpoint: '10.0.0.100:6443'",
         living,
         fix=repaired,
     ),

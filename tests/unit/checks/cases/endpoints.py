@@ -79,7 +79,7 @@ WRONG = [
         "E0413",
         value("kube_cert_extra_sans", ["https://api.example.com"]),
         "kube_cert_extra_sans",
-        "Fix: write 'api.example.com'",
+        "Fix: change it to 'api.example.com'",
     ),
     Case("E0413", value("kube_cert_extra_sans", ["10.0.0.300"]), "kube_cert_extra_sans", "neither"),
     Case(

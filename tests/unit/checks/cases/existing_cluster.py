@@ -136,7 +136,7 @@ WRONG = [
         "W0516",
         value("kube_version", "1.36.6"),
         "kube_version",
-        "docs/upgrade.md says how to restore the data",
+        "docs/upgrade.md explains how to restore the data",
         lambda: upgrading("1.36.7"),
         fix=value("kube_version", "1.36.7"),
     ),

@@ -87,7 +87,7 @@ WRONG = [
         "E0816",
         value("kube_apiserver_extra_args", args("audit-log-pat")),
         "kube_apiserver_extra_args",
-        "Fix: remove it, or write audit-log-path",
+        "Fix: remove it, or use audit-log-path",
         fix=value("kube_apiserver_extra_args", args("audit-log-path", value="-")),
     ),
     Case(
@@ -106,7 +106,7 @@ WRONG = [
         )
         for name, wrong, text, right in (
             ("node-monitor-grace-period", "40", "must be a duration, or the kube-controller-manager would", "40s"),
-            ("profiling", "no", "Fix: write its value as true or false", "false"),
+            ("profiling", "no", "Fix: set its value to true or false", "false"),
             ("concurrent-gc-syncs", "many", "must be a whole number", "20"),
         )
     ),
@@ -120,7 +120,7 @@ WRONG = [
         "E0830",
         value(KUBELET, {"featureGates": {"NodeSwop": True}}),
         KUBELET,
-        "Fix: remove it, or write NodeSwap",
+        "Fix: remove it, or use NodeSwap",
         fix=value(KUBELET, {"featureGates": {"NodeSwap": True}}),
     ),
     Case("E0830", value(CONF, {"featureGates": {"NodeLocalCRISocket": True}}), CONF, "Kubernetes 1.37"),
@@ -158,7 +158,7 @@ WRONG = [
         "E0835",
         value("kube_apiserver_extra_args", args("authorization-mode", value="RBAC")),
         "kube_apiserver_extra_args",
-        "write Node,RBAC",
+        "use Node,RBAC",
         fix=value("kube_apiserver_extra_args", args("authorization-mode", value="Node,RBAC")),
     ),
     Case(
@@ -203,7 +203,7 @@ WRONG = [
         "E0913",
         value("kube_apiserver_extra_args", args("--v")),
         "kube_apiserver_extra_args",
-        "write 'v'",
+        "change it to 'v'",
     ),
     Case("E0913", value("kube_kubelet_extra_args", args("v=4")), "kube_kubelet_extra_args", "without the value"),
     of("E0815", MANAGER, "allocate-node-cidrs=false", "flannel", "allocate-node-cidrs=true"),

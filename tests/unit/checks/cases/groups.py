@@ -97,7 +97,7 @@ WRONG = [
         "E0113",
         lambda w: w.rename("w1", "127.0.0.1"),
         "127.0.0.1",
-        "cannot be a cluster node",
+        "which other nodes cannot reach",
         fix=lambda w: w.rename("127.0.0.1", "10.0.0.21"),
     ),
     Case(

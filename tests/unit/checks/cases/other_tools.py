@@ -14,12 +14,10 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 BALANCER = {"address": "10.0.0.100", "port": 8383}
 
 WRONG = [
-    Case("E0907", value("kube_pods_subnet", "10.1.0.0/16"), "kube_pods_subnet", "write kube_pod_subnet: 10.1.0.0/16"),
+    Case("E0907", value("kube_pods_subnet", "10.1.0.0/16"), "kube_pods_subnet", "set kube_pod_subnet: 10.1.0.0/16"),
     Case("E0907", value("kube_service_addresses", "10.1.0.0/16"), "kube_service_addresses", "kube_service_subnet"),
     Case("E0907", value("kube_apiserver_port", 7443), "kube_apiserver_port", "rename it to kube_api_port"),
-    Case(
-        "E0907", value("loadbalancer_apiserver", BALANCER), "loadbalancer", "write kube_api_endpoint: 10.0.0.100:8383"
-    ),
+    Case("E0907", value("loadbalancer_apiserver", BALANCER), "loadbalancer", "set kube_api_endpoint: 10.0.0.100:8383"),
     Case("E0907", value("apiserver_endpoint", "10.0.0.100"), "apiserver_endpoint", "or kube_api_vip if"),
     Case("E0907", value("ip", "10.9.0.11", "cp1"), "cp1 ip", "set kube_node_ip: '{{ ip }}' in group_vars/all"),
     Case("E0907", value("CLUSTER_CIDR", "10.1.0.0/16"), "CLUSTER_CIDR", "kube_pod_subnet: 10.1.0.0/16"),
@@ -38,7 +36,7 @@ WRONG = [
             value("kube_pods_subnet_ipv6", "fd00:1::/64"),
         ),
         "kube_pods_subnet",
-        "write kube_pod_subnet: 10.1.0.0/16,fd00:1::/64",
+        "set kube_pod_subnet: 10.1.0.0/16,fd00:1::/64",
     ),
     Case("W0925", value("http_proxy", "http://me:hunter2@proxy:3128"), "http_proxy", "kube_http_proxy"),
     Case("W0942", value("container_manager", "docker"), "container_manager", "'docker'"),

@@ -43,8 +43,8 @@ WRONG = [
     Case("E0512", value("kube_containerd_version", "2.1.9-1"), "kube_containerd_version", "is too old"),
     Case("W0514", value("kube_containerd_version", "2.2.*"), "kube_containerd_version", "2026-11-06"),
     Case("E0515", value("kube_containerd_version", "newest one"), "kube_containerd_version", "'newest one'"),
-    Case("E0515", value("kube_containerd_version", "2.3"), "kube_containerd_version", "Fix: write '2.3.*'"),
-    Case("E0515", value("kube_containerd_version", "v2.3.7"), "kube_containerd_version", "Fix: write '2.3.7*'"),
+    Case("E0515", value("kube_containerd_version", "2.3"), "kube_containerd_version", "Fix: set it to '2.3.*'"),
+    Case("E0515", value("kube_containerd_version", "v2.3.7"), "kube_containerd_version", "Fix: set it to '2.3.7*'"),
     Case(
         "W0518",
         value("kube_package_repository", "https://pkgs.k8s.io/core:/stable:/v1.36/deb/"),

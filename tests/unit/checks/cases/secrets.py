@@ -74,7 +74,7 @@ WRONG = [
         "sha256:",
         fix=value("kube_etcd_archive_checksum", "sha256:" + "0" * 64),
     ),
-    Case("E0712", value("kube_helm_archive_checksum", "0" * 64), "kube_helm_archive_checksum", "write sha256:0000"),
+    Case("E0712", value("kube_helm_archive_checksum", "0" * 64), "kube_helm_archive_checksum", "set it to sha256:0000"),
     Case(
         "W0711",
         value("kube_http_proxy", "http://me:hunter2@proxy:3128"),

@@ -41,13 +41,13 @@ WRONG = [
         "E0902",
         value("kube_proxy_mode", "iptable"),
         "kube_proxy_mode",
-        "is not one of iptables, nftables, ipvs. Fix: write 'iptables'",
+        "is not one of iptables, nftables, ipvs. Fix: change it to 'iptables'",
     ),
     Case(
         "E0902",
         value("kube_tools", ["helm", "k9s"]),
         "kube_tools",
-        "'k9s' is not one of helm. Fix: write",
+        "'k9s' is not one of helm. Fix: use a supported value",
         fix=value("kube_tools", ["helm"]),
     ),
     Case(
@@ -264,7 +264,7 @@ WRONG = [
     ),
     Case("W0947", value("worker_version", "1.36.4"), "worker_version", "ignored", fix=unset("worker_version")),
     *(
-        Case("E0902", value("kube_network_plugin", text), "kube_network_plugin", "write 'flannel'")
+        Case("E0902", value("kube_network_plugin", text), "kube_network_plugin", "change it to 'flannel'")
         for text in ("FLANNEL", "\uff46\uff4c\uff41\uff4e\uff4e\uff45\uff4c")
     ),
     Case(
@@ -289,7 +289,9 @@ WRONG = [
     ),
     Case("E0919", value("kube_api_port", Misread("06443", 3363)), "kube_api_port", "06443 is read as the number 3363"),
     Case("E0919", value(KUBELET, {"maxPods": Misread("E0110", 72)}), KUBELET, "maxPods 0110 is read as the number 72"),
-    Case("E0919", value("kube_cluster_name", Misread("1.30", 1.3)), "kube_cluster_name", "write '1.30' in quotes"),
+    Case(
+        "E0919", value("kube_cluster_name", Misread("1.30", 1.3)), "kube_cluster_name", "change it to '1.30' in quotes"
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
