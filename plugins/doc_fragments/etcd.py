@@ -6,7 +6,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How to reach etcd."""
+    """Connection options for etcd."""
 
     DOCUMENTATION = r"""
 options:

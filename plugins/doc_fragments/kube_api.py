@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Options of the modules that speak to the cluster's API."""
+"""Options of the modules that use the Kubernetes API."""
 
 from __future__ import annotations
 

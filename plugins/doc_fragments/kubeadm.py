@@ -6,7 +6,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """The options that these modules document alike."""
+    """Shared kubeadm options."""
 
     DOCUMENTATION = r"""
 options:

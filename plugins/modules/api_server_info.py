@@ -17,7 +17,7 @@ description:
     it then loses no requests.
 options:
   others:
-    description: Addresses of the other control planes. Their API servers have the same port as this one.
+    description: Addresses of the other control planes. Their API servers must listen on the same port as this one.
     type: list
     elements: str
     required: true
@@ -81,23 +81,23 @@ def run(
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
-    own, port = api
-    others = [one for one in module.params["others"] if one != own]
+    local_address, port = api
+    peers = [peer for peer in module.params["others"] if peer != local_address]
     ca_path = disk.path(paths.CA_CERTIFICATE)
-    probes = {one: partial(cluster_facts.readyz, one, port, ca_path) for one in (own, *others)}
+    probes = {host: partial(cluster_facts.readyz, host, port, ca_path) for host in (local_address, *peers)}
 
-    def missing(reasons: dict[str, str]) -> list[str]:
-        if reasons[own] or not others or not all(reasons[one] for one in others):
+    def blockers(reasons: dict[str, str]) -> list[str]:
+        if reasons[local_address] or not peers or not all(reasons[peer] for peer in peers):
             return []
-        return ["refusing to restart the last ready API server", *(f"{one}: {reasons[one]}" for one in others)]
+        return ["refusing to restart the last ready API server", *(f"{peer}: {reasons[peer]}" for peer in peers)]
 
     def observe() -> dict[str, str]:
         probed = parallel(probes, PROBE_SECONDS)
         return {**probed.results, **probed.failed}
 
     timeout = 0 if module.check_mode else module.params["timeout"]
-    reasons = wait_until(observe, missing, timeout, "E2580", FIX, 1.0, clock, sleep)
-    return {"changed": False, "ready": not reasons[own], "etcd_endpoints": list(map(etcd_client_url, probes))}
+    reasons = wait_until(observe, blockers, timeout, "E2580", FIX, 1.0, clock, sleep)
+    return {"changed": False, "ready": not reasons[local_address], "etcd_endpoints": list(map(etcd_client_url, probes))}
 
 
 def main() -> None:

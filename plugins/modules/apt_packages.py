@@ -99,15 +99,15 @@ options:
         type: path
         required: true
       proof_line:
-        description: Line that must be in this file. Surrounding whitespace is ignored.
+        description: Line that the marker file must contain. Surrounding whitespace is ignored.
         type: str
         default: "# Ansible managed (quorum.kubernetes)"
       theirs:
-        description: Regular expression for unmanaged configuration. If a line starts with it, the package is kept.
+        description: Regular expression for unmanaged configuration. If a marker file line matches, the package is kept.
         type: str
         default: ""
       service:
-        description: Its systemd service, which is stopped and disabled first.
+        description: The package's systemd service, which is stopped and disabled first.
         type: str
         default: ""
       leaves:

@@ -28,7 +28,7 @@ options:
     type: str
     default: ''
   service:
-    description: A Service to diagnose, as C(NAMESPACE/NAME). Control planes report the first broken link to its pods.
+    description: A Service to diagnose, as C(NAMESPACE/NAME). Control planes report why its pods are unreachable.
     type: str
     default: ''
   probe:
@@ -64,11 +64,11 @@ host:
   returned: when the host responded
   type: dict
 silent:
-  description: Why the host returned no facts.
+  description: The error that explains why the host returned no facts.
   returned: when the host did not respond
   type: str
 late:
-  description: Whether the host was reachable but too slow. It may be healthy.
+  description: Whether gathering facts timed out on a reachable host. The host may still be healthy.
   returned: when the host timed out
   type: bool
 """
@@ -80,14 +80,14 @@ from ..module_utils.core.module import finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.facts import health
 
-PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
+DEFAULT_PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
 
 
 def main() -> None:
     """Entry point."""
     module = AnsibleModule(
         argument_spec={
-            "paths": {"type": "list", "elements": "path", "default": PATHS},
+            "paths": {"type": "list", "elements": "path", "default": DEFAULT_PATHS},
             "version": {"type": "str", "default": ""},
             "service": {"type": "str", "default": ""},
             "probe": {"type": "bool", "default": False},

@@ -18,7 +18,7 @@ extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
   accept:
-    description: Names of conditions that are not reported.
+    description: Names of conditions whose faults are accepted and not reported.
     type: list
     elements: str
     default: []

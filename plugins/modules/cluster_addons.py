@@ -27,9 +27,9 @@ options:
       - >-
         C(manifest) is the URL of a manifest without C(https://). It is verified against C(checksum) (C(sha256:HEX)),
         patched with the strategic merge C(patches), and applied first.
-      - C(shared) means that other software also installs the manifest's objects. Those that it manages stay unchanged.
+      - C(shared) means that other software also installs the manifest's objects. Objects that it manages are skipped.
       - C(signs) lists objects, as kind/name, that exist only if this add-on is installed, by whatever tool.
-      - C(measures) is an API path that lists every Ready node once the add-on works.
+      - C(measures) is a metrics API path that lists every Ready node once the add-on works.
       - C(webhook) is an object that is created in a server-side dry run to test the add-on's admission webhook.
     type: dict
     default: {}
@@ -42,7 +42,7 @@ options:
     type: dict
     default: {}
   measured:
-    description: The nodes that C(measures) must list, if the add-on cannot collect metrics from every Ready node.
+    description: The nodes that must report metrics at the path C(measures). By default, all Ready nodes.
     type: list
     elements: str
     default: []
@@ -83,7 +83,7 @@ removed:
   elements: str
   sample: [apps/v1 Deployment kube-system/metrics-server]
 others:
-  description: Add-ons that another tool installed, each with the object that proves it.
+  description: Add-ons that another tool installed, each with the object by which it was detected.
   returned: success
   type: dict
   sample: {"metrics-server": "apiservices/v1beta1.metrics.k8s.io"}
@@ -126,38 +126,38 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
         lines = "".join(f"+ {name}\n" for name in selected)
         return {"changed": bool(lines), "diff": {"prepared": lines}, "removed": [], "others": {}, "shared": []}
     installed = addons.read(kubectl.config_map(addons.RECORD, addons.NAMESPACE))
-    markers = {name: addons.unmanaged_marker(kubectl, one) for name, one in selected.items() if name not in installed}
+    markers = {name: addons.unmanaged_marker(kubectl, spec) for name, spec in selected.items() if name not in installed}
     unmanaged = {name: marker for name, marker in markers.items() if marker}
-    loaded = {name: _load(module, kubectl, one) for name, one in selected.items() if name not in unmanaged}
+    loaded = {name: _load_objects(module, kubectl, spec) for name, spec in selected.items() if name not in unmanaged}
     desired = {name: list(map(reference, objects)) for name, (objects, _skipped) in loaded.items()}
     removed = obsolete(chain(*installed.values()), chain(*desired.values()))
     manifests = [addons.with_one_default(kubectl, item) for objects, _skipped in loaded.values() for item in objects]
-    # Record objects before creating them, so that the next run knows them if this one is killed.
+    # Record objects before creating them, so that the next run can prune them if this one is killed.
     recorded = installed | {name: list(dict.fromkeys(installed.get(name, []) + new)) for name, new in desired.items()}
     # The old pods of an updated add-on need their objects until its rollout is verified.
-    superseded = [one for one in removed if any(one in installed.get(name, ()) for name in desired)]
+    superseded = [ref for ref in removed if any(ref in installed.get(name, ()) for name in desired)]
     if not check_mode:
         # Delete first, because a broken aggregated API can prevent kubectl from applying anything.
-        delete(kubectl, [one for one in removed if one not in superseded])
+        delete(kubectl, [ref for ref in removed if ref not in superseded])
     text = apply.stream([addons.record_of(recorded), *manifests], [])
 
     def verify(workloads: Sequence[Reference]) -> None:
-        _wait(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
+        _wait_ready(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
 
-    timeout, patience = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
-    result = Transaction(kubectl, "addons", timeout, patience, verify).settle(text, check_mode) if recorded else {}
+    timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
+    result = Transaction(kubectl, "addons", timeout, api_timeout, verify).settle(text, check_mode) if recorded else {}
     if not check_mode:
         delete(kubectl, superseded)
         if recorded != desired:
-            _record(kubectl, desired)
+            _update_record(kubectl, desired)
         if params["wait"]:
-            _wait(module, kubectl, desired)
+            _wait_ready(module, kubectl, desired)
     shared = [name for _objects, skipped in loaded.values() for name in skipped]
     for name, marker in unmanaged.items():
         module.warn(f"skipped the add-on {name}: {marker} exists and is not managed by this collection")
     if shared:
         module.warn(f"skipped objects that exist and are not managed by this collection: {', '.join(shared)}")
-    diff = (result.get("diff") or {}).get("prepared", "") + "".join(f"- {one}\n" for one in removed)
+    diff = (result.get("diff") or {}).get("prepared", "") + "".join(f"- {ref}\n" for ref in removed)
     return {
         "changed": bool(result.get("changed") or recorded != desired),
         "diff": {"prepared": diff},
@@ -167,7 +167,7 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     }
 
 
-def _load(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tuple[list[Json], list[str]]:
+def _load_objects(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tuple[list[Json], list[str]]:
     """An add-on's objects to apply, and the names of shared objects that another tool manages."""
     if "manifest" not in addon:
         return list(addon["objects"]), []
@@ -178,20 +178,20 @@ def _load(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tuple[list[J
     return [*managed, *addon["objects"]], skipped
 
 
-def _record(kubectl: Kubectl, desired: dict[str, list[Reference]]) -> None:
+def _update_record(kubectl: Kubectl, desired: dict[str, list[Reference]]) -> None:
     if desired:
         apply.apply(kubectl, apply.stream([addons.record_of(desired)], []))
     else:
         kubectl.delete("configmap", [addons.RECORD], addons.NAMESPACE)
 
 
-def _wait(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list[Reference]]) -> None:
-    def missing(name: str) -> list[str]:
+def _wait_ready(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list[Reference]]) -> None:
+    def unmet_conditions(name: str) -> list[str]:
         unmet = addons.missing(kubectl, objects[name], module.params["addons"][name], module.params["measured"])
         return [f"{name}: {reason}" for reason in unmet]
 
     for name in objects:
-        wait_until(partial(missing, name), list, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+        wait_until(partial(unmet_conditions, name), list, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
 
 
 def main() -> None:

@@ -55,7 +55,7 @@ attributes:
     description: Checks that there is a healthy member, and writes nothing.
   diff_mode:
     support: none
-    description: There is no diff for a backup.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
@@ -98,12 +98,12 @@ from ..module_utils.host import sealed
 from ..module_utils.kubeadm import cluster_facts
 
 # A distinctive prefix, because other tools may use the directory too.
-SCRATCH = ".quorum-backup-"
-LEGACY_SCRATCH = ".backup-"
+SCRATCH_PREFIX = ".quorum-backup-"
+LEGACY_SCRATCH_PREFIX = ".backup-"
 
 
 def encryption_config(runner: Runner, manifest_path: str) -> str:
-    """The API server's EncryptionConfiguration on this host, "" if it has none. QuorumError if it is missing."""
+    """The API server's EncryptionConfiguration on this host, "" if it has none. Raises if the file is missing."""
     manifest = host_files.read(manifest_path).content or ""
     path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
     if path:
@@ -111,7 +111,7 @@ def encryption_config(runner: Runner, manifest_path: str) -> str:
     return path
 
 
-def write(path: str, text: str) -> None:
+def write_private_file(path: str, text: str) -> None:
     """Write a file that only root can read."""
     host_files.put(host_files.DesiredFile(path, text, 0o600), host_files.CurrentFile(path))
 
@@ -126,16 +126,16 @@ def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifes
     text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
     other_hosts = {backups.OTHER_HOSTS + host: archive for host, archive in module.params["more_secrets"].items()}
     content = sealed.pack(backups.secret_paths(manifest["encryption_config"]), {backups.MANIFEST: text, **other_hosts})
-    write(parts[backups.MANIFEST], text)
-    write(parts[backups.CONFIGURATION], configuration)
-    write(parts[backups.SEALED], sealed.seal(runner, content, module.params["passphrase"]))
+    write_private_file(parts[backups.MANIFEST], text)
+    write_private_file(parts[backups.CONFIGURATION], configuration)
+    write_private_file(parts[backups.SEALED], sealed.seal(runner, content, module.params["passphrase"]))
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
     params = module.params
     sealed.validate_passphrase(params["passphrase"])
-    keys = encryption_config(runner, params["api_server_manifest"])
+    key_file = encryption_config(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
     cluster, directory, timestamp = params["cluster"], params["directory"], backups.now()
@@ -143,12 +143,12 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     if module.check_mode:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
     # No other run uses the scratch directories, because this one holds the cluster lock.
-    snapshots.prepare_directory(directory, SCRATCH, LEGACY_SCRATCH)
-    with backups.assemble(path, backups.PARTS, SCRATCH) as parts:
-        utl = snapshots.EtcdUtl(runner, params["etcdutl"])
-        snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], utl)
+    snapshots.prepare_directory(directory, SCRATCH_PREFIX, LEGACY_SCRATCH_PREFIX)
+    with backups.assemble(path, backups.PARTS, SCRATCH_PREFIX) as parts:
+        etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
+        snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], etcdutl)
         manifest = backups.Manifest(
-            format=backups.FORMAT, cluster=cluster, created=timestamp, snapshot=snapshot, encryption_config=keys
+            format=backups.FORMAT, cluster=cluster, created=timestamp, snapshot=snapshot, encryption_config=key_file
         )
         write_parts(module, runner, manifest, parts)
     removed = backups.prune(directory, cluster, params["keep"])

@@ -41,7 +41,7 @@ options:
   etcd_ca:
     description:
       - Path of the CA certificate of an etcd cluster that keeps its data. A backup with another CA is refused.
-      - If there is no such file, nothing is compared.
+      - The check is skipped if the file does not exist.
     type: path
     default: ""
   passphrase:
@@ -59,16 +59,16 @@ options:
     default: []
   of_other_host:
     description:
-      - Whether O(paths) come from a host other than the control plane, on which M(quorum.kubernetes.sealed_files)
-        encrypted them.
-      - They are taken from any host that had all of them.
+      - Whether to restore O(paths) from the archive of another host, such as an external etcd member, as created by
+        M(quorum.kubernetes.sealed_files).
+      - The first archive that contains all of the paths is used.
     type: bool
     default: false
   encryption_config:
     description:
       - Restores the API server's EncryptionConfiguration to its original path, if the backup has one.
-      - With V(replace) it replaces a different file. With V(if_missing) that file stays, which suits data that is newer
-        than the backup. In both cases the unused version is saved next to it.
+      - If the file on the host differs, V(replace) overwrites it and V(if_missing) keeps it. Use V(if_missing) when the
+        etcd data is newer than the backup. In both cases the unused version is saved next to the file.
       - If this is empty, the file is restored only as a part of O(paths).
     type: str
     choices: ["", replace, if_missing]
@@ -146,7 +146,7 @@ from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed, x509
 
-# The file name for the option snapshot. The backup's own snapshot is in the same directory.
+# The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
 NEWER_SNAPSHOT = "later.db"
 
 
@@ -162,48 +162,48 @@ def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[
     text = read_part(directory, backups.MANIFEST)
     # Report a wrong cluster before a wrong passphrase. The manifest is authenticated below.
     manifest = backups.parse_manifest(text, params["cluster"])
-    content = sealed.unseal(runner, read_part(directory, backups.SEALED), params["passphrase"])
-    if sealed.read_text(content, backups.MANIFEST) != text:
+    archive = sealed.unseal(runner, read_part(directory, backups.SEALED), params["passphrase"])
+    if sealed.read_text(archive, backups.MANIFEST) != text:
         problem = "the backup's manifest was modified: it differs from the encrypted copy"
         raise QuorumError("E2353", problem, backups.USE_ANOTHER_BACKUP)
     if backups.text_digest(read_part(directory, backups.CONFIGURATION)) != manifest["files"][backups.CONFIGURATION]:
         raise QuorumError("E2353", "the kubeadm configuration in the backup was modified", backups.USE_ANOTHER_BACKUP)
-    backups.require_same_ca(sealed.read_text(content, backups.CA_CERTIFICATE), params["ca_cert_hash"])
+    backups.require_same_ca(sealed.read_text(archive, backups.CA_CERTIFICATE), params["ca_cert_hash"])
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
-        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_cas(content))
+        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_cas(archive))
     verify_snapshot(module, os.path.join(directory, backups.SNAPSHOT), manifest["snapshot"], runner)
-    return manifest, content
+    return manifest, archive
 
 
-def open_snapshot(module: AnsibleModule, directory: str, content: bytes, runner: Runner) -> backups.Manifest:
+def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner: Runner) -> backups.Manifest:
     """Unpack and verify a snapshot file. Return its manifest."""
-    with tempfile.TemporaryDirectory(dir=directory) as inner:
-        backups.unbundle(module.params["snapshot"], inner, backups.SNAPSHOT_PARTS)
-        text = read_part(inner, backups.MANIFEST)
+    with tempfile.TemporaryDirectory(dir=directory) as scratch:
+        backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
+        text = read_part(scratch, backups.MANIFEST)
         manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
-        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_cas(content))
-        verify_snapshot(module, os.path.join(inner, backups.SNAPSHOT), manifest["snapshot"], runner)
-        os.replace(os.path.join(inner, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
+        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_cas(archive))
+        verify_snapshot(module, os.path.join(scratch, backups.SNAPSHOT), manifest["snapshot"], runner)
+        os.replace(os.path.join(scratch, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
     return manifest
 
 
-def etcd_cas(content: bytes) -> list[str]:
+def etcd_cas(archive: bytes) -> list[str]:
     """The etcd CA certificates among the secrets of a backup."""
-    return [pem for pem in (sealed.read_text(content, name) for name in backups.ETCD_CA_CERTIFICATES) if pem]
+    return [pem for pem in (sealed.read_text(archive, name) for name in backups.ETCD_CA_CERTIFICATES) if pem]
 
 
 def verify_snapshot(module: AnsibleModule, path: str, info: snapshots.SnapshotInfo, runner: Runner) -> None:
     """Raise QuorumError if the snapshot does not match its metadata, or cannot be restored here."""
     params = module.params
-    utl = snapshots.EtcdUtl(runner, params["etcdutl"])
+    etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
     etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
-    snapshots.verify(utl, path, snapshots.expected_of(info), etcdutl_version)
+    snapshots.verify(etcdutl, path, snapshots.expected_of(info), etcdutl_version)
     if params["data_directory"]:
         refuse_mounts_below(Disk(), params["data_directory"])
         size = os.path.getsize(path)
-        what = f"restoring {size // snapshots.MIB} MiB of etcd data"
-        snapshots.require_free_space(what, params["data_directory"], snapshots.space_needed(size, copies=1))
+        operation = f"restoring {size // snapshots.MIB} MiB of etcd data"
+        snapshots.require_free_space(operation, params["data_directory"], snapshots.space_needed(size, copies=1))
 
 
 def refuse_mounts_below(disk: Disk, directory: str) -> None:
@@ -212,40 +212,42 @@ def refuse_mounts_below(disk: Disk, directory: str) -> None:
     if mounted:
         raise QuorumError(
             "E2358",
-            f"{mounted[0]} is mounted inside the etcd data directory. After a reboot it would hide the restored data",
+            f"{mounted[0]} is mounted inside the etcd data directory and would hide the restored data after a reboot",
             f"unmount it, remove it from /etc/fstab, and run again; {directory} itself may be a mount point",
         )
 
 
-def secrets_of_other_host(paths: Sequence[str], passphrase: str, content: bytes, runner: Runner) -> bytes:
+def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes, runner: Runner) -> bytes:
     """The decrypted secrets of the first other host that had all these paths."""
-    wanted = {path.lstrip("/") for path in paths}
-    for name in sealed.names(content):
+    required = {path.lstrip("/") for path in paths}
+    for name in sealed.names(archive):
         if name.startswith(backups.OTHER_HOSTS):
-            secrets = sealed.unseal(runner, sealed.read_text(content, name), passphrase)
-            if wanted <= set(sealed.names(secrets)):
+            secrets = sealed.unseal(runner, sealed.read_text(archive, name), passphrase)
+            if required <= set(sealed.names(secrets)):
                 return secrets
-    fix = "Use a backup that was taken while the first etcd host was reachable and had the CA key."
+    fix = "use a backup that was taken while the first etcd host was reachable and had the CA key"
     raise QuorumError("E2357", f"no host in the backup has {' and '.join(paths)}", fix)
 
 
-def missing_keys_warning(directory: str, keys: Sequence[str]) -> list[str]:
-    """Warn of a backup from an earlier release, which omitted the file if the pod mounted it at another path."""
-    if keys or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
+def missing_keys_warning(directory: str, key_files: Sequence[str]) -> list[str]:
+    """Warn if the backup lacks the EncryptionConfiguration. Earlier releases missed it if mounted at another path."""
+    if key_files or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
         return []
     return [
         f"the API server used --{encryption.FLAG}, but the backup does not contain that file. "
-        "Put it on every control plane, or Secrets cannot be decrypted"
+        "Copy it to every control plane; otherwise Secrets cannot be decrypted"
     ]
 
 
-def write(paths: Sequence[str], mode: str, content: bytes, keys: Sequence[str]) -> tuple[list[str], list[str]]:
+def restore_files(
+    paths: Sequence[str], mode: str, archive: bytes, key_files: Sequence[str]
+) -> tuple[list[str], list[str]]:
     """Restore the requested files. Return their paths, and warnings. `mode` is the option encryption_config."""
-    separate = keys if mode else ()
-    written = [file for path in paths for file in sealed.unpack(content, path, without=separate)]
+    restored_separately = key_files if mode else ()
+    written = [file for path in paths for file in sealed.unpack(archive, path, without=restored_separately)]
     warnings = []
-    for path in separate:
-        files, more_warnings = encryption.restore(content, path, replace=mode == "replace")
+    for path in restored_separately:
+        files, more_warnings = encryption.restore(archive, path, replace=mode == "replace")
         written += files
         warnings += more_warnings
     return written, warnings
@@ -255,31 +257,33 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     """Unpack and verify the backup, restore files, and return the module's result."""
     params, check_mode = module.params, module.check_mode
     target = params["directory"]
-    # On the file system of the target, so that the parts can be renamed. Check mode uses the system's default.
+    # Unpack on the target's file system, so that the parts can be renamed. Check mode uses the system's temp directory.
     parent = None if check_mode else os.path.dirname(target)
     if parent:
         os.makedirs(parent, mode=0o700, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".open-", dir=parent) as directory:
-        manifest, content = open_backup(module, directory, runner)
+        manifest, archive = open_backup(module, directory, runner)
         snapshot = backups.SNAPSHOT
         if params["snapshot"]:
-            newer, snapshot = open_snapshot(module, directory, content, runner), NEWER_SNAPSHOT
+            newer, snapshot = open_snapshot(module, directory, archive, runner), NEWER_SNAPSHOT
             manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
-        keys = encryption.in_backup(manifest, content)
-        warnings = missing_keys_warning(directory, keys)
+        key_files = encryption.in_backup(manifest, archive)
+        warnings = missing_keys_warning(directory, key_files)
         if params["of_other_host"]:
-            content, keys = secrets_of_other_host(params["paths"], params["passphrase"], content, runner), []
+            archive, key_files = secrets_of_other_host(params["paths"], params["passphrase"], archive, runner), []
         revision = snapshots.expected_of(manifest["snapshot"]).revision
         result: Result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
             "bump_revision": snapshots.bump(revision, time.time()),
-            "encryption_config": keys,
+            "encryption_config": key_files,
             "written": [],
         }
         if not check_mode:
-            result["written"], more_warnings = write(params["paths"], params["encryption_config"], content, keys)
+            result["written"], more_warnings = restore_files(
+                params["paths"], params["encryption_config"], archive, key_files
+            )
             warnings += more_warnings
             os.makedirs(target, mode=0o700, exist_ok=True)
             for name in os.listdir(directory):

@@ -195,7 +195,7 @@ def sign(module: AnsibleModule, pki: Pki) -> Result:
     params, check_mode = module.params, module.check_mode
     plan: SigningPlan = params["plan"] or SigningPlan()
     if plan.get("problem"):
-        fix = "See the section on certificates in docs/etcd.md."
+        fix = "see the section on certificates in docs/etcd.md"
         raise QuorumError("E2321", f"the etcd certificates cannot be issued: {plan['problem']}", fix)
     changes, certificates = [], dict[str, dict[str, str]]()
     if not pki.read("ca.crt"):

@@ -13,8 +13,8 @@ version_added: 0.1.0
 description:
   - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.
-  - Can wait until all members are healthy and agree, until all expected members exist, and until the quorum rule allows
-    a step. On timeout, it fails with the reasons.
+  - Can wait until all members are healthy and agree, until all expected members exist, and until a step is safe for
+    quorum. On timeout, it fails with the reasons.
   - Changes nothing. The host does not need etcdctl.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
@@ -38,7 +38,7 @@ options:
     elements: str
     default: []
   step:
-    description: Fail unless the quorum rule allows this step.
+    description: Fail unless this step is safe for etcd's quorum.
     type: dict
     suboptions:
       action:
@@ -146,12 +146,12 @@ from ..module_utils.etcd.quorum import ACTIONS, Decision, Step, decide
 
 
 def step_decision(module: AnsibleModule, view: ClusterView) -> Decision | None:
-    """Return the quorum rule's decision on the step. None if there is no step."""
+    """Decide whether the requested step is safe for quorum. None if no step was requested."""
     step = module.params["step"]
     if not step:
         return None
-    intended = Step(step["action"], step["member"], tuple(step["peer_urls"]))
-    return decide(view.for_quorum(), intended, etcd_options.control_planes_of(module.params))
+    requested = Step(step["action"], step["member"], tuple(step["peer_urls"]))
+    return decide(view.for_quorum(), requested, etcd_options.control_planes_of(module.params))
 
 
 def unmet_conditions(module: AnsibleModule, view: ClusterView) -> list[str]:
@@ -173,8 +173,8 @@ def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_c
         raise QuorumError(
             "E2335",
             f"etcd already stores a Kubernetes cluster, with the nodes {', '.join(unexpected)}",
-            "If its control planes are lost, use restore.yml with kube_restore_keep_etcd, which keeps etcd's data. "
-            "If the cluster is no longer needed, use reset.yml.",
+            "if its control planes are lost, run restore.yml with kube_restore_keep_etcd, which keeps etcd's data; "
+            "if the cluster is no longer needed, run reset.yml",
         )
 
 
@@ -186,7 +186,7 @@ def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
         lambda current: unmet_conditions(module, current),
         params["timeout"],
         "E2305",
-        "Check these members. docs/etcd.md explains how to replace one.",
+        "check the etcd log of these members; to replace a member, see docs/etcd.md",
     )
     decision = step_decision(module, view)
     require_only_nodes(params["only_nodes"], view, gateway)

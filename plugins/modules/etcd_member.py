@@ -8,11 +8,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_member
-short_description: Add, promote and remove etcd members and move leadership, as the quorum rule allows
+short_description: Add, promote and remove etcd members and move leadership, without risking quorum
 version_added: 0.1.0
 description:
   - Reconfigures one member through the healthy members of the cluster.
-  - Checks every step against the quorum rule first, and fails with the reason if the step is not safe.
+  - Checks before every step that it is safe for quorum, and fails with the reason if it is not.
   - Transfers leadership before it removes the leader. The host does not need etcdctl.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
@@ -49,7 +49,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Checks the quorum rule and reports what would be done.
+    description: Checks quorum and reports what would be done.
   diff_mode:
     support: full
     description: Shows the steps.
@@ -97,11 +97,11 @@ def run(module: AnsibleModule, membership: Membership) -> Result:
         require(params, "name", "peer_urls")
         change = membership.add_learner(params["name"], *params["peer_urls"])
     else:
-        keys = [key for key in (params["id"], params["name"], *params["peer_urls"]) if key]
-        if not keys:
+        identifiers = [value for value in (params["id"], params["name"], *params["peer_urls"]) if value]
+        if not identifiers:
             require(params, "name")
         operations = {"voter": membership.promote, "absent": membership.remove, "follower": membership.follow}
-        change = operations[params["state"]](*keys)
+        change = operations[params["state"]](*identifiers)
     members = change.view.as_dict()["members"]
     return {**changed(change.steps), "steps": list(change.steps), "members": members}
 

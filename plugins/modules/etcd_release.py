@@ -67,7 +67,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 has_data:
-  description: Whether O(data_directory) has the data of a member.
+  description: Whether O(data_directory) contains etcd data.
   returned: success
   type: bool
 installed:
@@ -105,15 +105,15 @@ def download(url: str, digest: str, path: str) -> None:
     try:
         actual = fetch_digest(url, path)
     except OSError as error:
-        fix = "Check kube_etcd_archive_url, and the proxy of this host."
+        fix = "check kube_etcd_archive_url and this host's proxy settings"
         raise QuorumError("E2314", f"{url} cannot be downloaded: {error}", fix) from error
     if actual != digest:
         problem = f"{url} has the digest sha256:{actual}, but sha256:{digest} is expected"
-        raise QuorumError("E2315", problem, "Do not use this archive until you know why the digest differs.")
+        raise QuorumError("E2315", problem, "check the URL and the checksum; do not use this archive until they match")
 
 
 def user_id() -> int | None:
-    """The UID of the etcd user. None if there is no such user."""
+    """The UID of the etcd user, or None if the user does not exist."""
     try:
         return pwd.getpwnam(USER).pw_uid
     except KeyError:
@@ -172,11 +172,11 @@ def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) 
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Bring the host to the desired state and return the module's result."""
     params, changes = module.params, []
-    data, directory = params["data_directory"], params["directory"]
-    if data:
+    data_dir, directory = params["data_directory"], params["directory"]
+    if data_dir:
         refuse_unmanaged_service(Disk())
-    if data and not data_directory.is_owned_by(data, user_id()):
-        data_directory.require_dedicated(data)
+    if data_dir and not data_directory.is_owned_by(data_dir, user_id()):
+        data_directory.require_dedicated(data_dir)
     installed = {
         name: etcd_release.installed_version(runner, os.path.join(directory, name)) for name in params["programs"]
     }
@@ -184,13 +184,13 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         if installed.get("etcd"):
             etcd_release.require_upgradable(installed["etcd"], params["version"])
         changes += install(module)
-    if data:
-        changes += create_user_and_directory(runner, data, module.check_mode)
+    if data_dir:
+        changes += create_user_and_directory(runner, data_dir, module.check_mode)
     return {
         **changed(changes),
         "changes": changes,
         "installed": installed,
-        "has_data": bool(data) and data_guard.has_wal(Disk(), os.path.join(data, data_guard.WAL)),
+        "has_data": bool(data_dir) and data_guard.has_wal(Disk(), os.path.join(data_dir, data_guard.WAL)),
     }
 
 

@@ -30,7 +30,7 @@ options:
     description:
       - Data directory of the member. Its data is removed, including old data that a restore has kept.
       - The directory itself is removed if it is empty, unless it is a mount point or a link.
-      - V("") for a host without a member.
+      - Use V("") on a host without a member.
     type: path
     default: /var/lib/etcd
   configuration:
@@ -82,19 +82,22 @@ from ..module_utils.etcd.options import LOCAL_ENDPOINT
 
 UNITS = "/etc/systemd/system"
 SETTINGS_FILE = "etcd.env"
-SETTINGS = ("pki", SETTINGS_FILE, "bootstrap.env")
+CONFIG_ENTRIES = ("pki", SETTINGS_FILE, "bootstrap.env")
 
 
-def managed_paths(disk: Disk, settings: str, data: str, programs: str) -> list[str]:
+def managed_paths(disk: Disk, config_dir: str, data_dir: str, bin_dir: str) -> list[str]:
     """The existing files of the etcd role in these three directories. A directory of "" is skipped."""
-    found = [os.path.join(settings, name) for name in SETTINGS]
-    found += [os.path.join(programs, name) for name in etcd_release.PROGRAMS if programs]
-    found += [os.path.join(data, name) for name in data_directory.managed_entries(disk.names(data) if data else [])]
-    return [path for path in found if os.path.lexists(path)]
+    candidates = [os.path.join(config_dir, name) for name in CONFIG_ENTRIES]
+    candidates += [os.path.join(bin_dir, name) for name in etcd_release.PROGRAMS if bin_dir]
+    candidates += [
+        os.path.join(data_dir, name)
+        for name in data_directory.managed_entries(disk.names(data_dir) if data_dir else [])
+    ]
+    return [path for path in candidates if os.path.lexists(path)]
 
 
 def emptied_directories(disk: Disk, candidates: Sequence[str], paths: Sequence[str]) -> list[str]:
-    """The candidates that will be empty without these paths, except mount points and links."""
+    """The candidates that will be empty once these paths are removed, except mount points and links."""
     return [
         directory
         for directory in candidates
@@ -105,7 +108,7 @@ def emptied_directories(disk: Disk, candidates: Sequence[str], paths: Sequence[s
 
 
 def refuse_active_member(gateway: Gateway) -> None:
-    """Refuse if other members may need this one for quorum. A member that does not respond is already lost to them."""
+    """Refuse if other members may need this one for quorum. An unresponsive member already has no vote."""
     members = etcd_client.query_cluster(gateway, [LOCAL_ENDPOINT]).members
     if len(members) > 1:
         fix = "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster"
@@ -115,23 +118,23 @@ def refuse_active_member(gateway: Gateway) -> None:
 def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | None = None) -> Result:
     """Stop the service, remove its files, and return the module's result."""
     params, disk = module.params, disk or Disk()
-    settings, data, programs = params["configuration"], params["data_directory"], params["programs"]
+    config_dir, data_dir, bin_dir = params["configuration"], params["data_directory"], params["programs"]
     unit = os.path.join(UNITS, f"{params['service']}.service")
     installed = os.path.lexists(unit)
-    if installed and f"EnvironmentFile={settings}/{SETTINGS_FILE}" not in disk.read(unit):
-        # An unmanaged etcd. Only the client certificates on this host can be ours.
-        installed, data, programs = False, "", ""
+    if installed and f"EnvironmentFile={config_dir}/{SETTINGS_FILE}" not in disk.read(unit):
+        # This etcd is unmanaged, so the role can only have installed client certificates here.
+        installed, data_dir, bin_dir = False, "", ""
     if installed and params["leave_cluster"]:
         refuse_active_member(gateway)
-    paths = managed_paths(disk, settings, data, programs)
-    directories = emptied_directories(disk, (settings, data), paths)
+    paths = managed_paths(disk, config_dir, data_dir, bin_dir)
+    directories = emptied_directories(disk, (config_dir, data_dir), paths)
     removed = [*([f"the service {params['service']}", unit] if installed else []), *paths, *directories]
     if not module.check_mode:
         if installed:
             argv = ["systemctl", "disable", "--now", params["service"]]
-            run_checked(runner, argv, "E2336", f"Check systemctl status {params['service']}", timeout=120)
-        if data:
-            data_directory.refuse_in_use(data)
+            run_checked(runner, argv, "E2336", f"check systemctl status {params['service']}", timeout=120)
+        if data_dir:
+            data_directory.refuse_in_use(data_dir)
         for path in paths:
             disk.clear(path)
         for directory in directories:

@@ -91,7 +91,7 @@ snapshot:
   type: dict
   sample: {"revision": 5421, "keys": 812, "size": 8261632, "version": "3.7.0"}
 kept:
-  description: Where the old data is kept. Empty if there was none.
+  description: The path to which the old data was moved. Empty if there was none.
   returned: success
   type: str
 """
@@ -140,25 +140,25 @@ def chown_tree(directory: str, owner: str) -> None:
             os.chown(os.path.join(parent, name), user.pw_uid, user.pw_gid)
 
 
-def restore_member(params: Params, utl: EtcdUtl) -> str:
+def restore_member(params: Params, etcdutl: EtcdUtl) -> str:
     """Restore next to the old data, then swap them with two renames. Return where the old data is kept, or ""."""
     peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], params["name"]))
     cluster = etcd_bootstrap.initial_cluster(params["members"])
-    data, old_data = params["data_directory"], ""
-    member = os.path.join(data, data_directory.MEMBER)
-    if not os.path.isdir(member):  # otherwise etcd already owns the directory
-        data_directory.create_for(data, params["owner"])
-    snapshots.remove_leftovers(data, data_directory.SCRATCH)
+    data_dir, old_data = params["data_directory"], ""
+    member_dir = os.path.join(data_dir, data_directory.MEMBER)
+    if not os.path.isdir(member_dir):  # otherwise etcd already owns the directory
+        data_directory.create_for(data_dir, params["owner"])
+    snapshots.remove_leftovers(data_dir, data_directory.SCRATCH)
     # Inside the data directory, which may be a mount point: a rename must not cross file systems.
-    scratch = tempfile.mkdtemp(prefix=data_directory.SCRATCH, dir=data)
+    scratch = tempfile.mkdtemp(prefix=data_directory.SCRATCH, dir=data_dir)
     try:
         options = snapshots.restore_options(params["name"], cluster, peer_url, params["token"], params["bump_revision"])
-        utl.restore(params["snapshot"], os.path.join(scratch, "data"), *options)
+        etcdutl.restore(params["snapshot"], os.path.join(scratch, "data"), *options)
         chown_tree(os.path.join(scratch, "data"), params["owner"])
-        if os.path.isdir(member):
-            old_data = data_directory.new_backup_directory(data)
-            os.rename(member, old_data)
-        os.rename(os.path.join(scratch, "data", "member"), member)
+        if os.path.isdir(member_dir):
+            old_data = data_directory.new_backup_directory(data_dir)
+            os.rename(member_dir, old_data)
+        os.rename(os.path.join(scratch, "data", "member"), member_dir)
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
     return old_data
@@ -166,19 +166,19 @@ def restore_member(params: Params, utl: EtcdUtl) -> str:
 
 def run(params: Params, runner: Runner, check_mode: bool) -> Result:
     """Verify, restore, and return the module's result."""
-    utl = EtcdUtl(runner, params["etcdutl"])
+    etcdutl = EtcdUtl(runner, params["etcdutl"])
     etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
-    status = snapshots.verify(utl, params["snapshot"], snapshots.expected_of(params["expected"]), etcdutl_version)
+    status = snapshots.verify(etcdutl, params["snapshot"], snapshots.expected_of(params["expected"]), etcdutl_version)
     result: Result = {"changed": not params["verify_only"], "snapshot": vars(status), "kept": ""}
     if params["verify_only"]:
         return result
     etcd_bootstrap.member_named(params["members"], params["name"])
     if os.path.isdir(os.path.join(params["data_directory"], "member")) and not params["replace"]:
-        fix = "Set replace to true. The old data is kept under another name."
+        fix = "set replace to true; the old data is then renamed, not deleted"
         raise QuorumError("E2349", f"{params['data_directory']} already contains the data of an etcd member", fix)
     data_directory.refuse_in_use(params["data_directory"])
     if not check_mode:
-        result["kept"] = restore_member(params, utl)
+        result["kept"] = restore_member(params, etcdutl)
     return result
 
 

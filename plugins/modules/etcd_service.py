@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_service
-short_description: Start, join and restart the etcd member of this host, as the quorum rule allows
+short_description: Start, join and restart the etcd member of this host, without risking quorum
 version_added: 0.1.0
 description:
   - With V(started), starts the member without waiting, because a member is ready only when a majority is running. The
@@ -16,8 +16,8 @@ description:
   - RV(needs) reports whether the member must still join an existing cluster, or restart because files have changed.
   - With V(joined), a member without data joins as a learner and is promoted when it has caught up. If it has lost its
     data, its old entry is first removed from the member list.
-  - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as the
-    quorum rule allows it. The module then waits until all members are healthy and agree.
+  - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as that
+    is safe for quorum. The module then waits until all members are healthy and agree.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -91,7 +91,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 needs:
-  description: What must still be done, one member at a time. V(join), V(restart) or empty.
+  description: The pending action, V(join), V(restart) or empty. Run it on one member at a time.
   returned: success
   type: str
 steps:
@@ -134,23 +134,23 @@ class Service:
 
     def is_older_than(self, paths: list[str]) -> bool:
         """Whether the running process started before one of the files was written."""
-        wanted = DesiredService(self.name, restart_on=tuple(paths))
-        return "restart" in services.actions(wanted, self.state, (), services.file_times(wanted))
+        desired = DesiredService(self.name, restart_on=tuple(paths))
+        return "restart" in services.actions(desired, self.state, (), services.file_times(desired))
 
-    def act(self, verb: str) -> None:
+    def control(self, verb: str) -> None:
         """Start, stop or restart. Do not wait, because a member is ready only when a majority is."""
         self._systemctl("--no-block", verb, self.name)
 
     def log(self, since: float) -> str:
         """The last lines of its journal since this time (seconds since the epoch), newest first."""
         # With only --since and --lines, older versions of journalctl show the first lines.
-        lines = [f"--since=@{int(since)}", "--reverse", "--lines=100"]
-        argv = ["journalctl", f"--unit={self.name}", *lines, "--output=cat", "--no-pager"]
+        filters = [f"--since=@{int(since)}", "--reverse", "--lines=100"]
+        argv = ["journalctl", f"--unit={self.name}", *filters, "--output=cat", "--no-pager"]
         return self._runner.run(argv, timeout=30).stdout
 
     def _systemctl(self, *arguments: str) -> str:
         argv = ["systemctl", *arguments]
-        return run_checked(self._runner, argv, "E2333", "Check that systemd is running.", timeout=60).stdout
+        return run_checked(self._runner, argv, "E2333", "check that systemd is running", timeout=60).stdout
 
 
 def _still_running(service: Service) -> list[str]:
@@ -169,7 +169,7 @@ class LocalMember:
         self.warnings: list[str] = []
         self._name = params["name"]
         self._peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], self._name))
-        self._keys = (self._name, self._peer_url)
+        self._identifiers = (self._name, self._peer_url)
         # Stale data lacks Raft entries that the member has acknowledged, for example after a VM was rolled back.
         self._has_stale_data = not self._service.state.ready and self._crashed_on_stale_data()
 
@@ -191,7 +191,7 @@ class LocalMember:
         return self._service.is_older_than(self._params["restart_on"])
 
     def start(self) -> str:
-        """Start the member, unless it must join first. Return what must still be done."""
+        """Start the member, unless it must join first. Return the pending action: "join", "restart" or ""."""
         if self._has_data:
             if not self._service.state.running:
                 self._apply("start the member", "start")
@@ -201,12 +201,12 @@ class LocalMember:
         start = self._decide_start()
         if start.action == "join":
             if start.lost:
-                loss = (
+                problem = (
                     data_guard.STALE_DATA
                     if self._has_stale_data
                     else f"has no data in {self._params['data_directory']}"
                 )
-                self.warnings = [f"W1033 {self._name} etcd member: {loss}. Fix: {data_guard.REJOINS}."]
+                self.warnings = [f"W1033 {self._name} etcd member: {problem}. Fix: {data_guard.REJOINS}."]
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
         self._write_bootstrap(cluster, etcd_bootstrap.NEW)
@@ -222,14 +222,14 @@ class LocalMember:
             # An earlier run has added this member. It may still be a learner.
             if not self._service.state.running:
                 self.start()
-            self.steps += self._membership.promote(*self._keys).steps
+            self.steps += self._membership.promote(*self._identifiers).steps
             return
         if start.lost:
-            self.steps += self._membership.remove(*self._keys).steps
+            self.steps += self._membership.remove(*self._identifiers).steps
         if self._has_stale_data:
             self._apply("stop the member", "stop")
             self._set_data_aside()
-        self.steps += self._membership.add_learner(*self._keys).steps
+        self.steps += self._membership.add_learner(*self._identifiers).steps
         if self._membership.dry_run:
             self.steps += ["start the member", f"promote {self._name}"]
             return
@@ -237,7 +237,7 @@ class LocalMember:
         cluster = etcd_bootstrap.existing_cluster(view, self._name, self._peer_url)
         self._write_bootstrap(cluster, etcd_bootstrap.EXISTING)
         self._apply("start the member", "restart" if self._service.state.running else "start")
-        self.steps += self._membership.promote(*self._keys).steps
+        self.steps += self._membership.promote(*self._identifiers).steps
         self._wait_until_healthy()
 
     def _remove_bootstrap_file(self) -> None:
@@ -258,13 +258,13 @@ class LocalMember:
             data_directory.set_aside(Disk(), self._params["data_directory"])
 
     def restart(self) -> None:
-        """Restart the member as soon as the quorum rule allows it. Wait until all members agree again."""
+        """Restart the member as soon as that is safe for quorum. Wait until all members agree again."""
         if not self._needs_restart:
             return
         self._check_version()
-        self._wait_until_allowed()
+        self._wait_until_restart_is_safe()
         if self._has_peers:
-            self.steps += self._membership.follow(*self._keys).steps
+            self.steps += self._membership.follow(*self._identifiers).steps
         self._apply("restart the member", "restart")
         self._wait_until_healthy()
 
@@ -274,10 +274,10 @@ class LocalMember:
 
     def _decide_start(self) -> etcd_bootstrap.Start:
         no_data = self._params["nobody_has_data"]
-        view = ClusterView(()) if no_data else self._query_others()
+        view = ClusterView(()) if no_data else self._query_peers()
         return etcd_bootstrap.decide(self._name, self._peer_url, no_data, view, self._params["in_use"])
 
-    def _query_others(self) -> ClusterView:
+    def _query_peers(self) -> ClusterView:
         """The status of the other members. They may still be starting, so wait for them. A timeout is not an error."""
         try:
             return wait_until(
@@ -296,7 +296,7 @@ class LocalMember:
     def _apply(self, step: str, verb: str) -> None:
         self.steps.append(step)
         if not self._membership.dry_run:
-            self._service.act(verb)
+            self._service.control(verb)
 
     def _check_version(self) -> None:
         """Refuse if the installed binary is too new for the version that any member still runs."""
@@ -304,12 +304,12 @@ class LocalMember:
         for version in sorted({view.version for view in self._membership.query().views}):
             etcd_release.require_upgradable(version, installed or version)
 
-    def _wait_until_allowed(self) -> None:
-        def missing(view: ClusterView) -> list[str]:
+    def _wait_until_restart_is_safe(self) -> None:
+        def blockers(view: ClusterView) -> list[str]:
             decision = decide(view.for_quorum(), Step("restart", self._peer_url), self._membership.control_planes)
             return [] if decision.allowed else [decision.why]
 
-        wait_until(self._membership.query, missing, self._params["timeout"], "E2307", "Repair the other members first.")
+        wait_until(self._membership.query, blockers, self._params["timeout"], "E2307", "repair the other members first")
 
     def _wait_until_healthy(self) -> None:
         """Wait until the new process is ready and all members agree. The old process may still respond briefly."""
@@ -319,16 +319,16 @@ class LocalMember:
         def observe() -> tuple[Service, ClusterView]:
             return Service(self._runner, self._service.name), self._query()
 
-        def missing(observed: tuple[Service, ClusterView]) -> list[str]:
+        def blockers(observed: tuple[Service, ClusterView]) -> list[str]:
             service, view = observed
             is_new = service.state.ready and service.state.started_at != self._service.state.started_at
             return disagreements(view) if is_new else [f"{self._name} has not started yet"]
 
-        fix = f"Check journalctl -u {self._service.name}"
-        wait_until(observe, missing, self._params["timeout"], "E2305", fix)
+        fix = f"check journalctl -u {self._service.name}"
+        wait_until(observe, blockers, self._params["timeout"], "E2305", fix)
 
     def _query(self) -> ClusterView:
-        """The status of all members. None may be reachable, because the only member may be starting."""
+        """The status of all members. The list may be empty while the only member is starting."""
         return etcd_client.query_cluster(self._membership.gateway, self._membership.endpoints)
 
 

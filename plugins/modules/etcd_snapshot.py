@@ -53,7 +53,7 @@ attributes:
     description: Checks that there is a healthy member, and takes no snapshot.
   diff_mode:
     support: none
-    description: There is no diff for a snapshot.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""

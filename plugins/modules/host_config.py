@@ -14,7 +14,7 @@ description:
   - Loads kernel modules, writes and removes files, sets sysctls, turns swap off, and starts, stops, restarts or reloads
     services.
   - Validates all changed files before it replaces the first one.
-  - Restarts or reloads a service if one of its files has changed or is newer than its start. If a run is
+  - Restarts or reloads a service if one of its files has changed or is newer than its process. If a run is
     interrupted after writing the file, the next run restarts the service.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -61,7 +61,7 @@ options:
     default: []
   purge:
     description: >-
-      Removes files that earlier runs wrote and that are no longer in O(files). Files with another first line are kept.
+      Removes files that earlier runs wrote and that are no longer in O(files). Only files with C(first_line) match.
     type: list
     elements: dict
     default: []

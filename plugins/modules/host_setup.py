@@ -35,7 +35,7 @@ options:
     description:
       - Settings for changing a host in a running cluster. Check mode ignores it.
       - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns RV(rollout).
-        It only writes repositories and pulls images, and only if nothing else has to change.
+        If only repositories and images have to change, it applies them; otherwise it changes nothing.
       - V(apply) saves a checkpoint on the host and makes the change. Every probe that passed before has to pass again
         within C(timeout) seconds (15). Otherwise files, sysctls and package versions are rolled back and the task
         fails. The checkpoint of an interrupted run is rolled back first.
@@ -103,7 +103,7 @@ changes:
   sample: ["install chrony", "write /etc/chrony/sources.d/site.sources", "restart chrony"]
 rollout:
   description: >-
-    After the step V(stage), V(healthy) or V(broken) if the host needs the step V(apply). Otherwise it is empty.
+    The host's state, V(healthy) or V(broken), if the step V(stage) found that V(apply) is needed. Otherwise empty.
   returned: success
   type: str
   sample: healthy
@@ -122,7 +122,7 @@ from ..module_utils.host import files, options
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.setup import Setup, Steps
 
-EARLIER_RUN_SECONDS = 900
+EARLIER_RUN_TIMEOUT = 900
 STEPS = {
     "packages": {"type": "dict", "options": options.PACKAGES},
     "configurations": {**options.ENTRIES, "options": options.CONFIGURATION},
@@ -142,17 +142,17 @@ class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Result:
     """Run all steps. The result has `warnings`, and `failed` and `msg` if a step fails."""
-    checked = ArgumentSpecValidator(STEPS).validate({name: params.get(name, {}) for name in STEPS})
-    if checked.error_messages:
-        return {"failed": True, "msg": checked.errors.msg, "changes": [], "warnings": []}
-    steps: Steps = checked.validated_parameters
+    validation = ArgumentSpecValidator(STEPS).validate({name: params.get(name, {}) for name in STEPS})
+    if validation.error_messages:
+        return {"failed": True, "msg": validation.errors.msg, "changes": [], "warnings": []}
+    steps: Steps = validation.validated_parameters
     step = "none" if check_mode else steps["rollout"]["step"]
     setup = Setup(runner, kernel, steps, params["proxy"] if any(params["proxy"].values()) else {}, check_mode)
     result: Result = {"rollout": ""}
     # A module keeps running if ansible-playbook is killed. The next run must wait while this one restarts containerd.
     exclusive = step == "apply" or (steps["images"]["images"] and not check_mode)
     try:
-        with command.sequence(EARLIER_RUN_SECONDS) if exclusive else contextlib.nullcontext():
+        with command.sequence(EARLIER_RUN_TIMEOUT) if exclusive else contextlib.nullcontext():
             if step == "stage":
                 result["rollout"] = setup.stage()
             elif step == "apply":

@@ -28,7 +28,7 @@ options:
     type: str
     default: ""
   helm_checksum:
-    description: Checksum of this archive as C(sha256:HEX). Optional for releases that the collection knows.
+    description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
   proxy:

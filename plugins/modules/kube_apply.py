@@ -22,7 +22,7 @@ description:
   - >-
     The previous objects stay in the Secret C(kube-system/quorum-rollback-NAME) until the rollout is verified, so the
     next run finishes or rolls back an interrupted change. If the kubeconfig may not write that Secret, or the
-    compressed objects exceed 1 MiB, only the run itself can roll back.
+    compressed objects exceed 1 MiB, an interrupted change cannot be rolled back.
   - A downloaded manifest is verified by its SHA-256 digest and cached in C(/var/cache/quorum.kubernetes).
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
@@ -34,18 +34,18 @@ options:
     default: objects
   timeout:
     description: >-
-      Seconds that a rollout may make no progress before it is rolled back. With V(0) the objects are applied without
+      Seconds without progress after which a rollout is rolled back. With V(0) the objects are applied without
       a canary, and nothing is verified.
     type: int
     default: 300
   verify_traffic:
     description: >-
-      Whether the canary of a DaemonSet in the host's network must leave its node able to start a pod that this host can
-      reach. Turn it off for a CNI change with which nodes reach each other only when all of them have it.
+      Whether to verify the canary of a C(hostNetwork) DaemonSet by starting a pod on its node and connecting to it from
+      this host. Disable it for a CNI change that interrupts traffic between nodes until all of them are updated.
     type: bool
     default: true
   objects:
-    description: Objects as data.
+    description: Kubernetes objects as dictionaries.
     type: list
     elements: dict
     default: []
@@ -98,7 +98,7 @@ EXAMPLES = r"""
   quorum.kubernetes.kube_apply:
     manifests: ["{{ lookup('ansible.builtin.file', 'calico.yaml') }}"]
 
-- name: Apply a manifest from the network, with another MTU
+- name: Apply a manifest from a URL, with a different MTU
   quorum.kubernetes.kube_apply:
     url: https://example.com/v1.0.0/network.yaml
     checksum: sha256:87428fc522803d31065e7bce3cf03fe475096631e5e07bbd7a0fde60c4cf25c7
@@ -138,13 +138,13 @@ REQUEST_SECONDS = 30
 
 
 def server(params: Json, disk: Disk) -> str | None:
-    """This host's API server in a new cluster, whose virtual IP comes up a few seconds later; else None."""
+    """The local API server's URL if the cluster is new, because its virtual IP may not be up yet. Otherwise None."""
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
     return server_url(*api) if api and params["kubeconfig"] == paths.ADMIN_CONF else None
 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
-    """Apply what differs. Check mode caches nothing on the host."""
+    """Apply the objects that differ. Check mode caches nothing on the host."""
     text = apply.stream(params["objects"], params["manifests"])
     if not (text or params["url"]):
         return {"changed": False}

@@ -50,7 +50,7 @@ options:
     type: str
     required: true
   helm_url:
-    description: URL of the archive with helm. C({arch}) is filled in.
+    description: URL of the Helm release archive. C({arch}) is filled in.
     type: str
     required: true
   helm_checksum:
@@ -59,20 +59,20 @@ options:
     default: ""
   timeout:
     description: >-
-      Seconds that a rollout may make no progress before it is rolled back. With V(0) the objects are applied without
+      Seconds without progress after which a rollout is rolled back. With V(0) the objects are applied without
       a canary, and nothing is verified.
     type: int
     default: 300
   verify_traffic:
     description: >-
-      Whether the canary of a DaemonSet in the host's network must leave its node able to start a pod that this host can
-      reach. Turn it off for a CNI change with which nodes reach each other only when all of them have it.
+      Whether to verify the canary of a C(hostNetwork) DaemonSet by starting a pod on its node and connecting to it from
+      this host. Disable it for a CNI change that interrupts traffic between nodes until all of them are updated.
     type: bool
     default: true
   overwrite:
     description: >-
-      Whether to change values in the ConfigMaps of an installation that was made another way, such as with
-      C(helm install). If not, the module fails before its first change and names the keys.
+      Whether to change values in the ConfigMaps of a chart that another tool installed, such as
+      C(helm install). If false, the module fails before any change and lists the keys that differ.
     type: bool
     default: true
   proxy:
@@ -132,13 +132,13 @@ REQUEST_SECONDS = 30
 
 
 def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -> Result:
-    """Apply what differs. Check mode caches nothing on the host."""
+    """Apply the objects that differ. Check mode caches nothing on the host."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": True, "diff": {"prepared": f"+ the objects of {params['url']}\n"}}
     with tempfile.TemporaryDirectory() as scratch:
-        places = [charts.STORE, *([scratch] if check_mode else [])]
-        helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), places)
-        chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), places)
+        cache_dirs = [charts.STORE, *([scratch] if check_mode else [])]
+        helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), cache_dirs)
+        chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), cache_dirs)
         text = charts.render(runner, kubectl, helm, chart, params)
     name, namespace, record = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
     desired = objects.parse(kubectl, text) if text.strip() else []
@@ -146,8 +146,8 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
     if not (recorded or params["overwrite"]):
         charts.refuse_overwrite(kubectl, name, desired)
     rendered = [objects.reference(item) for item in desired]
-    # Certificates outlive the template that made them: other clusters of a mesh trust Cilium's CA.
-    obsolete = [one for one in objects.obsolete(recorded, rendered) if one.kind != "Secret"]
+    # Secrets are never pruned, because other clusters of a mesh may trust Cilium's CA.
+    obsolete = [ref for ref in objects.obsolete(recorded, rendered) if ref.kind != "Secret"]
     # Obsolete objects stay on record until they are deleted, which is after the rollout: the previous pods need them.
     text = apply.stream([addons.record_of({name: rendered + obsolete}, record, namespace)], [text])
     transaction = Transaction(kubectl, f"chart-{name}", params["timeout"], verify_traffic=params["verify_traffic"])
@@ -155,8 +155,8 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
     if obsolete and not check_mode:
         objects.delete(kubectl, obsolete)
         apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record, namespace)], []))
-    result["diff"]["prepared"] += "".join(f"- {one}\n" for one in obsolete)
-    return {**result, "changed": result["changed"] or bool(obsolete), "removed": [str(one) for one in obsolete]}
+    result["diff"]["prepared"] += "".join(f"- {ref}\n" for ref in obsolete)
+    return {**result, "changed": result["changed"] or bool(obsolete), "removed": [str(ref) for ref in obsolete]}
 
 
 def main() -> None:

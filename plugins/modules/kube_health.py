@@ -46,7 +46,7 @@ options:
   coredns:
     description:
       - Whether all CoreDNS replicas must be available. The module fails immediately if the Deployment is missing.
-      - It is not waited for while all nodes wait for an external cloud provider.
+      - The check is skipped while an external cloud provider has not initialized any node.
     type: bool
     default: false
   spread_coredns:
@@ -204,8 +204,8 @@ def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mod
     try:
         desired, running = kubelet.pods(disk), containers.running()
         if not check_mode:
-            old = static_pods.of_component(kubelet.replaced(desired, running), paths.API_SERVER)
-            containers.stop_by_id([str(one.get("id")) for one in old], static_pods.API_SERVER_SECONDS)
+            replaced = static_pods.of_component(kubelet.replaced(desired, running), paths.API_SERVER)
+            containers.stop_by_id([str(item.get("id")) for item in replaced], static_pods.API_SERVER_SECONDS)
             containers.reset_backoff(kubelet.in_backoff(desired, running))
         return kubelet.unsettled(desired, running, manifests)
     except QuorumError as error:
@@ -217,16 +217,16 @@ def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mod
 def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requirements) -> Observation:
     """Read the Nodes with their heartbeats, the DaemonSets, and for CoreDNS also Deployments and Pods."""
     resources = "nodes,deployments.apps,pods" if required.coredns or required.spread else "nodes"
-    names = (one.partition("/") for one in required.daemon_sets)
-    daemon_sets = [one for namespace, _slash, name in names if (one := kubectl.workload("daemonset", name, namespace))]
+    names = (path.partition("/") for path in required.daemon_sets)
+    daemon_sets = [ds for namespace, _slash, name in names if (ds := kubectl.workload("daemonset", name, namespace))]
     state = Observation({}, (*kubectl.list(resources, "kube-system"), *daemon_sets))
     stale, renewed = monitor.observe(state.nodes.values())
     state = replace(state, stale=stale, renewed=renewed)
     if not health.ignored_nodes(required, state):
         return state
     # A DaemonSet's status does not say on which nodes its pods are not ready.
-    unfinished = [one for one in daemon_sets if health.rollout_missing(one, 0)]
-    return replace(state, daemon_pods={one["metadata"]["name"]: _pods_of(kubectl, one) for one in unfinished})
+    unfinished = [ds for ds in daemon_sets if health.rollout_missing(ds, 0)]
+    return replace(state, daemon_pods={ds["metadata"]["name"]: _pods_of(kubectl, ds) for ds in unfinished})
 
 
 def _pods_of(kubectl: Kubectl, daemon_set: Workload) -> list[Pod]:
@@ -247,21 +247,21 @@ def observe(
 
     Static pods are checked first: once no old container runs, only the new ones can respond to the other queries.
     """
-    static = static_pod_reasons(disk, containers, check_mode) if required.static_pods else []
-    jobs: dict[str, Callable[[], object]] = {
+    static_reasons = static_pod_reasons(disk, containers, check_mode) if required.static_pods else []
+    queries: dict[str, Callable[[], object]] = {
         f"api {name}": partial(api_reason, name, disk.path(paths.CA_CERTIFICATE)) for name in required.apis
     }
     if required.etcd:
-        jobs["etcd"] = partial(etcd_reasons, disk)
+        queries["etcd"] = partial(etcd_reasons, disk)
     if required.needs_objects:
-        jobs["objects"] = partial(read_objects, kubectl, monitor, required)
-    results, failed, _late = parallel(jobs, OBSERVE_SECONDS)
+        queries["objects"] = partial(read_objects, kubectl, monitor, required)
+    results, failed, _timed_out = parallel(queries, OBSERVE_SECONDS)
     state: Observation = results.get("objects") or Observation({}, reason=failed.get("objects", ""))
     return replace(
         state,
         apis={name: failed.get(f"api {name}") or results[f"api {name}"] for name in required.apis},
         etcd=tuple([f"etcd: {failed['etcd']}"] if "etcd" in failed else results.get("etcd", ())),
-        static_pods=tuple(static),
+        static_pods=tuple(static_reasons),
     )
 
 

@@ -72,22 +72,22 @@ from ..module_utils.core.module import Result, finish
 
 def work(module: AnsibleModule, lock_file: run_lock.LockFile, now: float) -> Result:
     """Acquire or release the lock. Return ``failed`` and ``msg`` if another run holds it."""
-    params, held = module.params, lock_file.held()
-    is_own = held is not None and held.run_id == params["run_id"]
+    params, lock = module.params, lock_file.held()
+    held_by_this_run = lock is not None and lock.run_id == params["run_id"]
     # A lock does not count as a change, so that a run without other changes reports none.
     result: Result = {"changed": False}
-    if held:
-        result["holder"] = asdict(held)
+    if lock:
+        result["holder"] = asdict(lock)
     if params["state"] == "absent":
-        if is_own and not module.check_mode:
+        if held_by_this_run and not module.check_mode:
             lock_file.release()
         return result
-    refused = run_lock.refusal(held, params["run_id"], params["dead_run"], now)
-    if refused:
-        return dict(result, failed=True, msg=str(refused), code=refused.code)
+    error = run_lock.refusal(lock, params["run_id"], params["dead_run"], now)
+    if error:
+        return dict(result, failed=True, msg=str(error), code=error.code)
     if not module.check_mode:
-        since = held.since if held and is_own else now
-        lock_file.take(run_lock.Lock(params["run_id"], params["who"], since, now + params["lease"]), held)
+        since = lock.since if lock and held_by_this_run else now
+        lock_file.take(run_lock.Lock(params["run_id"], params["who"], since, now + params["lease"]), lock)
     return result
 
 

@@ -93,15 +93,15 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     desired: dict[str, NodeSettings] = {node["name"]: node for node in module.params["nodes"]}
     if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
         return {"changed": bool(desired), "changed_nodes": list(desired)}
-    live = {node["metadata"]["name"]: node for node in kubectl.nodes()}
-    absent = [name for name in desired if name not in live]
+    existing = {node["metadata"]["name"]: node for node in kubectl.nodes()}
+    absent = [name for name in desired if name not in existing]
     if absent and not module.check_mode:
         raise QuorumError("E2222", f"the cluster has no node {', '.join(absent)}", "join it to the cluster first")
     changed, diff = list(absent), {"before": "", "after": ""}
     for name, settings in desired.items():
-        if name in live and (change := node_changes.patch(live[name], settings)):
+        if name in existing and (change := node_changes.patch(existing[name], settings)):
             changed.append(name)
-            for side, lines in zip(diff, node_changes.describe(live[name], change)):
+            for side, lines in zip(diff, node_changes.describe(existing[name], change)):
                 diff[side] += "".join(f"{line}\n" for line in lines)
             if not module.check_mode:
                 apply(kubectl, settings, change)

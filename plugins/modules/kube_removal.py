@@ -52,7 +52,7 @@ RETURN = r"""
 removals:
   description:
     - By host, in the order of removal. C(kind) is V(worker), V(dead_control_plane), V(control_plane) or V(nothing).
-      C(drain), C(member), C(reset) and C(node) say whether that step is needed.
+      C(drain), C(member), C(reset) and C(node) say whether the drain, etcd member removal, reset and Node deletion run.
     - C(name) is the name of the node, C(peer_urls) has the peer URL of its etcd member, and C(balancers) lists the
       hosts that still run HAProxy at that step.
   returned: success
@@ -107,7 +107,6 @@ def etcd_members(disk: Disk) -> list[MemberView]:
 
 
 def leaving(host: str, entry: PlannedHost) -> removal_plan.Leaving:
-    """Describe a host to remove."""
     return removal_plan.Leaving(
         host=host,
         name=entry["node_name"],
@@ -132,7 +131,6 @@ def balancers(host: str, removed: list[str], planned: dict[str, PlannedHost]) ->
 
 
 def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]:
-    """Instructions for the administrator."""
     steps = [f"remove {', '.join(removed)} from the inventory, then run cluster.yml"]
     if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNKNOWN):
         steps.append(f"wipe {unreachable} before it is powered on again: it still has this cluster's keys")
@@ -156,13 +154,13 @@ def plan(
         if nodes.CONTROL_PLANE_ROLE in node["roles"]
     ]
     removals = {
-        one.host: {
-            **asdict(one),
-            "name": hosts[one.host].name,
-            "peer_urls": [hosts[one.host].peer_url] if hosts[one.host].address else [],
-            "balancers": balancers(one.host, removed, planned),
+        removal.host: {
+            **asdict(removal),
+            "name": hosts[removal.host].name,
+            "peer_urls": [hosts[removal.host].peer_url] if hosts[removal.host].address else [],
+            "balancers": balancers(removal.host, removed, planned),
         }
-        for one in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes)
+        for removal in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes)
     }
     return {"changed": False, "removals": removals, "next": next_steps(removed, planned)}
 

@@ -42,7 +42,7 @@ attributes:
     description: Changes nothing in any mode.
   diff_mode:
     support: none
-    description: There is nothing to show.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
@@ -83,7 +83,7 @@ from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.kubeadm import cluster_facts, upgrade_plan
 
 NAMESPACE = "kube-system"
-NODES_AT_ONCE = 4
+PARALLEL_PREVIEWS = 4
 
 
 class Params(TypedDict):
@@ -96,7 +96,7 @@ class Params(TypedDict):
 
 
 def configured_version(kubectl: Kubectl) -> str:
-    """The version in the stored ClusterConfiguration. Raises QuorumError E2550 if there is none."""
+    """The version in the stored ClusterConfiguration. Raises QuorumError E2550 if it is missing."""
     version = cluster_facts.configured_version(kubectl)
     if not version:
         fix = "check that the cluster was created with kubeadm"
@@ -113,13 +113,13 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     policy = Policy(params["empty_dir"], params["unmanaged"])
     drained = [step for step in planned if step.drain]
 
-    def outlook(step: upgrade_plan.HostStep) -> tuple[list[str], list[Blocker], list[Blocker]]:
+    def preview_drain(step: upgrade_plan.HostStep) -> tuple[list[str], list[Blocker], list[Blocker]]:
         return Drainer(kubectl, step.node, policy).preview()
 
-    with ThreadPoolExecutor(NODES_AT_ONCE) as threads:
-        outlooks = dict(zip([step.host for step in drained], threads.map(outlook, drained)))
+    with ThreadPoolExecutor(PARALLEL_PREVIEWS) as threads:
+        previews = dict(zip([step.host for step in drained], threads.map(preview_drain, drained)))
     refuse_forbidden_evictions(
-        {host: forbidden for host, (_pods, forbidden, _blocked) in outlooks.items() if forbidden}
+        {host: forbidden for host, (_pods, forbidden, _blocked) in previews.items() if forbidden}
     )
     workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")
     return {
@@ -127,8 +127,8 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "lines": upgrade_plan.lines(
             planned,
-            {host: pods for host, (pods, _forbidden, _blocked) in outlooks.items()},
-            {host: blocked for host, (_pods, _forbidden, blocked) in outlooks.items()},
+            {host: pods for host, (pods, _forbidden, _blocked) in previews.items()},
+            {host: blocked for host, (_pods, _forbidden, blocked) in previews.items()},
             upgrade_plan.addons(workloads, target),
             params["batch"],
         ),
@@ -138,7 +138,7 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
 def refuse_forbidden_evictions(forbidden: dict[str, list[Blocker]]) -> None:
     """Raise QuorumError if the drain policy forbids evicting any pod."""
     if forbidden:
-        pods = "; ".join(f"{host}: {one}" for host, blockers in forbidden.items() for one in blockers)
+        pods = "; ".join(f"{host}: {blocker}" for host, blockers in forbidden.items() for blocker in blockers)
         fix = "move or delete these pods, or set the variable named for each, and run again"
         raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {pods}", fix)
 

@@ -56,7 +56,7 @@ TIMEOUT_SECONDS = 120
 def configuration(kubectl: Kubectl, disk: Disk, key: str) -> str:
     """The configuration for upload-certs: the key, this node's name, and the stored ClusterConfiguration.
 
-    Without the latter kubeadm would look up a version on the internet, and would not know about external etcd.
+    Without the ClusterConfiguration, kubeadm would look up a version online and not know about external etcd.
     """
     cluster = cluster_facts.stored_configuration(kubectl)
     if not cluster:

@@ -141,8 +141,8 @@ class Certs:
         host_certs = certificates.read(self._disk)
         control_plane = self._disk.exists(paths.API_SERVER_MANIFEST)
         renew = certificates.to_renew(host_certs, days, now) if control_plane else []
-        holders = {one.holder for one in host_certs if one.name in renew}
-        restart = [name for name in certificates.COMPONENTS if name in holders] if control_plane else []
+        components = {cert.holder for cert in host_certs if cert.name in renew}
+        restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
         if control_plane and not renew:
             restart = certificates.to_restart(host_certs, self._started())
         return Status(host_certs, now, renew, restart)
@@ -173,13 +173,13 @@ class Certs:
         host_certs = certificates.read(self._disk)
         started = self._started()
         stale = certificates.to_restart(host_certs, started)
-        absent = certificates.missing_components(host_certs, started)
-        if not (stale or absent):
+        not_running = certificates.missing_components(host_certs, started)
+        if not (stale or not_running):
             return
         for name in stale:
             is_api_server = name == paths.API_SERVER
             self._containers.stop([name], static_pods.API_SERVER_SECONDS if is_api_server else STOP_SECONDS)
-        if absent:
+        if not_running:
             kubelet.restart(self._runner)
 
         def pending(running: dict[str, float]) -> list[str]:
@@ -204,12 +204,14 @@ class Certs:
 
 def verify_renewed(before: Status, after: Status) -> None:
     """Raise QuorumError if a certificate was not renewed: kubeadm exits with 0 even if it cannot sign."""
-    expiry = {one.name: one.not_after for one in after.certificates}
-    old = [
-        one.name for one in before.certificates if one.name in before.renew and one.not_after == expiry.get(one.name)
+    expiry = {cert.name: cert.not_after for cert in after.certificates}
+    not_renewed = [
+        cert.name
+        for cert in before.certificates
+        if cert.name in before.renew and cert.not_after == expiry.get(cert.name)
     ]
-    if old:
-        problem = f"kubeadm did not renew {', '.join(old)}: the CA key is not on this host"
+    if not_renewed:
+        problem = f"kubeadm did not renew {', '.join(not_renewed)}: the CA key is not on this host"
         raise QuorumError("E2542", problem, "renew them on a host that has the CA key")
 
 
@@ -217,16 +219,16 @@ def run(params: Params, check_mode: bool, certs: Certs) -> Result:
     """Report, or renew and restart; return the module's result."""
     before = after = certs.status(params["days"])
     steps = [*(f"renew {name}" for name in before.renew), *(f"restart {name}" for name in before.restart)]
-    due = bool(steps) and params["state"] == "renewed"
-    if due and not check_mode:
+    needs_changes = bool(steps) and params["state"] == "renewed"
+    if needs_changes and not check_mode:
         if before.renew:
             certs.renew(documents.find(params["documents"], "ClusterConfiguration"))
         certs.restart(params["timeout"])
         after = certs.status(0)
         verify_renewed(before, after)
     return {
-        **changed(steps if due else []),
-        "certificates": [one.as_dict(after.now) for one in after.certificates],
+        **changed(steps if needs_changes else []),
+        "certificates": [cert.as_dict(after.now) for cert in after.certificates],
         "report": certificates.lines(after.certificates, after.now),
         "expired": certificates.expired(before.certificates, before.now),
         "renew": before.renew,

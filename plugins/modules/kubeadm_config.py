@@ -15,11 +15,11 @@ description:
   - Changes arguments and mounts of static pods, SANs of the API server's certificate, and the kubelet's configuration
     and flags, with kubeadm's phases where they exist. Correct settings are left alone, so an interrupted run can
     be repeated.
-  - Waits until each changed part works, and for the kubelet until it has renewed the node's Lease. If a part crashes or
-    does not come up, its previous file is restored and verified, and the module fails with the component's reason.
+  - Waits until each changed component is healthy; the kubelet must renew the node's Lease. If a component crashes or
+    does not start, its previous file is restored and verified, and the module fails with the component's reason.
   - The previous file stays in C(/etc/kubernetes/tmp/quorum-previous) until then. After an interruption the next call
     verifies the change or rolls it back.
-  - Refuses to drop flags and mounts that were added to a manifest by hand, see O(overwrite), and to start etcd on
+  - Refuses to drop flags and mounts that were added to a manifest manually (see O(overwrite)), and to start etcd on
     another data directory.
   - Before a kubeconfig is pointed at a new endpoint, an API server of this cluster must be reachable there.
   - Removes arguments, mounts and SANs that were set earlier and are no longer in O(documents). Other settings of the
@@ -44,16 +44,16 @@ options:
         nodes read it.
       - V(cluster) stores kubeadm's configuration in the cluster, for joins and upgrades, and changes kube-proxy. Use it
         on a control plane after all control planes were changed.
-      - V(kubeconfigs) points the kubeconfigs of a control plane at the endpoint. Use it after V(cluster). On workers
-        V(host) does it.
+      - V(kubeconfigs) points the kubeconfigs of a control plane at the endpoint. Use it after V(cluster). On workers,
+        V(host) includes this step.
       - V(kubelet) changes only this host's kubelet, and does not read or store anything in the cluster. Use it to try a
         setting on a worker before V(host) on the control planes.
-      - V(unverified) only verifies or rolls back an interrupted change. The others do that first.
+      - V(unverified) only verifies or rolls back an interrupted change. All other values do that first.
     type: str
     choices: [host, cluster, kubeconfigs, kubelet, unverified]
     default: host
   overwrite:
-    description: Whether manual changes of static pod manifests are removed. A moved etcd data directory never is.
+    description: Whether to discard manual changes to static pod manifests. A moved etcd data directory is never reset.
     type: bool
     default: false
   timeout:
@@ -127,38 +127,36 @@ from ..module_utils.kubeadm.kube_proxy import KubeProxy
 from ..module_utils.kubeadm.verification import KUBELET_UNIT, Verifier
 
 KUBEADM_SECONDS = 300
-RUNNING_SECONDS = 900  # to wait for commands that an interrupted run has left running
+EARLIER_RUN_TIMEOUT = 900  # to wait for commands that an interrupted run has left running
 ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 HOST = "host"
 CLUSTER = "cluster"
 KUBECONFIGS = "kubeconfigs"
 KUBELET = "kubelet"
 UNVERIFIED = "unverified"
-KUBELET_FIX = "read its log: journalctl -u kubelet"
+KUBELET_FIX = "check the kubelet's log: journalctl -u kubelet"
 
-# kubeadm's phases for ConfigMaps and static pods.
-UPLOADS = {
+UPLOAD_PHASES = {
     drift.KUBEADM_MAP: ["upload-config", "kubeadm"],
     drift.KUBELET_MAP: ["upload-config", "kubelet"],
 }
-PHASES = {
+POD_PHASES = {
     "etcd": ["etcd", "local"],
     "kube-apiserver": ["control-plane", "apiserver"],
     "kube-controller-manager": ["control-plane", "controller-manager"],
     "kube-scheduler": ["control-plane", "scheduler"],
 }
-# The parts that are a file of the kubelet.
 KUBELET_FILES = {
     drift.KUBELET: paths.KUBELET_CONFIG,
     drift.KUBELET_FLAGS: paths.KUBELET_FLAGS,
     "kubelet.conf": paths.KUBELET_CONF,
 }
-# On the same file system as the certificates, so that a finished one is moved in one step.
-# All components use it. The name is that of an earlier release, so that its leftovers are removed too.
+# All components share this directory. It is on the same file system as the PKI, so certificates are moved atomically.
+# It keeps the name from an earlier release, so that leftovers of that release are removed too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
-# For a worker. Without an address kubeadm needs a default route, which an air-gapped host may lack.
-NO_API_SERVER = ("192.0.2.1", pod_manifest.DEFAULT_API_PORT)
-GENERATED = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
+# Workers have no API server, but without an address kubeadm needs a default route, which an air-gapped host may lack.
+PLACEHOLDER_API_ADDRESS = ("192.0.2.1", pod_manifest.DEFAULT_API_PORT)
+GENERATED_FILE = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
 
 
 class Host:
@@ -185,20 +183,20 @@ class Host:
         self._kube_proxy = KubeProxy(Kubectl(runner), self._journal, timeout, sleep, clock)
 
     def running(self) -> drift.Running:
-        """What this host runs with."""
+        """The configuration that is in effect on this host."""
         return config_facts.running(Kubectl(self._runner, paths.KUBELET_CONF), self._disk)
 
     def unverified(self) -> list[str]:
-        """The parts whose change was interrupted, each after those that it needs."""
-        return [part for part in (*PHASES, *KUBELET_FILES, drift.PROXY_MAP) if part in self._journal.unverified()]
+        """The parts whose change was interrupted, in dependency order."""
+        return [part for part in (*POD_PHASES, *KUBELET_FILES, drift.PROXY_MAP) if part in self._journal.unverified()]
 
     def resume(self, part: str) -> str:
-        """Keep an interrupted change if the part works, else roll it back. Return which of the two it was."""
+        """Keep an interrupted change if the part works, else roll it back. Return the outcome as text."""
         if part == drift.PROXY_MAP:
             self._kube_proxy.roll_back()
             return "rolled back: its rollout was interrupted"
         try:
-            if part in PHASES:
+            if part in POD_PHASES:
                 self._verifier.static_pod(part)
             else:
                 self._restart_kubelet()  # it may not have read the file
@@ -212,25 +210,25 @@ class Host:
     def change(self, part: str, desired: Configuration) -> None:
         """Change one part and wait until it works; `desired` is the configuration to store in the cluster."""
         if part == drift.PROXY_MAP:
-            self._proxy(desired)
+            self._update_kube_proxy(desired)
         elif part == kubeconfigs.CLUSTER_INFO:
-            self._cluster_info(desired)
+            self._update_cluster_info(desired)
         elif part in kubeconfigs.FILES:
-            self._kubeconfig(part, desired)
+            self._update_kubeconfig(part, desired)
         elif part in drift.CONFIG_MAP_KEYS:
-            self._phase(UPLOADS[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
+            self._run_phase(UPLOAD_PHASES[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
         elif part == drift.CERTIFICATE:
-            self._certificate(desired)
+            self._reissue_certificate(desired)
             pending, fix = partial(self._missing_sans, desired), "read the API server's log on this host"
             wait_until(pending, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
         elif part == drift.KUBELET:
-            self._kubelet(part, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
+            self._update_kubelet(part, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
         elif part == drift.KUBELET_FLAGS:
             # kubeadm writes this file during a join, and has no phase for it.
             flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), desired.kubelet_args)
-            self._kubelet(part, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
+            self._update_kubelet(part, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
         else:
-            self._static_pod(part, desired)
+            self._update_static_pod(part, desired)
 
     def try_kubelet(self, desired: Configuration) -> None:
         """Give the kubelet a configuration that the cluster has not stored yet, so that no other node can read it.
@@ -238,9 +236,9 @@ class Host:
         A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker lacks.
         """
         scratch = self._disk.path(SCRATCH)
-        elsewhere = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
-        text = self._dry_run(["kubelet-start"], "config.yaml", elsewhere)
-        self._kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
+        scratch_config = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
+        text = self._dry_run(["kubelet-start"], "config.yaml", scratch_config)
+        self._update_kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
 
     def await_endpoint(self, desired: Configuration) -> None:
         """Wait until an API server of this cluster is reachable at the endpoint."""
@@ -251,44 +249,44 @@ class Host:
             reason = cluster_facts.readyz(name, port, self._disk.path(paths.CA_CERTIFICATE))
             return [f"{address.netloc} does not reach an API server of this cluster: {reason}"] if reason else []
 
-        fix = "route it to the API servers or correct the endpoint, and run again; the old endpoint still works"
+        fix = "route that address to the API servers or correct it, and run again; the old endpoint still works"
         wait_until(pending, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
 
-    def _static_pod(self, name: str, desired: Configuration) -> None:
-        """Give a static pod its new manifest. Nothing is stopped before a dry run of kubeadm has succeeded."""
+    def _update_static_pod(self, name: str, desired: Configuration) -> None:
+        """Update a static pod's manifest. Nothing is stopped before a dry run of kubeadm has succeeded."""
         # The kubelet authorizes requests through the API server, and caches the result for five minutes. So query it
         # before the change: then it still responds if the new setting stops the API server.
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
             kubelet.pods(self._disk)
         if name == drift.ETCD:
             data_guard.protect(self._disk)
-            # It wrote a file of the kubelet's unit, and the next run would report that systemd had not read it.
+            # protect() changes the kubelet's unit. Without a reload, the next run would report a pending change.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-        generated = self._dry_run(PHASES[name], f"{name}.yaml", desired)
+        generated = self._dry_run(POD_PHASES[name], f"{name}.yaml", desired)
         previous = self._disk.read(paths.manifest(name))
         if name == drift.ETCD:
             actual, new = map(data_guard.wal_directory, (previous, generated))
             manual_changes.refuse_moved_data(manual_changes.MovedData(actual, new) if actual != new else None)
-        # Recorded first: whatever an interruption leaves in the manifest must not be taken for a manual change.
+        # Record the settings first, so that after an interruption they are not mistaken for a manual change.
         applied, settings = self._journal.applied().get(name, []), drift.component_settings(desired.cluster, name)
         self._journal.record(name, [*applied, *settings])
         self._journal.begin(name, previous)
         try:
-            self._replace(name, lambda: self._phase(PHASES[name], desired))
+            self._replace(name, lambda: self._run_phase(POD_PHASES[name], desired))
         except QuorumError as error:
             self._roll_back(name, error)
             self._journal.record(name, applied)
-            raise rolled_back(error) from error
+            raise with_rollback_note(error) from error
         self._journal.end(name)
         self._journal.record(name, settings)
 
     def _replace(self, name: str, write: Callable[[], None]) -> None:
-        """Write a manifest, and wait until its pod serves."""
+        """Write a manifest, and wait until its pod is ready."""
         self._manifests.replace(name, write)
         self._verifier.static_pod(name)
 
     def _roll_back(self, part: str, cause: QuorumError) -> None:
-        """Restore the previous file of a static pod or of the kubelet, and wait until it works with that."""
+        """Restore the previous manifest or kubelet file, and wait until the component is healthy."""
         path = KUBELET_FILES.get(part) or paths.manifest(part)
         restore = partial(self._journal.restore, part, path)
         try:
@@ -304,104 +302,104 @@ class Host:
                 kubelet.restart(self._runner)
         except QuorumError as error:
             message = f"{cause.problem}; the rollback failed too: {error.problem}"
-            fix = "read its log on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
+            fix = "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
             raise QuorumError("E2579", message, fix) from error
         finally:
             if self._disk.read(path) == self._journal.previous(part):
                 self._journal.end(part)
 
-    def _cluster_info(self, desired: Configuration) -> None:
+    def _update_cluster_info(self, desired: Configuration) -> None:
         """Publish the endpoint for joining hosts. The controller manager signs the ConfigMap again for each token."""
         kubectl = Kubectl(self._runner)
-        found = (kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}).get("data") or {}
-        text = kubeconfigs.with_server(found.get("kubeconfig") or "", kubeconfigs.url(desired.cluster))
+        data = (kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}).get("data") or {}
+        text = kubeconfigs.with_server(data.get("kubeconfig") or "", kubeconfigs.url(desired.cluster))
         kubectl.patch("configmap", kubeconfigs.CLUSTER_INFO, {"data": {"kubeconfig": text}}, "kube-public", "merge")
 
-    def _kubeconfig(self, name: str, desired: Configuration) -> None:
+    def _update_kubeconfig(self, name: str, desired: Configuration) -> None:
         """Point a kubeconfig at the endpoint. The write is atomic, because the file may hold the only copy of a key."""
         path = kubeconfigs.FILES[name]
         text = kubeconfigs.with_server(self._disk.read(path), kubeconfigs.url(desired.cluster))
         write = [["cp", self._command.config_path, f"{path}.new"], ["mv", f"{path}.new", path]]
         if path == paths.KUBELET_CONF:
-            self._kubelet(name, write, text)
+            self._update_kubelet(name, write, text)
         else:
-            self._script(write, text)
+            self._run_script(write, text)
 
-    def _certificate(self, desired: Configuration) -> None:
+    def _reissue_certificate(self, desired: Configuration) -> None:
         """Issue a new certificate for the API server, which reloads it without a restart.
 
         kubeadm keeps an existing certificate, so the new one is created in a directory that only has the CA.
         """
         scratch, pki = self._disk.path(SCRATCH), self._disk.path(paths.PKI)
-        elsewhere = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch})
+        scratch_config = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch})
         kubeadm = ["kubeadm", "init", "phase", "certs", "apiserver", f"--config={self._command.config_path}"]
         links = [["ln", "-s", f"{pki}/{name}", scratch] for name in ("ca.crt", "ca.key")]
-        moves = [["mv", f"{scratch}/apiserver.{end}", pki] for end in ("key", "crt")]
-        self._with_scratch([*links, kubeadm, *moves], self._text(elsewhere))
+        moves = [["mv", f"{scratch}/apiserver.{suffix}", pki] for suffix in ("key", "crt")]
+        self._run_in_scratch([*links, kubeadm, *moves], self._config_text(scratch_config))
 
-    def _kubelet(self, part: str, write: Sequence[Sequence[str]], config: str = "") -> None:
-        """Write a file of the kubelet, restart the kubelet and wait until it has renewed the node's Lease.
+    def _update_kubelet(self, part: str, write: Sequence[Sequence[str]], config: str = "") -> None:
+        """Write a kubelet file, restart the kubelet and wait until it has renewed the node's Lease.
 
-        One command does both and continues if this module is killed. Otherwise the next run would find the new file,
-        and not know that the kubelet has not read it.
+        One command writes and restarts, and survives if this module is killed. Otherwise the next run would find the
+        new file and not know that the kubelet has not read it.
         """
         was_ready = self._verifier.node_is_ready()
         self._journal.begin(part, self._disk.read(KUBELET_FILES[part]))
         try:
-            self._script([*write, ["systemctl", "restart", KUBELET_UNIT]], config)
+            self._run_script([*write, ["systemctl", "restart", KUBELET_UNIT]], config)
             self._verifier.kubelet(ready=was_ready)
         except QuorumError as error:
             self._roll_back(part, error)
-            raise rolled_back(error) from error
+            raise with_rollback_note(error) from error
         self._journal.end(part)
 
-    def _proxy(self, desired: Configuration) -> None:
+    def _update_kube_proxy(self, desired: Configuration) -> None:
         """Change the configuration of kube-proxy and restart its pods, node by node.
 
         kubeadm only prints the ConfigMap. It would also replace the DaemonSet, which starts a rollout of its own.
         """
         kubeadm = ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}"]
-        printing = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED))}"
-        texts = self._generate([["sh", "-c", printing]], desired).split("\n---")  # the last one has no line of its own
-        found = Kubectl(self._runner).yaml_to_json([text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"])
-        if not found:
+        print_manifest = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED_FILE))}"
+        texts = self._generate([["sh", "-c", print_manifest]], desired).split("\n---")  # no newline after the last ---
+        maps = Kubectl(self._runner).yaml_to_json([text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"])
+        if not maps:
             raise QuorumError("E2571", "kubeadm printed no ConfigMap for kube-proxy", "report this as a bug")
-        self._kube_proxy.change(found[0]["data"])
+        self._kube_proxy.change(maps[0]["data"])
 
-    def _script(self, steps: Sequence[Sequence[str]], config: str) -> None:
+    def _run_script(self, steps: Sequence[Sequence[str]], config: str) -> None:
         self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
 
-    def _with_scratch(self, steps: Sequence[Sequence[str]], config: str) -> None:
-        """Run steps that write into SCRATCH. It is empty before them, and gone after them even if one fails."""
+    def _run_in_scratch(self, steps: Sequence[Sequence[str]], config: str) -> None:
+        """Run steps that write into SCRATCH. It is emptied first and removed afterwards, even on failure."""
         scratch = self._disk.path(SCRATCH)
         remove = ["rm", "-rf", scratch]
-        begin = [["trap", shlex.join(remove), "EXIT"], remove, ["mkdir", "-p", "-m", "700", scratch]]
-        self._script([*begin, *steps], config)
+        prepare = [["trap", shlex.join(remove), "EXIT"], remove, ["mkdir", "-p", "-m", "700", scratch]]
+        self._run_script([*prepare, *steps], config)
 
-    def _phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
+    def _run_phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
-        self._run(argv, self._text(desired))
+        self._run(argv, self._config_text(desired))
 
     def _dry_run(self, phase: Sequence[str], file: str, desired: Configuration) -> str:
-        """A file that a phase of `kubeadm init` would write. kubeadm validates the configuration for that."""
+        """Return a file that a phase of `kubeadm init` would write. This also validates the configuration."""
         scratch = self._disk.path(SCRATCH)
         kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
-        keep = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED)]
-        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], keep], desired)
+        copy = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED_FILE)]
+        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], copy], desired)
 
     def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration) -> str:
-        """What these steps write to GENERATED."""
+        """Run the steps and return what they write to GENERATED_FILE."""
         try:
-            self._with_scratch(steps, self._text(desired))
-            return self._disk.read(GENERATED)
+            self._run_in_scratch(steps, self._config_text(desired))
+            return self._disk.read(GENERATED_FILE)
         finally:
-            self._disk.remove(GENERATED)
+            self._disk.remove(GENERATED_FILE)
 
-    def _text(self, desired: Configuration) -> str:
+    def _config_text(self, desired: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
-        init = documents.of_node(on_disk.node_name, on_disk.api or NO_API_SERVER)
-        found = [init, *(one for one in (desired.cluster, desired.kubelet, desired.proxy) if one)]
-        return documents.to_text(data_guard.with_existing_patches(self._disk, found))
+        init = documents.of_node(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS)
+        configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
+        return documents.to_text(data_guard.with_existing_patches(self._disk, configs))
 
     def _run(self, argv: list[str], config: str) -> None:
         title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])
@@ -417,9 +415,9 @@ class Host:
         run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)
 
 
-def rolled_back(error: QuorumError) -> QuorumError:
-    """The error of a change after its rollback."""
-    return QuorumError(error.code, f"{error.problem}; the previous file was restored and works", error.fix)
+def with_rollback_note(error: QuorumError) -> QuorumError:
+    """Add to an error that the change was rolled back."""
+    return QuorumError(error.code, f"{error.problem}; the previous file was restored and verified", error.fix)
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Result:
@@ -428,7 +426,7 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
     unverified = {part: "pending" if check_mode else host.resume(part) for part in host.unverified()}
     changes = {} if params["part"] == UNVERIFIED else converge(params, check_mode, kubectl, host)
     lines = [f"{part}: interrupted change: {outcome}\n" for part, outcome in unverified.items()]
-    lines += [f"{part}: {line}\n" for part, found in changes.items() for line in found]
+    lines += [f"{part}: {line}\n" for part, diff in changes.items() for line in diff]
     return {"changed": bool(lines), "changes": changes, "unverified": unverified, "diff": {"prepared": "".join(lines)}}
 
 
@@ -451,9 +449,9 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
         changes.update(manual_changes.host_changes(running, stored, desired, params["overwrite"]))
         if drift.ETCD in changes:
             manual_changes.refuse_moved_data(manual_changes.moved_data(running, stored))
-        dropped = {name: one for name, one in manual_changes.find(running, stored, desired).items() if name in changes}
-        if dropped and not params["overwrite"]:
-            message = f"manual changes of static pod manifests would be dropped: {manual_changes.describe(dropped)}"
+        lost = {name: edits for name, edits in manual_changes.find(running, stored, desired).items() if name in changes}
+        if lost and not params["overwrite"]:
+            message = f"manual changes to static pod manifests would be lost: {manual_changes.describe(lost)}"
             raise QuorumError("E2577", message, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
     if not check_mode:
         apply_changes(changes, stored, drift.to_store(stored, desired), host)
@@ -462,8 +460,8 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
 
 def try_kubelet(desired: Configuration, check_mode: bool, host: Host) -> dict[str, list[str]]:
     """Change only the kubelet's configuration and flags, and return the changes by part."""
-    found = drift.host_changes(host.running(), Configuration(), desired)
-    changes = {part: found[part] for part in (drift.KUBELET, drift.KUBELET_FLAGS) if part in found}
+    differences = drift.host_changes(host.running(), Configuration(), desired)
+    changes = {part: differences[part] for part in (drift.KUBELET, drift.KUBELET_FLAGS) if part in differences}
     for part in () if check_mode else changes:
         if part == drift.KUBELET:
             host.try_kubelet(desired)
@@ -506,7 +504,7 @@ def main() -> None:
 
     def work() -> Result:
         host = Host(runner, disk, command, module.params["timeout"])
-        with command.sequence(RUNNING_SECONDS):
+        with command.sequence(EARLIER_RUN_TIMEOUT):
             return run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
 
     finish(module, work)

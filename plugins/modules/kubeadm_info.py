@@ -48,13 +48,13 @@ options:
     default: []
   asked:
     description:
-      - The controller's clock when it starts the module, in epoch seconds. It is returned with the host's clock, so
-        that the two can be compared.
+      - The controller's time when it starts the module, in epoch seconds. It is returned with the host's time, to
+        detect clock skew.
     type: float
     default: 0
   api_timeout:
     description:
-      - Seconds to wait for the API server of a complete control plane whose kubelet runs. It takes a while to start
+      - Seconds to wait for the API server of an initialized control plane whose kubelet runs. It takes a while to start
         after a reboot.
     type: int
     default: 45
@@ -93,7 +93,7 @@ host:
       description: The host's clock in epoch seconds.
       type: float
     asked:
-      description: O(asked), unchanged.
+      description: The controller's time, as passed in O(asked).
       type: float
     machine_id:
       description: Content of C(/etc/machine-id).
@@ -213,9 +213,9 @@ host:
       type: dict
     configuration:
       description: >-
-        The settings that the host runs with, null if kubeadm has not run. C(components) has the arguments and mounts of
+        The settings in effect on the host, null if kubeadm has not run. C(components) has the arguments and mounts of
         each static pod, C(sans) the SANs of the API server's certificate, C(kubelet) the kubelet's configuration,
-        C(kubelet_flags) the flags in C(kubeadm-flags.env), and C(servers) the API servers that kubeconfigs name.
+        C(kubelet_flags) the flags in C(kubeadm-flags.env), and C(servers) the server URLs in the kubeconfigs.
       type: dict
     failed:
       description: The reason for each fact whose probe failed or timed out.
@@ -223,7 +223,7 @@ host:
     cluster:
       description: >-
         Null except on control planes. C(api_ready) of the host's own API server, C(nodes), C(cluster_configuration),
-        C(kubelet_configuration), C(proxy_configuration), the C(servers) that stored kubeconfigs name, C(addons) of this
+        C(kubelet_configuration), C(proxy_configuration), the C(servers) in stored kubeconfigs, C(addons) of this
         collection, C(flannel) with its C(namespace), C(arguments), C(selector) and C(backend), C(network) with the
         Cilium version and an unenforced NetworkPolicy,
         C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
@@ -258,7 +258,7 @@ class Params(gather.Options):
 def run(params: Params, runner: Runner, disk: Disk) -> Result:
     """Wait for a running command, then gather the facts."""
     waited = False
-    # If it does not exit in time, `running` reports it.
+    # A command that does not exit in time is reported in the fact `running`.
     with contextlib.suppress(QuorumError):
         waited = LongCommand(runner).wait_for_running(params["running_timeout"])
     facts = replace(gather.host(runner, disk, params), asked=params["asked"], waited=waited)

@@ -117,7 +117,7 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
 
 
 def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: LongCommand, local_etcd: bool) -> None:
-    """Remove the files that kubeadm regenerates, then run kubeadm; QuorumError if it fails."""
+    """Remove the files that kubeadm regenerates, then run kubeadm. Raises QuorumError if it fails."""
     for path in plan.remove:
         disk.remove(path)
     if local_etcd:

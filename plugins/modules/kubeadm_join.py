@@ -54,8 +54,8 @@ options:
     default: false
   forgotten:
     description:
-      - Whether the etcd cluster agrees that this control plane is not a member. The host then rejoins even though its
-        files are complete.
+      - Whether this control plane has been removed from etcd's member list. The host then rejoins even though its
+        kubeadm files are complete.
     type: bool
     default: false
   local_etcd:
@@ -140,7 +140,7 @@ TITLE = "kubeadm join"
 # becomes NotReady after kube-controller-manager's node-monitor-grace-period, 50 s by default.
 NODE_EXISTS = 'and status "Ready" already exists'
 NODE_EXISTS_SECONDS = 120.0
-PAUSE_SECONDS = 5.0
+RETRY_DELAY_SECONDS = 5.0
 
 
 class Params(CommonParams):
@@ -179,8 +179,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         for path in [] if check_mode else current.leftovers:
             disk.remove(path)
         return result
-    has_member = params["local_etcd"] and "controlPlane" in document
-    if has_member and current.state == host_state.NONE:
+    runs_etcd = params["local_etcd"] and "controlPlane" in document
+    if runs_etcd and current.state == host_state.NONE:
         # An interrupted rejoin may have left copies of the old data.
         copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
         data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
@@ -195,7 +195,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
             result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         cleanup.restore_saved_pki(disk)
         first_start = kubelet.FirstStart(runner, disk)
-        run(params, runner, disk, long_command, has_member, meanwhile=first_start.poll)
+        run(params, runner, disk, long_command, runs_etcd, meanwhile=first_start.poll)
         if "controlPlane" in document:
             first_start.restart_once()
     return result
@@ -213,12 +213,12 @@ def run(
     runner: Runner,
     disk: Disk,
     long_command: LongCommand,
-    has_member: bool,
+    runs_etcd: bool,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
     meanwhile: Callable[[], None] = lambda: None,
 ) -> None:
-    """Run kubeadm join; QuorumError if it fails.
+    """Run kubeadm join. Raises QuorumError if it fails.
 
     After a host is reset, its old Node stays Ready until the cluster notices the missing heartbeats. Until then kubeadm
     rejects the join without changing the cluster, so the host is reset again and the join retried.
@@ -226,32 +226,32 @@ def run(
     config = documents.with_discovery(
         params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
     )
-    patched = has_member or (bool(params["certificate_key"]) and disk.exists(data_guard.PATCHES))
-    text = documents.to_text(data_guard.with_patches(config) if patched else config)
+    needs_patches = runs_etcd or (bool(params["certificate_key"]) and disk.exists(data_guard.PATCHES))
+    text = documents.to_text(data_guard.with_patches(config) if needs_patches else config)
     ignore = data_guard.ignored_preflight_checks(
-        params["ignore_preflight_errors"], [data_guard.PREFLIGHT_CHECK] if has_member else []
+        params["ignore_preflight_errors"], [data_guard.PREFLIGHT_CHECK] if runs_etcd else []
     )
     argv = ["kubeadm", "join", f"--config={long_command.config_path}", *ignore_flag(ignore)]
 
     def attempt() -> Outcome:
-        if has_member:
+        if runs_etcd:
             data_guard.prepare(disk)
         return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
 
     deadline = clock() + NODE_EXISTS_SECONDS
     with long_command.sequence(params["timeout"]):  # a later run must not reset this host while it waits
-        if has_member and params["after"]:
-            await_turn(params, long_command, text)
+        if runs_etcd and params["after"]:
+            wait_for_earlier_joins(params, long_command, text)
         outcome = attempt()
     while not outcome.ok:
         if NODE_EXISTS not in outcome.log or clock() > deadline:
             raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
-        sleep(PAUSE_SECONDS)
+        sleep(RETRY_DELAY_SECONDS)
         cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         outcome = attempt()
 
 
-def await_turn(params: Params, long_command: LongCommand, configuration: str) -> None:
+def wait_for_earlier_joins(params: Params, long_command: LongCommand, configuration: str) -> None:
     """Generate this host's certificates, then wait for the control planes that join before it."""
     for phase in join_order.EARLY_PHASES:
         argv = ["kubeadm", "join", "phase", "control-plane-prepare", phase, f"--config={long_command.config_path}"]

@@ -97,7 +97,7 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         if missing and not check_mode:
             repair.restore(missing)
         restored += missing
-    names = [str(one) for one in restored]
+    names = [str(ref) for ref in restored]
     return {**changed(names), "restored": names}
 
 

@@ -76,7 +76,7 @@ class Params(TypedDict):
 
 
 def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
-    """Reset this host, or list what there is to remove."""
+    """Reset this host, or in check mode list what would be removed."""
     long_command.wait_for_running(params["timeout"])
     leftovers = cleanup.find(runner, disk)
     removed = leftovers.describe()

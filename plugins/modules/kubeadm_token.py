@@ -111,7 +111,7 @@ class Params(TypedDict):
 
 
 def seconds(ttl: str) -> int:
-    """Convert ``90s`` or ``30m`` to seconds; QuorumError above 30 minutes."""
+    """Convert ``90s`` or ``30m`` to seconds. Raises QuorumError above 30 minutes."""
     match = re.fullmatch(r"(\d+)([sm])", ttl)
     if not match:
         raise QuorumError("E2153", f"ttl '{ttl}' must be a number followed by s or m, such as 30m")
@@ -146,20 +146,20 @@ def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: 
 def delete(kubectl: Kubectl, params: Params, check_mode: bool) -> Result:
     """Delete one token, or all tokens of this collection."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
-        # There is no cluster yet. kubeadm init always creates a token, so a cleanup will find one.
+        # The cluster does not exist yet. kubeadm init always creates a token, so a cleanup will find one.
         return {"changed": params["state"] == "cleanup", "deleted": []}
-    certificates = False
+    has_certificates = False
     if params["state"] == "absent":
         token_id = params["token_id"] or ""  # an explicit ID may also name a token that another tool created
         token_ids = [token_id] if tokens.exists(kubectl, token_id) else []
     else:
         token_ids = tokens.managed_ids(kubectl)
-        certificates = tokens.certificates_uploaded(kubectl)
+        has_certificates = tokens.certificates_uploaded(kubectl)
     if not check_mode:
         tokens.delete(kubectl, token_ids)
-        if certificates:
+        if has_certificates:
             tokens.delete_certificates(kubectl)
-    return {"changed": bool(token_ids or certificates), "deleted": token_ids}
+    return {"changed": bool(token_ids or has_certificates), "deleted": token_ids}
 
 
 def main() -> None:

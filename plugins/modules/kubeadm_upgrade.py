@@ -103,8 +103,8 @@ Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
 TITLE = "kubeadm upgrade"
 ATTEMPTS = 2
-# A new API server serves nodes before it has reconciled the default RBAC roles, which can take half a minute.
-SERVES_NODES = "/readyz?exclude=poststarthook/rbac/bootstrap-roles"
+# A new API server can serve kubelets before it has reconciled the default RBAC roles, which can take half a minute.
+READYZ_WITHOUT_RBAC = "/readyz?exclude=poststarthook/rbac/bootstrap-roles"
 
 _KUBELET_VERSION = re.compile(r"Kubernetes v(\S+)")
 
@@ -116,7 +116,6 @@ class Params(CommonParams):
 
 
 def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
-    """The versions on this host."""
     manifests = {
         name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
         for name in host_state.static_pods(disk.has_content)
@@ -127,11 +126,13 @@ def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
         return kubeadm_upgrade.Versions(manifests, kubelet_version)
     kubectl = Kubectl(runner)
     control_planes = cast("list[Node]", kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
-    kubelets = tuple(nodes.summary(one)["version"] for one in control_planes)
-    return kubeadm_upgrade.Versions(manifests, kubelet_version, cluster_facts.configured_version(kubectl), kubelets)
+    kubelet_versions = tuple(nodes.summary(node)["version"] for node in control_planes)
+    return kubeadm_upgrade.Versions(
+        manifests, kubelet_version, cluster_facts.configured_version(kubectl), kubelet_versions
+    )
 
 
-def check_kubeadm(runner: Runner, version: str) -> None:
+def require_kubeadm_version(runner: Runner, version: str) -> None:
     """Raise QuorumError unless kubeadm has the new version, because it can only upgrade to its own version."""
     installed = runner.run(["kubeadm", "version", "--output=short"], timeout=20).stdout.strip().lstrip("v")
     if installed != version:
@@ -175,12 +176,12 @@ def upgrade(
     reasons = kubeadm_upgrade.reasons(versions, version)
     result: Result = {"changed": waited or bool(reasons), "reasons": reasons}
     if reasons:
-        result["diff"] = {"before": "".join(f"{one}\n" for one in reasons), "after": f"{version}\n"}
+        result["diff"] = {"before": "".join(f"{reason}\n" for reason in reasons), "after": f"{version}\n"}
         if upgrade_plan.ETCD in versions.manifests:
             refuse_moved_data(runner, disk)
             kubeadm_copies.refuse_full_disk(disk)
         if not check_mode:
-            check_kubeadm(runner, version)
+            require_kubeadm_version(runner, version)
             run(params, runner, disk, command, versions, connect)
     return result
 
@@ -193,7 +194,7 @@ def run(
     versions: kubeadm_upgrade.Versions,
     connect: Connect,
 ) -> None:
-    """Run kubeadm, and retry once after a transient error; QuorumError if it fails.
+    """Run kubeadm, and retry once after a transient error. Raises QuorumError if it fails.
 
     The `versions` are read again before the retry, because part of the work may be done.
     """
@@ -225,7 +226,7 @@ def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:
     ca_path = disk.path(paths.CA_CERTIFICATE)
 
     def serves_nodes() -> bool:
-        return not cluster_facts.readyz(*api, ca_path, timeout=1, path=SERVES_NODES)
+        return not cluster_facts.readyz(*api, ca_path, timeout=1, path=READYZ_WITHOUT_RBAC)
 
     return UpgradeWatcher(runner, disk, Containers(runner), serves_nodes)
 

@@ -21,7 +21,7 @@ options:
     default: ''
   state:
     description:
-      - With V(drained) the server gets no new connections. After O(grace) the remaining ones are closed, see O(cut).
+      - With V(drained) the server gets no new connections. With O(cut), open ones are closed after O(grace).
       - With V(ready) the server gets connections again while its health checks pass.
     type: str
     choices: [drained, ready]
@@ -36,7 +36,7 @@ options:
     default: 3
   cut:
     description:
-      - Whether the remaining connections are closed. Clients lose their in-flight requests.
+      - Whether to close the remaining connections. Clients then lose their in-flight requests.
       - An API server that shuts down gracefully closes each connection itself, after its last response.
     type: bool
     default: true
@@ -58,7 +58,7 @@ attributes:
     description: Reports whether the server would be drained or re-enabled.
   diff_mode:
     support: none
-    description: There is nothing to show.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
@@ -111,9 +111,9 @@ def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
 
 def stop_old_workers(master: str) -> None:
     """Terminate the workers from before a reload, so that their clients reconnect."""
-    for process in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else ():
+    for pid in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else ():
         with contextlib.suppress(ProcessLookupError):
-            os.kill(process, signal.SIGTERM)
+            os.kill(pid, signal.SIGTERM)
 
 
 def run_all(params: Options, check_mode: bool, send: haproxy.Socket, stop: Callable[[], None] = lambda: None) -> Result:
@@ -136,7 +136,7 @@ def work(params: Options, check_mode: bool) -> Result:
     except QuorumError:
         if not check_mode:
             raise
-        return {"changed": False, "serves": False}  # the run would install haproxy, start it or replace its settings
+        return {"changed": False, "serves": False}  # a real run would first install, start or reconfigure haproxy
 
 
 def main() -> None:

@@ -35,7 +35,7 @@ attributes:
     description: Reports what would be stopped or started.
   diff_mode:
     support: none
-    description: There is nothing to compare.
+    description: Returns no diff.
 """
 
 EXAMPLES = r"""
@@ -46,7 +46,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: The steps that were done, or would be.
+  description: The steps that were taken, or would be.
   returned: success
   type: list
   elements: str
@@ -69,7 +69,7 @@ class Params(TypedDict):
     grace: int
 
 
-def act_on_kubelet(runner: Runner, verb: str) -> None:
+def control_kubelet(runner: Runner, verb: str) -> None:
     """Start or stop the kubelet."""
     run_checked(
         runner, ["systemctl", verb, "kubelet"], "E2360", "check the kubelet's log: journalctl -u kubelet", timeout=120
@@ -84,7 +84,7 @@ def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
     names = [name for name in params["components"] if name in running]
     if not check_mode:
         if steps:
-            act_on_kubelet(runner, "stop")
+            control_kubelet(runner, "stop")
         containers.stop(names, params["grace"])
         remaining = static_pods.started(containers.running(), params["components"])
         if remaining:
@@ -97,7 +97,7 @@ def start(runner: Runner, check_mode: bool) -> list[str]:
     if kubelet_runs(runner):
         return []
     if not check_mode:
-        act_on_kubelet(runner, "start")
+        control_kubelet(runner, "start")
     return ["start the kubelet"]
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-# Documentation only: the action plugin of the same name does the work on the controller.
+# Documentation only: the action plugin of the same name runs on the controller.
 
 from __future__ import annotations
 

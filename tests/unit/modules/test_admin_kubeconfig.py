@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The administrator's copy: fetched once, read by nobody else, right after each run."""
+"""Test admin_kubeconfig: fetching the admin kubeconfig only when it is outdated, with private permissions."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import admin_kubeconfig as action
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
 
-ON_HOST = """\
+HOST_KUBECONFIG = """\
 clusters:
 - cluster:
     certificate-authority-data: Y2E=
@@ -24,27 +24,27 @@ users:
     client-certificate-data: Y2VydA==
     client-key-data: a2V5
 """
-COPY = ON_HOST.replace("10.0.0.11", "10.0.0.100")
+LOCAL_KUBECONFIG = HOST_KUBECONFIG.replace("10.0.0.11", "10.0.0.100")
 
 
 class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
-    """The action on a host whose file has this text; None if there is none."""
+    """The action, on a host whose admin.conf has this text, or is missing if None."""
 
-    def __init__(self, arguments: dict[str, Any], there: str | None = ON_HOST, check: bool = False) -> None:
+    def __init__(self, arguments: dict[str, Any], content: str | None = HOST_KUBECONFIG, check: bool = False) -> None:
         self._task = SimpleNamespace(check_mode=check)
         self._play_context = SimpleNamespace(no_log=False)
-        self._arguments, self._there = arguments, there
-        self.asked = 0
+        self._arguments, self._content = arguments, content
+        self.fetches = 0
 
     def validate_argument_spec(self, _spec: dict[str, Any]) -> tuple[None, dict[str, Any]]:
         return None, {"server": "10.0.0.100:6443", "identity": "", **self._arguments}
 
     def _execute_module(self, *_arguments: Any, **_unused: Any) -> dict[str, Any]:
         assert self._play_context.no_log, "-vvv would show the key"
-        self.asked += 1
-        if self._there is None:
+        self.fetches += 1
+        if self._content is None:
             return {"failed": True, "msg": "file not found"}
-        return {"content": base64.b64encode(self._there.encode()).decode()}
+        return {"content": base64.b64encode(self._content.encode()).decode()}
 
 
 @pytest.fixture(autouse=True)
@@ -56,34 +56,34 @@ def test_the_copy_names_the_endpoint_and_is_private(tmp_path: Path) -> None:
     path = tmp_path / "cluster.kubeconfig"
     result = Fetch({"path": str(path)}).run()
     assert result == {"changed": True, "exists": True}
-    assert (path.read_text(), path.stat().st_mode & 0o777) == (COPY, 0o600)
+    assert (path.read_text(), path.stat().st_mode & 0o777) == (LOCAL_KUBECONFIG, 0o600)
     assert Fetch({"path": str(path)}).run()["changed"] is False
 
 
 @pytest.mark.parametrize(
-    ("text", "mode", "identity", "asked", "changed"),
+    ("text", "mode", "identity", "fetches", "changed"),
     [
-        (COPY, 0o600, ON_HOST, 0, False),
-        (COPY, 0o644, ON_HOST, 1, True),
-        (ON_HOST, 0o600, ON_HOST, 1, True),
-        (COPY, 0o600, ON_HOST.replace("Y2VydA", "bmV3"), 1, False),
-        (COPY, 0o600, "", 1, False),
+        (LOCAL_KUBECONFIG, 0o600, HOST_KUBECONFIG, 0, False),
+        (LOCAL_KUBECONFIG, 0o644, HOST_KUBECONFIG, 1, True),
+        (HOST_KUBECONFIG, 0o600, HOST_KUBECONFIG, 1, True),
+        (LOCAL_KUBECONFIG, 0o600, HOST_KUBECONFIG.replace("Y2VydA", "bmV3"), 1, False),
+        (LOCAL_KUBECONFIG, 0o600, "", 1, False),
     ],
     ids=["right", "readable for others", "other endpoint", "other certificate", "not known"],
 )
 def test_only_a_copy_that_is_known_to_be_right_is_not_fetched(
-    tmp_path: Path, text: str, mode: int, identity: str, asked: int, changed: bool
+    tmp_path: Path, text: str, mode: int, identity: str, fetches: int, changed: bool
 ) -> None:
     path = tmp_path / "cluster.kubeconfig"
     path.write_text(text)
     path.chmod(mode)
     fetch = Fetch({"path": str(path), "identity": kubeconfigs.identity(identity)})
     assert fetch.run()["changed"] is changed
-    assert (fetch.asked, path.read_text(), path.stat().st_mode & 0o777) == (asked, COPY, 0o600)
+    assert (fetch.fetches, path.read_text(), path.stat().st_mode & 0o777) == (fetches, LOCAL_KUBECONFIG, 0o600)
 
 
 def test_a_key_is_no_part_of_what_a_host_tells() -> None:
-    assert kubeconfigs.identity(ON_HOST) == kubeconfigs.identity(ON_HOST.replace("a2V5", "b3RoZXI="))
+    assert kubeconfigs.identity(HOST_KUBECONFIG) == kubeconfigs.identity(HOST_KUBECONFIG.replace("a2V5", "b3RoZXI="))
 
 
 def test_a_copy_that_cannot_be_written_is_one_clear_line(tmp_path: Path) -> None:

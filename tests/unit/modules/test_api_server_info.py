@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The last ready API server of several is not restarted."""
+"""Test api_server_info: refusing to restart the last ready API server."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from ansible_collections.quorum.kubernetes.plugins.modules import api_server_inf
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
-OWN, SECOND, THIRD = "10.0.0.11", "10.0.0.12", "10.0.0.13"
+LOCAL, SECOND, THIRD = "10.0.0.11", "10.0.0.12", "10.0.0.13"
 
 
 @pytest.fixture
 def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
-    """Run the module while each API server is ready after so many seconds."""
+    """Run the module with API servers that become ready after the given seconds."""
     clock, disk = FakeClock(), Host(tmp_path).control_plane().disk
 
     def run_it(ready_after: dict[str, float]):
@@ -36,12 +36,12 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
 
 
 def test_it_waits_for_one_other(run) -> None:
-    assert run({OWN: 0, THIRD: 7}) == (True, 7)
+    assert run({LOCAL: 0, THIRD: 7}) == (True, 7)
 
 
 def test_the_last_one_is_refused_with_the_reasons_of_the_others(run) -> None:
     with pytest.raises(QuorumError, match=f"E2580 .*{SECOND}: connection refused"):
-        run({OWN: 0})
+        run({LOCAL: 0})
 
 
 def test_one_that_is_not_ready_may_be_restarted(run) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The options for a removal are named as the class that takes them."""
+"""Test apt_packages: the removal options match the fields of their class."""
 
 from dataclasses import fields
 

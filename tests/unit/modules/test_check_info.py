@@ -1,4 +1,4 @@
-"""The directories that a check watches by default are those that matter to a node."""
+"""Test check_info: the default paths."""
 
 from __future__ import annotations
 
@@ -8,4 +8,4 @@ from ansible_collections.quorum.kubernetes.plugins.modules import check_info
 
 def test_the_documented_directories_are_watched() -> None:
     options = yaml.safe_load(check_info.DOCUMENTATION)["options"]
-    assert options["paths"]["default"] == check_info.PATHS
+    assert options["paths"]["default"] == check_info.DEFAULT_PATHS

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Chosen add-ons are installed, others go without what belongs to users, and those of others are left alone."""
+"""Test cluster_addons: installing and pruning add-ons, and skipping unmanaged ones."""
 
 from __future__ import annotations
 
@@ -24,37 +24,36 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, config_map, daemon_set
 
 NOT_FOUND = Result(1, "", 'Error from server (NotFound): configmaps "x" not found')
-RIGHT = Result(0)
-MEASURES = "/apis/metrics.k8s.io/v1beta1/nodes"
+NO_DIFF = Result(0)
+METRICS_PATH = "/apis/metrics.k8s.io/v1beta1/nodes"
 
 
-def thing(kind: str, name: str, **more: Any) -> dict[str, Any]:
-    """Return an object of the namespace kube-system."""
+def resource(kind: str, name: str, **more: Any) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": "kube-system"}, **more}
 
 
 def whole_manifest(argv: list[str], _stdin: str | None) -> Result:
-    """Answer `kubectl kustomize` without patches."""
+    """Fake `kubectl kustomize` without patches."""
     return Result(0, Path(argv[-1], "manifest.yaml").read_text(encoding="utf-8"))
 
 
 ROLE = {"apiVersion": "v1", "kind": "ClusterRole", "metadata": {"name": "system:metrics"}}
 METRICS = {
-    "objects": [ROLE, thing("Deployment", "metrics")],
+    "objects": [ROLE, resource("Deployment", "metrics")],
     "signs": ["apiservices/metrics"],
-    "measures": MEASURES,
-    "webhook": thing("Issuer", "tried"),
+    "measures": METRICS_PATH,
+    "webhook": resource("Issuer", "tried"),
 }
-STORAGE = {"objects": [thing("ConfigMap", "storage"), thing("CustomResourceDefinition", "disks")]}
+STORAGE = {"objects": [resource("ConfigMap", "storage"), resource("CustomResourceDefinition", "disks")]}
 
 
-def recorded(**chosen: dict[str, Any]) -> Result:
-    """Return kubectl's answer with the record of a cluster that has these add-ons."""
-    found = {name: [reference(item) for item in one["objects"]] for name, one in chosen.items()}
+def recorded(**selected: dict[str, Any]) -> Result:
+    """Return kubectl's output for the record of a cluster that has these add-ons."""
+    found = {name: [reference(item) for item in one["objects"]] for name, one in selected.items()}
     return Result(0, json.dumps(addons.record_of(found)))
 
 
-def spoken(nodes: int) -> dict[str, int]:
+def ds_status(nodes: int) -> dict[str, int]:
     """Return the status of a DaemonSet that runs on these nodes."""
     return {"updatedNumberScheduled": nodes, "numberAvailable": nodes}
 
@@ -64,12 +63,12 @@ def cluster(
     differs: bool = True,
     available: int = 1,
     measured: str = "w1",
-    judged: Result = RIGHT,
+    verified: Result = NO_DIFF,
 ) -> FakeRunner:
-    """Return a cluster with the node w1, where the pods of the Deployment run, and w1 is measured."""
-    deployment = thing("Deployment", "metrics", spec={"replicas": 1})
+    """Return a cluster with the node w1, where the pods of the Deployment run, and which reports metrics."""
+    deployment = resource("Deployment", "metrics", spec={"replicas": 1})
     deployment["status"] = {"availableReplicas": available, "updatedReplicas": available}
-    speakers = thing("DaemonSet", "speakers", spec={}, status={"desiredNumberScheduled": 2, **spoken(available)})
+    speakers = resource("DaemonSet", "speakers", spec={}, status={"desiredNumberScheduled": 2, **ds_status(available)})
     return (
         FakeRunner()
         .on("get configmap quorum-addons", record)
@@ -82,19 +81,25 @@ def cluster(
         .on("delete")
         .on("get deployments,daemonsets", items(deployment, speakers))
         .on("get nodes", items(node("w1"), node("gone", ready=False)))
-        .on("create --dry-run=server", judged)
-        .on(f"get --raw {MEASURES}", items({"metadata": {"name": measured}}))
+        .on("create --dry-run=server", verified)
+        .on(f"get --raw {METRICS_PATH}", items({"metadata": {"name": measured}}))
     )
 
 
-def converge(runner: FakeRunner, folder: Path, check: bool = False, **chosen: dict[str, Any]) -> dict[str, Any]:
-    params = {"addons": chosen, "mirror": folder.as_uri(), "wait": True, "timeout": 0, "kubeconfig": str(folder)}
+def converge(runner: FakeRunner, directory: Path, check: bool = False, **selected: dict[str, Any]) -> dict[str, Any]:
+    params = {
+        "addons": selected,
+        "mirror": directory.as_uri(),
+        "wait": True,
+        "timeout": 0,
+        "kubeconfig": str(directory),
+    }
     params["measured"] = ["w1"]
     return cluster_addons.converge(SimpleNamespace(params=params, check_mode=check, warn=print), kubectl_of(runner))
 
 
-def sent(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
-    """Return the objects that the last kubectl call with this word got."""
+def sent_objects(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
+    """Return the objects passed to the last kubectl call that contains this word."""
     text = next(call.stdin for call in reversed(runner.calls) if f" {word} " in call.line)
     documents = [json.loads(one) for one in (text or "").split("---\n") if one]
     return [item for one in documents for item in one.get("items", [one])]
@@ -103,7 +108,7 @@ def sent(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
 def test_a_new_add_on_is_noted_and_applied_in_one_call(tmp_path: Path) -> None:
     runner = cluster()
     assert converge(runner, tmp_path, metrics=METRICS)["changed"]
-    record, *objects = sent(runner, "apply")
+    record, *objects = sent_objects(runner, "apply")
     assert record["data"] == {"metrics": "v1 ClusterRole /system:metrics\nv1 Deployment kube-system/metrics"}
     assert objects == METRICS["objects"]
     assert len([line for line in runner.lines() if " apply " in line]) == 1
@@ -125,7 +130,7 @@ def test_what_is_no_longer_chosen_goes_and_what_users_have_stays(tmp_path: Path,
     if check:
         assert not [line for line in runner.lines() if " apply " in line or " delete " in line]
     else:
-        assert sent(runner, "delete") == [thing("ConfigMap", "storage")]
+        assert sent_objects(runner, "delete") == [resource("ConfigMap", "storage")]
         record = next(call.stdin for call in runner.calls if " apply " in call.line)
         assert record and "metrics" in record and "storage" not in record
 
@@ -137,37 +142,37 @@ def test_without_any_add_on_the_record_goes_too(tmp_path: Path) -> None:
 
 
 def test_an_object_that_an_add_on_no_longer_has_is_deleted(tmp_path: Path) -> None:
-    runner = cluster(recorded(metrics={"objects": [*METRICS["objects"], thing("Secret", "old")]}))
+    runner = cluster(recorded(metrics={"objects": [*METRICS["objects"], resource("Secret", "old")]}))
     assert converge(runner, tmp_path, metrics=METRICS)["removed"] == ["v1 Secret kube-system/old"]
 
 
 def test_an_object_in_another_version_of_the_api_stays(tmp_path: Path) -> None:
-    before = {"objects": [{**thing("Pool", "own"), "apiVersion": "metallb.io/v1beta1"}]}
-    after = {"objects": [{**thing("Pool", "own"), "apiVersion": "metallb.io/v1"}]}
+    before = {"objects": [{**resource("Pool", "own"), "apiVersion": "metallb.io/v1beta1"}]}
+    after = {"objects": [{**resource("Pool", "own"), "apiVersion": "metallb.io/v1"}]}
     assert converge(cluster(recorded(balancer=before)), tmp_path, balancer=after)["removed"] == []
 
 
 def test_what_is_of_a_kind_that_is_gone_is_gone_too(tmp_path: Path) -> None:
     unserved = Result(1, "", 'no matches for kind "Pool" in version "v1"\nensure CRDs are installed first')
-    runner = cluster(recorded(balancer={"objects": [thing("Service", "webhook"), thing("Pool", "own")]}))
-    runner.on("delete --ignore-not-found", unserved, RIGHT)
+    runner = cluster(recorded(balancer={"objects": [resource("Service", "webhook"), resource("Pool", "own")]}))
+    runner.on("delete --ignore-not-found", unserved, NO_DIFF)
     assert len(converge(runner, tmp_path)["removed"]) == 2
     assert [sorted(one) for one in deleted(runner)] == [["own", "webhook"], ["webhook"]]
 
 
 def deleted(runner: FakeRunner) -> list[list[str]]:
-    """Return the names that each call was to delete."""
+    """Return the names passed to each kubectl delete."""
     texts = [call.stdin or "{}" for call in runner.calls if "delete --ignore" in call.line]
     return [[item["metadata"]["name"] for item in json.loads(text)["items"]] for text in texts]
 
 
-def with_manifest(runner: FakeRunner, folder: Path, *objects: dict[str, Any]) -> dict[str, Any]:
+def with_manifest(runner: FakeRunner, directory: Path, *objects: dict[str, Any]) -> dict[str, Any]:
     """Let the runner read a manifest with these objects, and return the add-on that has it."""
     text = "\n---\n".join(map(json.dumps, objects))
-    (folder / "manifest.yaml").write_text(text, encoding="utf-8")
+    (directory / "manifest.yaml").write_text(text, encoding="utf-8")
     runner.on("kustomize", whole_manifest).on("patch --local", Result(0, "".join(map(json.dumps, objects))))
     checksum = f"sha256:{hashlib.sha256(text.encode()).hexdigest()}"
-    return {"manifest": "manifest.yaml", "checksum": checksum, "objects": [thing("Pool", "own")]}
+    return {"manifest": "manifest.yaml", "checksum": checksum, "objects": [resource("Pool", "own")]}
 
 
 @pytest.mark.parametrize(
@@ -178,40 +183,40 @@ def test_definitions_that_others_have_made_stay(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, manager: str, applied: list[str], shared: list[str]
 ) -> None:
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
-    definitions = [thing("CustomResourceDefinition", name) for name in ("gateways", "routes")]
-    there = {**definitions[0], "metadata": {**definitions[0]["metadata"], "managedFields": [{"manager": manager}]}}
-    runner = cluster().on("get -f -", items(there))
-    addon = with_manifest(runner, tmp_path, *definitions, thing("ValidatingAdmissionPolicy", "rule"))
+    definitions = [resource("CustomResourceDefinition", name) for name in ("gateways", "routes")]
+    existing = {**definitions[0], "metadata": {**definitions[0]["metadata"], "managedFields": [{"manager": manager}]}}
+    runner = cluster().on("get -f -", items(existing))
+    addon = with_manifest(runner, tmp_path, *definitions, resource("ValidatingAdmissionPolicy", "rule"))
     assert converge(runner, tmp_path, gateway={**addon, "shared": True})["shared"] == shared
-    assert [item["metadata"]["name"] for item in sent(runner, "apply")[1:]] == applied
+    assert [item["metadata"]["name"] for item in sent_objects(runner, "apply")[1:]] == applied
 
 
 def test_the_objects_of_a_manifest_are_noted_before_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
-    objects = [thing("DaemonSet", "speakers"), thing("Service", "webhook")]
+    objects = [resource("DaemonSet", "speakers"), resource("Service", "webhook")]
     runner = cluster()
     assert converge(runner, tmp_path, balancer=with_manifest(runner, tmp_path, *objects))["changed"]
-    record, *applied = sent(runner, "apply")
-    assert applied == [*objects, thing("Pool", "own")]
+    record, *applied = sent_objects(runner, "apply")
+    assert applied == [*objects, resource("Pool", "own")]
     assert record["data"]["balancer"].splitlines()[0] == "v1 DaemonSet kube-system/speakers"
 
 
 @pytest.mark.parametrize(
-    ("manager", "others"), [("helm", {"metrics": "apiservices/metrics"}), ("quorum.kubernetes", {})]
+    ("manager", "unmanaged"), [("helm", {"metrics": "apiservices/metrics"}), ("quorum.kubernetes", {})]
 )
-def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, others: dict[str, str]) -> None:
-    there = {"metadata": {"name": "metrics", "managedFields": [{"manager": manager}]}}
-    runner = cluster().on("get apiservices metrics", Result(0, json.dumps(there)))
+def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, unmanaged: dict[str, str]) -> None:
+    existing = {"metadata": {"name": "metrics", "managedFields": [{"manager": manager}]}}
+    runner = cluster().on("get apiservices metrics", Result(0, json.dumps(existing)))
     result = converge(runner, tmp_path, metrics=METRICS)
-    assert result["others"] == others
-    assert result["changed"] is not bool(others)
+    assert result["others"] == unmanaged
+    assert result["changed"] is not bool(unmanaged)
 
 
 @pytest.mark.parametrize(
     ("broken", "why"),
     [
         ({"available": 0}, "metrics has 0 of 1 replicas available"),
-        ({"measured": "w2"}, f"{MEASURES} has no metrics for w1"),
+        ({"measured": "w2"}, f"{METRICS_PATH} has no metrics for w1"),
         (
             {"judged": Result(1, "", "failed calling webhook: refused")},
             "its admission webhook is not ready: failed calling",
@@ -227,12 +232,12 @@ def test_an_add_on_that_does_not_work_is_an_error(tmp_path: Path, broken: dict[s
 @pytest.mark.parametrize(("other", "default"), [("false", "true"), ("true", "false")])
 def test_a_cluster_has_one_default_class(tmp_path: Path, kind: str, other: str, default: str) -> None:
     mark = f"{kind.lower()}.kubernetes.io/is-default-class"
-    own = thing(kind, "a")
-    own["metadata"]["annotations"] = {mark: "true"}
-    there = items(own, {"metadata": {"name": "b", "annotations": {mark: other}}})
-    runner = cluster().on(f"get {kind.lower()}es -o", there)
-    converge(runner, tmp_path, classes={"objects": [own]})
-    assert sent(runner, "apply")[1]["metadata"]["annotations"] == {mark: default}
+    managed = resource(kind, "a")
+    managed["metadata"]["annotations"] = {mark: "true"}
+    existing = items(managed, {"metadata": {"name": "b", "annotations": {mark: other}}})
+    runner = cluster().on(f"get {kind.lower()}es -o", existing)
+    converge(runner, tmp_path, classes={"objects": [managed]})
+    assert sent_objects(runner, "apply")[1]["metadata"]["annotations"] == {mark: default}
 
 
 def test_check_mode_without_a_cluster_would_install_all(tmp_path: Path) -> None:
@@ -248,8 +253,15 @@ def test_a_wrong_change_of_an_add_on_is_rolled_back_with_what_its_pods_need(
     record = addons.record_of({"agent": map(reference, before)})
     running = Cluster(record, *before)
     monkeypatch.setattr(cluster_addons, "Transaction", partial(Transaction, clock=running.clock, sleep=running.sleep))
-    chosen = {"agent": {"objects": [config_map("new"), daemon_set("missing")]}}
-    params = {"addons": chosen, "mirror": "", "wait": True, "timeout": 60, "kubeconfig": str(tmp_path), "measured": []}
+    selected = {"agent": {"objects": [config_map("new"), daemon_set("missing")]}}
+    params = {
+        "addons": selected,
+        "mirror": "",
+        "wait": True,
+        "timeout": 60,
+        "kubeconfig": str(tmp_path),
+        "measured": [],
+    }
     with pytest.raises(QuorumError, match=r"E2763 .*ImagePullBackOff"):
         cluster_addons.converge(SimpleNamespace(params=params, check_mode=False), running.kubectl)
     assert {name for _kind, name in running.objects} == {addons.RECORD, "old", "agent"}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A backup is one complete file or none, older ones go, and what was backed up opens again."""
+"""Test cluster_backup: atomic writes, pruning, and restoring the backup."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PA
 
 
 def programs(restored_hash: int = 5, configuration: str = "kind: ClusterConfiguration\n") -> FakeRunner:
-    """The real openssl; kubectl and etcdutl answer as if a cluster were there."""
+    """The real openssl; kubectl and etcdutl are faked."""
     hashed = {"hash": restored_hash, "hashRevision": 7, "compactRevision": -1}
     stored = {"data": {"ClusterConfiguration": configuration}}
     runner = FakeRunner(SubprocessRunner()).on("etcdutl version", Result(0, "etcdutl version: 3.7.0\n"))
@@ -61,9 +61,9 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
     }
 
 
-def restore(made: dict[str, Any], runner: FakeRunner, tmp_path: Path, **given: Any) -> dict[str, Any]:
+def restore(created: dict[str, Any], runner: FakeRunner, tmp_path: Path, **overrides: Any) -> dict[str, Any]:
     params = {
-        "backup": made["path"],
+        "backup": created["path"],
         "cluster": "kubernetes",
         "passphrase": PASSPHRASE,
         "ca_cert_hash": "",
@@ -76,16 +76,16 @@ def restore(made: dict[str, Any], runner: FakeRunner, tmp_path: Path, **given: A
         "data_directory": "",
         "etcdutl": "etcdutl",
     }
-    return cluster_restore.run(FakeModule({**params, **given}), runner)
+    return cluster_restore.run(FakeModule({**params, **overrides}), runner)
 
 
-KEYS = "kind: EncryptionConfiguration\nresources: []\n"
+ENCRYPTION_CONFIG = "kind: EncryptionConfiguration\nresources: []\n"
 
 
 def encrypting(params: dict[str, Any], key: Path) -> FakeRunner:
-    """The API server sees this file of the host as /enc/NAME."""
+    """Mount this host file in the API server as /enc/NAME."""
     key.parent.mkdir(exist_ok=True)
-    key.write_text(KEYS)
+    key.write_text(ENCRYPTION_CONFIG)
     key.chmod(0o600)
     with open(params["api_server_manifest"], "a") as manifest:
         manifest.write(f"    - {FLAG}=/enc/{key.name}\n")
@@ -115,13 +115,13 @@ def test_the_encryption_key_is_restored_wherever_it_was(
             return json.dumps({key: value for key, value in manifest.items() if key != "encryption_config"}, **options)
 
         monkeypatch.setattr(cluster_backup, "json", SimpleNamespace(loads=json.loads, dumps=dumps_without_the_key))
-    made = cluster_backup.run(FakeModule(params), runner)
+    created = cluster_backup.run(FakeModule(params), runner)
     shutil.rmtree(key.parent)
-    opened = restore(made, runner, tmp_path)
+    opened = restore(created, runner, tmp_path)
     assert (opened["encryption_config"], opened["written"], key.exists()) == ([str(key)], [], False)
-    assert restore(made, runner, tmp_path, encryption_config="replace")["written"] == [str(key)]
-    assert (key.read_text(), key.stat().st_mode & 0o777) == (KEYS, 0o600)
-    assert restore(made, runner, tmp_path, encryption_config="replace")["written"] == []
+    assert restore(created, runner, tmp_path, encryption_config="replace")["written"] == [str(key)]
+    assert (key.read_text(), key.stat().st_mode & 0o777) == (ENCRYPTION_CONFIG, 0o600)
+    assert restore(created, runner, tmp_path, encryption_config="replace")["written"] == []
     assert os.listdir(key.parent) == [key.name]
 
 
@@ -129,32 +129,34 @@ def test_the_encryption_key_is_restored_wherever_it_was(
 def test_a_rotated_key_is_never_lost(params: dict[str, Any], tmp_path: Path, mode: str) -> None:
     key = tmp_path / "pki" / "keys.yml"
     runner = encrypting(params, key)
-    made = cluster_backup.run(FakeModule(params), runner)
+    created = cluster_backup.run(FakeModule(params), runner)
     key.write_text("rotated")
     for _run in range(2):
-        restore(made, runner, tmp_path, encryption_config=mode, paths=[str(tmp_path)])
+        restore(created, runner, tmp_path, encryption_config=mode, paths=[str(tmp_path)])
     (copy,) = key.parent.glob("keys.yml.*")
-    assert (key.read_text(), copy.read_text()) == ((KEYS, "rotated") if mode == "replace" else ("rotated", KEYS))
+    assert (key.read_text(), copy.read_text()) == (
+        (ENCRYPTION_CONFIG, "rotated") if mode == "replace" else ("rotated", ENCRYPTION_CONFIG)
+    )
     assert copy.stat().st_mode & 0o777 == 0o600
 
 
 def test_an_old_backup_that_lacks_the_key_opens_with_a_warning(params: dict[str, Any], tmp_path: Path) -> None:
     stored = "apiServer:\n  extraArgs:\n  - name: encryption-provider-config\n"
     assert "warnings" not in restore(cluster_backup.run(FakeModule(params), programs()), programs(), tmp_path)
-    made = cluster_backup.run(FakeModule(params), programs(configuration=stored))
-    assert len(restore(made, programs(), tmp_path)["warnings"]) == 1
+    created = cluster_backup.run(FakeModule(params), programs(configuration=stored))
+    assert len(restore(created, programs(), tmp_path)["warnings"]) == 1
 
 
 def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -> None:
     runner = programs()
-    made = cluster_backup.run(FakeModule(params), runner)
-    assert made["manifest"]["versions"] == {"kubernetes": "v1.37.1", "etcd": "3.7.0"}
-    assert (made["manifest"]["snapshot"]["keys"], made["manifest"]["snapshot"]["hash"]) == (3, 5)
-    assert os.stat(made["path"]).st_mode & 0o777 == 0o600
-    assert os.listdir(params["directory"]) == [os.path.basename(made["path"])]
+    created = cluster_backup.run(FakeModule(params), runner)
+    assert created["manifest"]["versions"] == {"kubernetes": "v1.37.1", "etcd": "3.7.0"}
+    assert (created["manifest"]["snapshot"]["keys"], created["manifest"]["snapshot"]["hash"]) == (3, 5)
+    assert os.stat(created["path"]).st_mode & 0o777 == 0o600
+    assert os.listdir(params["directory"]) == [os.path.basename(created["path"])]
     (tmp_path / "pki" / "ca.key").unlink()
-    opened = restore(made, runner, tmp_path, paths=[str(tmp_path / "pki")])
-    assert opened["manifest"] == made["manifest"]
+    opened = restore(created, runner, tmp_path, paths=[str(tmp_path / "pki")])
+    assert opened["manifest"] == created["manifest"]
     assert (tmp_path / "pki" / "ca.key").read_text() == "secret key\n"
     assert Path(opened["snapshot"]).read_bytes() == SNAPSHOT
     assert PASSPHRASE not in " ".join(runner.lines())
@@ -170,25 +172,25 @@ def test_older_backups_go_when_a_new_one_is_complete(params: dict[str, Any]) -> 
     os.makedirs(params["directory"])
     for day in (1, 2, 3):
         Path(params["directory"], f"kubernetes-2020010{day}T000000Z.tar").write_text("")
-    made = cluster_backup.run(FakeModule(params), programs())
-    assert made["removed"] == ["kubernetes-20200101T000000Z.tar", "kubernetes-20200102T000000Z.tar"]
+    created = cluster_backup.run(FakeModule(params), programs())
+    assert created["removed"] == ["kubernetes-20200101T000000Z.tar", "kubernetes-20200102T000000Z.tar"]
     assert sorted(os.listdir(params["directory"])) == [
         "kubernetes-20200103T000000Z.tar",
-        os.path.basename(made["path"]),
+        os.path.basename(created["path"]),
     ]
 
 
 def test_what_killed_runs_left_goes(params: dict[str, Any]) -> None:
-    left = Path(params["directory"], f"{cluster_backup.SCRATCH}killed")
-    left.mkdir(parents=True)
-    (left / backups.SNAPSHOT).write_bytes(SNAPSHOT)
-    made = cluster_backup.run(FakeModule(params), programs())
-    assert os.listdir(params["directory"]) == [os.path.basename(made["path"])]
+    remaining = Path(params["directory"], f"{cluster_backup.SCRATCH_PREFIX}killed")
+    remaining.mkdir(parents=True)
+    (remaining / backups.SNAPSHOT).write_bytes(SNAPSHOT)
+    created = cluster_backup.run(FakeModule(params), programs())
+    assert os.listdir(params["directory"]) == [os.path.basename(created["path"])]
 
 
 def test_what_killed_runs_of_the_first_release_left_goes_and_nothing_of_others(params: dict[str, Any]) -> None:
     folder = Path(params["directory"])
-    left = {
+    remaining = {
         ".backup-a1_b2c3d/snapshot.db.part": False,
         ".backup-zyxwvuts/snapshot.db": False,
         ".backup-zyxwvuts/manifest.json": False,
@@ -199,15 +201,15 @@ def test_what_killed_runs_of_the_first_release_left_goes_and_nothing_of_others(p
         ".backup-database/notes": True,
         ".backup-pictures/snapshot.tar": True,
         ".backup-of-mine/snapshot.db": True,
-        ".snapshot-abcdefgh/snapshot.db": True,  # a timer may be at work there
+        ".snapshot-abcdefgh/snapshot.db": True,  # the timer may be using it
         ".backup-textfile": True,
     }
-    for name in left:
+    for name in remaining:
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text("")
     (folder / ".backup-linkedto").symlink_to(folder / ".snapshot-abcdefgh")
     cluster_backup.run(FakeModule(params), programs())
-    assert {name: (folder / name).exists() for name in left} == left
+    assert {name: (folder / name).exists() for name in remaining} == remaining
 
 
 def test_a_run_that_is_killed_leaves_only_what_the_next_one_removes(
@@ -222,7 +224,7 @@ def test_a_run_that_is_killed_leaves_only_what_the_next_one_removes(
     monkeypatch.setattr(backups, "bundle", killed)
     with pytest.raises(KeyboardInterrupt):
         cluster_backup.run(FakeModule(params), programs())
-    assert [name for name in written if not name.startswith(cluster_backup.SCRATCH)] == []
+    assert [name for name in written if not name.startswith(cluster_backup.SCRATCH_PREFIX)] == []
 
 
 def test_check_mode_writes_nothing_but_refuses_what_a_run_would_refuse(params: dict[str, Any], etcd: SavedEtcd) -> None:

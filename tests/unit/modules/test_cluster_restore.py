@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A backup comes back whole with the right passphrase, and every kind of bad one is refused before anything is written.
+"""Test cluster_restore: restoring valid backups, and refusing invalid ones before any change.
 
 openssl is real here, etcd and its programs are not: their part is proved in tests/etcd.
 """
@@ -35,7 +35,7 @@ def runner(monkeypatch: pytest.MonkeyPatch) -> FakeRunner:
 
 
 class Backup:
-    """A backup with its parts on disk, which a test may spoil before it is bundled."""
+    """A backup with its parts on disk, which a test may corrupt before it is bundled."""
 
     def __init__(
         self, folder: Path, runner: FakeRunner, cluster: str = "kubernetes", ca: str = "", **snapshot: Any
@@ -74,7 +74,7 @@ class Backup:
     def write(self, name: str, text: str) -> None:
         (self.folder / name).write_text(text)
 
-    def restore(self, check_mode: bool = False, **given: Any) -> dict[str, Any]:
+    def restore(self, check_mode: bool = False, **overrides: Any) -> dict[str, Any]:
         if not self.path.exists():
             backups.bundle(str(self.path), {path.name: str(path) for path in sorted(self.folder.iterdir())})
         params = {
@@ -90,13 +90,13 @@ class Backup:
             "ca_cert_hash": "",
             "data_directory": "",
             "etcdutl": "etcdutl",
-            **given,
+            **overrides,
         }
         return cluster_restore.run(FakeModule(params, check_mode), self.runner)
 
 
 def certificate(path: Path) -> str:
-    """A CA's certificate, made by openssl."""
+    """Create a CA certificate with openssl."""
     argv = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
     subprocess.run([*argv, "-subj", "/CN=ca", "-keyout", f"{path}.key", "-out", str(path)], check=True)
     return path.read_text()
@@ -137,9 +137,9 @@ def test_check_mode_verifies_and_writes_nothing(backup: Backup) -> None:
 
 def test_nothing_secret_is_in_the_open(backup: Backup, runner: FakeRunner) -> None:
     backup.restore()
-    said = " ".join(runner.lines()) + backup.path.read_bytes().decode(errors="replace")
-    assert PASSPHRASE not in said
-    assert "PRIVATE KEY" not in said
+    message = " ".join(runner.lines()) + backup.path.read_bytes().decode(errors="replace")
+    assert PASSPHRASE not in message
+    assert "PRIVATE KEY" not in message
     assert backup.path.stat().st_mode & 0o777 == 0o600
 
 
@@ -161,12 +161,12 @@ def test_a_backup_of_another_cluster_is_refused(tmp_path: Path, runner: FakeRunn
 
 
 def test_a_backup_of_another_cluster_of_the_same_name_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
-    own, other = certificate(tmp_path / "own"), certificate(tmp_path / "other")
-    backup = Backup(tmp_path, runner, ca=own)
+    cluster_ca, other = certificate(tmp_path / "own"), certificate(tmp_path / "other")
+    backup = Backup(tmp_path, runner, ca=cluster_ca)
     with pytest.raises(QuorumError, match=r"E2354 .* CA differs"):
         backup.restore(ca_cert_hash=x509.ca_cert_hash(other))
     assert os.listdir(backup.pki) == []
-    assert backup.restore(ca_cert_hash=x509.ca_cert_hash(own))["written"]
+    assert backup.restore(ca_cert_hash=x509.ca_cert_hash(cluster_ca))["written"]
 
 
 def test_a_changed_manifest_is_refused(backup: Backup) -> None:
@@ -265,8 +265,8 @@ def test_a_missing_file_is_named(backup: Backup, tmp_path: Path) -> None:
     assert not (tmp_path / "opened" / "here").exists()
 
 
-class Later:
-    """A snapshot that a host of etcd saved by itself after the backup, which a test may spoil."""
+class NewerSnapshot:
+    """A scheduled snapshot that is newer than the backup, which a test may corrupt."""
 
     def __init__(self, folder: Path, etcd_ca: str, **described: Any) -> None:
         self.path, self.folder = folder / "later.snapshot.tar", folder / "later"
@@ -296,13 +296,13 @@ def ca(tmp_path: Path) -> str:
 
 
 def test_a_later_snapshot_comes_back_with_the_keys_of_the_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
-    backup, later = Backup(tmp_path, runner, ca=ca), Later(tmp_path, x509.ca_cert_hash(ca))
+    backup, later = Backup(tmp_path, runner, ca=ca), NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
     result = backup.restore(snapshot=str(later.path))
     assert Path(result["snapshot"]).read_bytes() == later.content
     assert result["manifest"]["snapshot"] == later.described
     assert result["manifest"]["created"] == "20261130T010000Z"
     assert Path(backup.pki, "ca.key").read_text() == KEY
-    # As the playbook does it to get more secrets out of the backup.
+    # The playbook does this to extract more secrets from the backup.
     backup.restore()
     assert Path(result["snapshot"]).read_bytes() == later.content
 
@@ -310,7 +310,7 @@ def test_a_later_snapshot_comes_back_with_the_keys_of_the_backup(tmp_path: Path,
 def test_a_later_snapshot_of_another_etcd_is_refused(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     other = x509.ca_cert_hash(certificate(tmp_path / "other.crt"))
     with pytest.raises(QuorumError, match=r"E2354 .* the snapshot"):
-        Backup(tmp_path, runner, ca=ca).restore(snapshot=str(Later(tmp_path, other).path))
+        Backup(tmp_path, runner, ca=ca).restore(snapshot=str(NewerSnapshot(tmp_path, other).path))
     assert not (tmp_path / "opened" / "here").exists()
 
 
@@ -329,7 +329,7 @@ def test_a_backup_is_refused_that_is_not_of_the_etcd_that_is_kept(tmp_path: Path
 )
 def test_a_bad_later_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca: str, case: str, code: str) -> None:
     backup = Backup(tmp_path, runner, ca=ca)
-    later = Later(tmp_path, x509.ca_cert_hash(ca), **({"etcd_version": "3.9.0"} if case == "line" else {}))
+    later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca), **({"etcd_version": "3.9.0"} if case == "line" else {}))
     if case == "truncated":
         later.path.write_bytes(later.path.read_bytes()[:1500])
     elif case == "damaged":
@@ -352,6 +352,6 @@ def test_a_bad_later_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca:
 
 
 def test_a_snapshot_alone_is_no_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
-    later = Later(tmp_path, x509.ca_cert_hash(ca))
+    later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
     with pytest.raises(QuorumError, match=r"E2355 .* is only a snapshot, not a backup.*together with an earlier"):
         Backup(tmp_path, runner, ca=ca).restore(backup=str(later.path))

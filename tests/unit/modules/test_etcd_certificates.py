@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Certificates with the real openssl: three hosts ask, one signs, keys stay where they were made."""
+"""Test etcd_certificates: requesting and signing certificates with the real openssl."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from ansible_collections.quorum.kubernetes.plugins.modules.etcd_certificates imp
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
 HOSTS = ("etcd1", "etcd2", "cp1")
-ME = pwd.getpwuid(os.getuid()).pw_name
+CURRENT_USER = pwd.getpwuid(os.getuid()).pw_name
 
 
 class Site:
-    """Hosts as folders."""
+    """Hosts, each simulated by a directory."""
 
     def __init__(self, folder: Path) -> None:
         self.runner = FakeRunner(SubprocessRunner())
@@ -38,18 +38,18 @@ class Site:
             _certificate("client", "client", [], ["client"]),
         ]
 
-    def ask(self, host: str, check_mode: bool = False, **given: Any) -> dict[str, Any]:
+    def ask(self, host: str, check_mode: bool = False, **overrides: Any) -> dict[str, Any]:
         params = {
             "state": "requested",
-            "owner": ME,
+            "owner": CURRENT_USER,
             "renew_days": 90,
             "certificates": self.wanted(host),
-            **given,
+            **overrides,
         }
         return run(FakeModule(params, check_mode), self.pki[host])
 
-    def plan(self, **given: Any) -> dict[str, Any]:
-        return etcd_certificates.signing_plan({host: self.ask(host, **given) for host in HOSTS}, ["etcd1", "etcd2"])
+    def plan(self, **overrides: Any) -> dict[str, Any]:
+        return etcd_certificates.signing_plan({host: self.ask(host, **overrides) for host in HOSTS}, ["etcd1", "etcd2"])
 
     def sign(self, plan: dict[str, Any], check_mode: bool = False, days: int = 365) -> dict[str, Any]:
         params = {"state": "signed", "plan": plan, "common_name": "etcd-ca", "days": days}
@@ -103,11 +103,11 @@ def test_keys_stay_where_they_were_made_and_are_never_arguments(site: Site, tmp_
         "etcd2/server.key",
     ]
     assert len({key.read_text() for key in keys}) == len(keys)
-    said = str(signed) + str([site.ask(host) for host in HOSTS]) + "".join(site.runner.lines())
+    output = str(signed) + str([site.ask(host) for host in HOSTS]) + "".join(site.runner.lines())
     for key in keys:
         assert key.stat().st_mode & 0o777 == 0o600
-        assert "PRIVATE KEY" not in said
-        assert key.read_text().splitlines()[1] not in said
+        assert "PRIVATE KEY" not in output
+        assert key.read_text().splitlines()[1] not in output
 
 
 def test_openssl_and_python_accept_the_certificates(site: Site, tmp_path: Path) -> None:
@@ -141,7 +141,7 @@ def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "why"),
+    ("overrides", "reason"),
     [
         (
             _certificate("server", "etcd1", ["etcd1", "10.0.0.9"], ["server", "client"]),
@@ -151,11 +151,11 @@ def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
         (_certificate("other", "etcd1", [], ["client"]), "the private key is missing"),
     ],
 )
-def test_a_certificate_that_does_not_fit_is_asked_for_again(site: Site, given: dict[str, Any], why: str) -> None:
+def test_a_certificate_that_does_not_fit_is_asked_for_again(site: Site, overrides: dict[str, Any], reason: str) -> None:
     site.settle()
-    asked = site.ask("etcd1", certificates=[given])
-    assert asked["changes"] == [f"request the certificate {given['name']}: {why}"]
-    assert asked["requests"][0]["csr"].startswith("-----BEGIN CERTIFICATE REQUEST-----")
+    requested = site.ask("etcd1", certificates=[overrides])
+    assert requested["changes"] == [f"request the certificate {overrides['name']}: {reason}"]
+    assert requested["requests"][0]["csr"].startswith("-----BEGIN CERTIFICATE REQUEST-----")
 
 
 def test_a_certificate_is_renewed_before_it_ends(site: Site) -> None:
@@ -180,7 +180,7 @@ def test_a_key_that_others_may_read_is_secured(site: Site, tmp_path: Path) -> No
     site.settle()
     key = tmp_path / "etcd1/server.key"
     key.chmod(0o644)
-    assert site.ask("etcd1", check_mode=True)["changes"] == [f"make {key} readable only by {ME}"]
+    assert site.ask("etcd1", check_mode=True)["changes"] == [f"make {key} readable only by {CURRENT_USER}"]
     assert key.stat().st_mode & 0o777 == 0o644
     assert site.ask("etcd1")["changed"]
     assert key.stat().st_mode & 0o777 == 0o600

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The gate: what it lets through, what it names, and that it changes nothing."""
+"""Test etcd_info: health and quorum checks."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule
 
 
-def options(etcd: FakeEtcd, **given: Any) -> dict[str, Any]:
+def options(etcd: FakeEtcd, **overrides: Any) -> dict[str, Any]:
     return {
         "endpoints": etcd.endpoints,
         "healthy": False,
@@ -24,7 +24,7 @@ def options(etcd: FakeEtcd, **given: Any) -> dict[str, Any]:
         "step": None,
         "timeout": 0,
         "control_planes": None,
-        **given,
+        **overrides,
     }
 
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Each state calls its step, twice the same changes once, and the result says what was done."""
+"""Test etcd_member: each state, idempotence and check mode."""
 
 from __future__ import annotations
 

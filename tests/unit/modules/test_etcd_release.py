@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""etcd is installed from an archive with the right digest, once, and never by a step that etcd forbids."""
+"""Test etcd_release: checksums, idempotence and unsupported upgrades."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeMo
 
 from tools.collection_link import ROOT
 
-OURS = (ROOT / "roles/etcd/templates/etcd.service.j2").read_text()
+MANAGED_UNIT = (ROOT / "roles/etcd/templates/etcd.service.j2").read_text()
 SCRIPT = "#!/bin/sh\necho '{} version: {}'\n"
 
 
 def make_archive(path: Path, version: str, programs: tuple[str, ...] = release.PROGRAMS) -> str:
-    """A release archive of scripts that say this version; returns its digest."""
+    """A release archive of scripts that print this version; returns its digest."""
     with tarfile.open(path, "w:gz") as archive:
         for name in (*programs, "README.md"):
             content = SCRIPT.format(name, version).encode()
@@ -40,7 +40,7 @@ def make_archive(path: Path, version: str, programs: tuple[str, ...] = release.P
 
 @pytest.fixture
 def units(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[Path]:
-    """Where systemd finds the service, an administrator's before a package's."""
+    """The paths of the etcd unit, in systemd's order of precedence."""
     found = [tmp_path / name for name in ("administrators.service", "packages.service")]
     monkeypatch.setattr(disk_facts, "ETCD_UNITS", tuple(map(str, found)))
     return found
@@ -60,9 +60,9 @@ def params(tmp_path: Path, units: list[Path]) -> dict[str, Any]:
 
 
 def versioned() -> FakeRunner:
-    """Programs that are there already, in the wanted version."""
-    said = Result(0, "etcd Version: 3.7.1\n")
-    return FakeRunner().on("version", said).on("--version", said)
+    """Binaries that are already installed in the desired version."""
+    output = Result(0, "etcd Version: 3.7.1\n")
+    return FakeRunner().on("version", output).on("--version", output)
 
 
 def apply(params: dict[str, Any], check_mode: bool = False) -> dict[str, Any]:
@@ -134,20 +134,20 @@ def test_a_step_that_etcd_forbids_is_refused(params: dict[str, Any], installed: 
 
 
 def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path: Path) -> None:
-    me = pwd.getpwuid(os.getuid())
+    current_user = pwd.getpwuid(os.getuid())
     data = tmp_path / "data"
     data.mkdir(mode=0o755)
     runner = versioned()
-    wanted = {**params, "data_directory": str(data)}
+    options = {**params, "data_directory": str(data)}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(etcd_release, "USER", me.pw_name)
+        patch.setattr(etcd_release, "USER", current_user.pw_name)
         patch.setattr(data_directory, "is_system_directory", lambda _path: False)  # as temporary directories are
-        first = etcd_release.run(FakeModule(wanted, False), runner)
-        assert (data.stat().st_mode & 0o777, data.stat().st_uid) == (0o700, me.pw_uid)
+        first = etcd_release.run(FakeModule(options, False), runner)
+        assert (data.stat().st_mode & 0o777, data.stat().st_uid) == (0o700, current_user.pw_uid)
         (data / "member/wal").mkdir(parents=True)
-        assert not etcd_release.run(FakeModule(wanted, False), runner)["has_data"], "an empty folder is no data"
+        assert not etcd_release.run(FakeModule(options, False), runner)["has_data"], "an empty folder is no data"
         (data / "member/wal/0.wal").touch()
-        second = etcd_release.run(FakeModule(wanted, False), runner)
+        second = etcd_release.run(FakeModule(options, False), runner)
     assert (first["changed"], first["has_data"]) == (True, False)
     assert (second["changed"], second["has_data"]) == (False, True)
 
@@ -155,13 +155,13 @@ def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path:
 def test_the_user_gets_through_new_directories_above_its_own_on_a_hardened_host(
     params: dict[str, Any], tmp_path: Path
 ) -> None:
-    wanted = {**params, "directory": str(tmp_path / "opt/bin"), "data_directory": str(tmp_path / "disk/data/etcd")}
+    options = {**params, "directory": str(tmp_path / "opt/bin"), "data_directory": str(tmp_path / "disk/data/etcd")}
     umask = os.umask(0o077)
     try:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(etcd_release, "USER", pwd.getpwuid(os.getuid()).pw_name)
             patch.setattr(data_directory, "is_system_directory", lambda _path: False)
-            apply(wanted)
+            apply(options)
     finally:
         os.umask(umask)
     modes = {name: (tmp_path / name).stat().st_mode & 0o777 for name in ("opt", "opt/bin", "disk", "disk/data")}
@@ -185,29 +185,29 @@ def test_a_directory_of_others_is_refused_before_anything_is_changed(params: dic
 
 
 @pytest.mark.parametrize(
-    ("administrators", "packages", "others"),
+    ("admin_unit", "package_unit", "unmanaged"),
     [
         ("", "", False),
-        (OURS, "", False),
-        (OURS, "ExecStart=/usr/bin/etcd $DAEMON_ARGS\n", False),
+        (MANAGED_UNIT, "", False),
+        (MANAGED_UNIT, "ExecStart=/usr/bin/etcd $DAEMON_ARGS\n", False),
         ("", "ExecStart=/usr/bin/etcd $DAEMON_ARGS\n", True),
         ("ExecStart=/usr/local/bin/etcd --name patroni\n", "", True),
-        ("EnvironmentFile=/etc/default/etcd\nExecStart=/usr/local/bin/etcd\n", OURS, True),
+        ("EnvironmentFile=/etc/default/etcd\nExecStart=/usr/local/bin/etcd\n", MANAGED_UNIT, True),
     ],
 )
 def test_an_etcd_that_serves_others_is_refused_before_its_program_is_replaced(
-    administrators: str, packages: str, others: bool, params: dict[str, Any], units: list[Path], tmp_path: Path
+    admin_unit: str, package_unit: str, unmanaged: bool, params: dict[str, Any], units: list[Path], tmp_path: Path
 ) -> None:
-    for unit, text in zip(units, (administrators, packages)):
+    for unit, text in zip(units, (admin_unit, package_unit)):
         unit.write_text(text)
-    wanted = {**params, "data_directory": str(tmp_path / "data")}
+    options = {**params, "data_directory": str(tmp_path / "data")}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(data_directory, "is_system_directory", lambda _path: False)
-        if not others:
-            assert apply(wanted, check_mode=True)["changed"]
+        if not unmanaged:
+            assert apply(options, check_mode=True)["changed"]
             return
         with pytest.raises(QuorumError, match=r"E2420 .*s\.service "):
-            apply(wanted)
+            apply(options)
     assert not os.path.exists(params["directory"])
     assert apply(params)["changed"], "its tools are wanted beside any etcd"
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Everything that role etcd puts on a host goes, once, and nothing else."""
+"""Test etcd_reset: removing only what the etcd role installed."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
 
-class EtcdHere(FakeEtcd):
+class LocalEtcd(FakeEtcd):
     """The first member runs on this host."""
 
     def call(self, endpoint: str, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
@@ -44,7 +44,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
 def apply(
     params: dict[str, Any], runner: FakeRunner, check_mode: bool = False, etcd: FakeEtcd | None = None
 ) -> list[str]:
-    gateway = etcd or EtcdHere("etcd1", "etcd2", "etcd3")
+    gateway = etcd or LocalEtcd("etcd1", "etcd2", "etcd3")
     removed: list[str] = etcd_reset.run(FakeModule(params, check_mode), runner, gateway)["removed"]
     return removed
 
@@ -83,22 +83,22 @@ def test_a_member_that_others_count_on_is_not_taken_from_them(
 
 def test_a_member_that_is_alone_or_silent_goes_with_its_host(params: dict[str, Any]) -> None:
     leaving = {**params, "leave_cluster": True}
-    predicted = apply(leaving, FakeRunner().on("systemctl"), True, EtcdHere("etcd1"))
+    predicted = apply(leaving, FakeRunner().on("systemctl"), True, LocalEtcd("etcd1"))
     assert predicted[0] == "the service etcd"
-    etcd = EtcdHere("etcd1", "etcd2", "etcd3")
+    etcd = LocalEtcd("etcd1", "etcd2", "etcd3")
     etcd.member("etcd1").up = False
     assert apply(leaving, FakeRunner().on("systemctl"), False, etcd) == predicted
 
 
 def test_what_others_have_beside_it_stays(params: dict[str, Any], tmp_path: Path) -> None:
-    others = ["data/photos/1.jpg", "data/lost+found/x", "data/members", "etc/ssl/own.key"]
-    for path in (*others, "data/member.before-20261129T013000Z-a/wal/0", "data/.restore-a/x"):
+    unrelated = ["data/photos/1.jpg", "data/lost+found/x", "data/members", "etc/ssl/own.key"]
+    for path in (*unrelated, "data/member.before-20261129T013000Z-a/wal/0", "data/.restore-a/x"):
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_text("")
     predicted = apply(params, FakeRunner().on("systemctl"), check_mode=True)
     assert apply(params, FakeRunner().on("systemctl")) == predicted
     left = {str(path.relative_to(tmp_path)) for path in tmp_path.rglob("*") if path.is_file()}
-    assert left == {*others, "bin/other"}
+    assert left == {*unrelated, "bin/other"}
     assert apply(params, FakeRunner()) == []
 
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A member's data is put back whole or not at all, and what was there is kept."""
+"""Test etcd_restore: atomic restores that keep the old data."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ STATUS = '{"hash":1,"revision":7,"totalKey":3,"totalSize":4096,"version":"3.7.0"
 
 
 class Site:
-    """A snapshot, a data directory, and an etcdutl that restores into the directory it is told."""
+    """A snapshot, a data directory, and an etcdutl that restores into the given directory."""
 
     def __init__(self, folder: Path) -> None:
         self.snapshot, self.data = folder / "snapshot.db", folder / "etcd"
@@ -44,7 +44,7 @@ class Site:
         (self.data / "member").mkdir(parents=True)
         (self.data / "member" / "old").touch()
 
-    def run(self, check_mode: bool = False, **given: Any) -> dict[str, Any]:
+    def run(self, check_mode: bool = False, **overrides: Any) -> dict[str, Any]:
         params = {
             "snapshot": str(self.snapshot),
             "expected": {"revision": 7, "keys": 3},
@@ -57,7 +57,7 @@ class Site:
             "replace": False,
             "bump_revision": 1000,
             "etcdutl": "etcdutl",
-            **given,
+            **overrides,
         }
         return etcd_restore.run(params, self.runner, check_mode)
 
@@ -116,10 +116,10 @@ def test_a_restore_that_fails_leaves_the_old_data_in_place(site: Site) -> None:
     assert os.listdir(site.data) == ["member"]
 
 
-@pytest.mark.parametrize("given", [{"verify_only": True}, {"check_mode": True}])
-def test_verifying_and_check_mode_touch_nothing(site: Site, given: dict[str, Any]) -> None:
-    result = site.run(**given)
-    assert result["changed"] is ("check_mode" in given)
+@pytest.mark.parametrize("overrides", [{"verify_only": True}, {"check_mode": True}])
+def test_verifying_and_check_mode_touch_nothing(site: Site, overrides: dict[str, Any]) -> None:
+    result = site.run(**overrides)
+    assert result["changed"] is ("check_mode" in overrides)
     assert site.restores() == [] and not site.data.exists()
 
 

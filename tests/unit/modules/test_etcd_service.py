@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A member starts, joins and restarts: once, never as a second cluster, never against the quorum rule."""
+"""Test etcd_service: starting, joining and restarting a member without risking quorum."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ class Host:
         self.etcd = FakeEtcd(*members)
         self.running = False
         self.started_at = 0.0
-        # Once: the two clocks are not read at the same moment, and another start is another process.
+        # Computed once: the two clocks drift between reads, and a different start time means a new process.
         self.boot = time.time() - time.clock_gettime(time.CLOCK_MONOTONIC)
         self.runner = FakeRunner()
         self.runner.on("systemctl show", lambda argv, stdin: Result(0, self._show()))
         self.runner.on("systemctl --no-block", self._act)
         self.runner.on("/usr/local/bin/etcd --version", Result(0, "etcd Version: 3.7.0\n"))
         self.bootstrap_file = folder / "bootstrap.env"
-        self.bootstrap = ""  # how the member began
+        self.bootstrap = ""  # the bootstrap file at the member's start
         self.config = folder / "etcd.env"
         self.config.write_text("ETCD_NAME=etcd3\n")
 
@@ -48,7 +48,7 @@ class Host:
         return f"ActiveState={'active' if self.running else 'inactive'}\nExecMainStartTimestampMonotonic={started}\n"
 
     def _act(self, argv: list[str], stdin: str | None) -> Result:
-        """What systemd does; a member that starts gets data, publishes its name, and answers."""
+        """Fake systemd: a member that starts gets data, publishes its name, and responds."""
         self.running, self.started_at = True, time.time() + 1
         if argv[2] == "stop":
             self.running = False
@@ -72,7 +72,7 @@ class Host:
         wal.mkdir(parents=True, exist_ok=True)
         (wal / "0.wal").touch()
 
-    def apply(self, state: str, dry_run: bool = False, number: int = 3, **given: Any) -> dict[str, Any]:
+    def apply(self, state: str, dry_run: bool = False, number: int = 3, **overrides: Any) -> dict[str, Any]:
         clock = FakeClock()
         numbers = (1, 2, number)
         params = {
@@ -91,7 +91,7 @@ class Host:
             "restart_on": [str(self.config), "/proc/nonexistent"],
             "timeout": 0,
             "control_planes": None,
-            **given,
+            **overrides,
         }
         others = endpoints_of_others(params["members"], params["name"])
         membership = Membership(self.etcd, others, 5, dry_run, clock=clock, sleep=clock.sleep)

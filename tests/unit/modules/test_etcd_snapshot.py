@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Whom a snapshot is asked of, that earlier ones stay, and that check mode takes none.
+"""Test etcd_snapshot: member selection, retention and check mode.
 
 Real ones are taken in tests/etcd.
 """

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A host saves its member at set times when that is wanted, and nothing of it stays when it is not; each step once."""
+"""Test etcd_snapshot_timer: installing and removing the timer idempotently."""
 
 from __future__ import annotations
 
@@ -18,19 +18,19 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeMo
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
 
 TIMER = "quorum-etcd-snapshot.timer"
-UNKNOWN = Result(0, "LoadState=not-found\nActiveState=inactive\nUnitFileState=\n")
+UNIT_NOT_FOUND = Result(0, "LoadState=not-found\nActiveState=inactive\nUnitFileState=\n")
 
 
 class Host:
-    """A host in a directory; systemd is not real."""
+    """A host simulated by a directory, with a fake systemd."""
 
     def __init__(self, folder: Path) -> None:
         files = ("lib/program.pyz", "units/quorum-etcd-snapshot.service", "stamp", f"units/{TIMER}")
         self.folder, self.paths = folder, Paths(*(str(folder / name) for name in files))
 
-    def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **given: str) -> list[str]:
+    def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **overrides: str) -> list[str]:
         params = {"state": state, "schedule": "daily", "directory": str(self.folder / "saved")}
-        params.update({"service": "[Service]\n", "timer": "[Timer]\nOnCalendar=daily\n"}, **given)
+        params.update({"service": "[Service]\n", "timer": "[Timer]\nOnCalendar=daily\n"}, **overrides)
         result = etcd_snapshot_timer.run(FakeModule(params, check_mode), runner, self.paths)
         assert result["changed"] == bool(result["changes"])
         changes: list[str] = result["changes"]
@@ -52,9 +52,9 @@ def systemd(*shown: Any) -> FakeRunner:
 
 
 def test_check_then_run_then_check_then_run(host: Host) -> None:
-    predicted = host.apply("present", systemd(UNKNOWN), check_mode=True)
+    predicted = host.apply("present", systemd(UNIT_NOT_FOUND), check_mode=True)
     assert host.files() == []
-    runner = systemd(UNKNOWN)
+    runner = systemd(UNIT_NOT_FOUND)
     assert host.apply("present", runner) == predicted
     assert [line for line in runner.lines() if "show" not in line] == [
         "systemd-analyze calendar daily",
@@ -68,27 +68,27 @@ def test_check_then_run_then_check_then_run(host: Host) -> None:
 
 
 def test_another_time_starts_the_timer_again(host: Host) -> None:
-    host.apply("present", systemd(UNKNOWN))
+    host.apply("present", systemd(UNIT_NOT_FOUND))
     changes = host.apply("present", systemd(Result(0, IDLE)), timer="[Timer]\nOnCalendar=hourly\n")
     assert changes == [f"write {host.paths.timer}", f"restart {TIMER}"]
 
 
 def test_another_program_is_put_in_place(host: Host) -> None:
-    host.apply("present", systemd(UNKNOWN))
+    host.apply("present", systemd(UNIT_NOT_FOUND))
     Path(host.paths.program).write_bytes(b"of an older release")
     assert host.apply("present", systemd(Result(0, IDLE))) == [f"write {host.paths.program}"]
     assert host.apply("present", systemd(Result(0, IDLE))) == []
 
 
 def test_times_that_systemd_does_not_understand_change_nothing(host: Host) -> None:
-    runner = systemd(UNKNOWN).on("systemd-analyze calendar 25:00", Result(1, "", "Failed to parse '25:00'"))
+    runner = systemd(UNIT_NOT_FOUND).on("systemd-analyze calendar 25:00", Result(1, "", "Failed to parse '25:00'"))
     with pytest.raises(QuorumError, match=r"E2404 .*Failed to parse"):
         host.apply("present", runner, schedule="25:00")
     assert host.files() == []
 
 
 def test_nothing_stays_but_what_was_saved(host: Host) -> None:
-    host.apply("present", systemd(UNKNOWN))
+    host.apply("present", systemd(UNIT_NOT_FOUND))
     Path(host.paths.stamp).write_text("")
     (host.folder / "saved" / "snapshot").write_text("")
     predicted = host.apply("absent", systemd(), check_mode=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""One task brings a host to its configuration, says what it did, and does nothing the second time."""
+"""Test host_config: applying a configuration, reported changes and idempotence."""
 
 from __future__ import annotations
 
@@ -61,27 +61,27 @@ def test_files_that_are_no_longer_wanted_go_and_those_of_others_stay(tmp_path: P
 
 
 def test_a_program_that_serves_others_is_left_as_it_is(tmp_path: Path) -> None:
-    """What the roles name as theirs is in no file that they write, nor in the one that Debian's package brings."""
+    """The patterns for unmanaged configuration match neither the roles' files nor Debian's default file."""
     target = tmp_path / "x.cfg"
     for role in ("load_balancer", "reset"):
         known = load(ROOT / f"roles/{role}/vars/main.yml")
         (haproxy,), (keepalived,) = (known[f"__{role}_{program}_theirs"] for program in ("haproxy", "keepalived"))
-        ours = (ROOT / "roles/load_balancer/templates/haproxy.cfg.j2").read_text()
-        for pattern, text, others in (
+        managed = (ROOT / "roles/load_balancer/templates/haproxy.cfg.j2").read_text()
+        for pattern, text, unmanaged in (
             (haproxy, "global\n    log /dev/log local0\ndefaults\n    mode http\n", False),
-            (haproxy, ours, False),
-            (haproxy, f"{ours}\nbackend shop\n", True),
+            (haproxy, managed, False),
+            (haproxy, f"{managed}\nbackend shop\n", True),
             (keepalived, (ROOT / "roles/load_balancer/templates/keepalived.conf.j2").read_text(), False),
             (keepalived, "vrrp_instance VI_1 {\n", True),
         ):
             target.write_text(text)
-            given = {"theirs": [{**pattern, "path": str(target)}]}
-            assert _run(tmp_path, FakeRunner(), True, absent=[str(target)], **given).changes == (
-                [] if others else [f"remove {target}"]
+            overrides = {"theirs": [{**pattern, "path": str(target)}]}
+            assert _run(tmp_path, FakeRunner(), True, absent=[str(target)], **overrides).changes == (
+                [] if unmanaged else [f"remove {target}"]
             )
     target.write_text("vrrp_instance VI_1 {\n")
     with pytest.raises(QuorumError, match=r"E2420 .*/x\.cfg "):
-        _run(tmp_path, FakeRunner(), files=[_file(target, "a\n")], **given)
+        _run(tmp_path, FakeRunner(), files=[_file(target, "a\n")], **overrides)
     assert target.read_text() == "vrrp_instance VI_1 {\n"
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""One call does the work of three modules in their order, and says what it did also when it fails."""
+"""Test host_setup: the order of steps, and reported changes after a failure."""
 
 import json
 import os
@@ -72,18 +72,18 @@ def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("wrong", "said"),
+    ("invalid", "output"),
     [
         ({"images": {"parallel": "many"}}, "parallel"),
         ({"configurations": [{"files": [{"path": "/x"}]}]}, "content"),
         ({"configurations": [{"service": []}]}, "configurations.service"),
     ],
 )
-def test_a_wrong_option_of_a_late_step_changes_nothing(tmp_path, wrong, said):
+def test_a_wrong_option_of_a_late_step_changes_nothing(tmp_path, invalid, output):
     runner = working_host()
-    result = set_up(tmp_path, runner, **wrong)
+    result = set_up(tmp_path, runner, **invalid)
     assert (result["failed"], runner.calls) == (True, [])
-    assert said in result["msg"]
+    assert output in result["msg"]
 
 
 def test_steps_that_are_left_out_run_no_program(tmp_path):
@@ -96,8 +96,8 @@ def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, ca
     monkeypatch.setattr(os, "environ", {})
     (tmp_path / "a").write_text("https_proxy=http://me:hunter1@proxy.example.com")
     url = "http://me:hunter2@proxy.example.com"
-    given = {"configurations": [writes(tmp_path / "a", f"https_proxy={url}")], "proxy": {"https_proxy": url}}
-    with patch_module_args(given), pytest.raises(SystemExit):
+    overrides = {"configurations": [writes(tmp_path / "a", f"https_proxy={url}")], "proxy": {"https_proxy": url}}
+    with patch_module_args(overrides), pytest.raises(SystemExit):
         host_setup.main()
     printed = capsys.readouterr().out
     assert json.loads(printed)["changed"]
@@ -110,8 +110,8 @@ def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatc
     monkeypatch.setattr(os, "environ", {})
     monkeypatch.setattr(syslog, "syslog", lambda _level, line: logged.append(line))
     files = writes(tmp_path / "a", f"http_proxy={url}\nhttps_proxy={url}")
-    given = {"configurations": [files], "proxy": {"http_proxy": url, "https_proxy": url}}
-    with patch_module_args(given), pytest.raises(SystemExit):
+    overrides = {"configurations": [files], "proxy": {"http_proxy": url, "https_proxy": url}}
+    with patch_module_args(overrides), pytest.raises(SystemExit):
         host_setup.main()
     assert str(tmp_path) in logged[0]
     assert "hunter" not in logged[0]

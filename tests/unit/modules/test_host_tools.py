@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The helm of somebody else stays, whether one is wanted or not."""
+"""Test host_tools: leaving an unmanaged Helm installation unchanged."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Objects are applied where the API server says that something would change."""
+"""Test kube_apply: applying objects only if the server-side diff is not empty."""
 
 from __future__ import annotations
 
@@ -85,12 +85,12 @@ def test_nothing_to_apply(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("check", [False, True])
 def test_a_manifest_is_downloaded_and_patched(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, check: bool) -> None:
-    """kubectl merges the patches; here it says what it was told."""
+    """kubectl merges the patches; the fake prints its input."""
 
     def kustomize(argv: list[str], _stdin: str | None) -> Result:
-        told = json.loads(Path(argv[-1], "kustomization.yaml").read_text(encoding="utf-8"))
-        manifest = Path(argv[-1], *told["resources"]).read_text(encoding="utf-8")
-        return Result(0, f"{manifest}# {[json.loads(one['patch']) for one in told['patches']]}\n")
+        kustomization = json.loads(Path(argv[-1], "kustomization.yaml").read_text(encoding="utf-8"))
+        manifest = Path(argv[-1], *kustomization["resources"]).read_text(encoding="utf-8")
+        return Result(0, f"{manifest}# {[json.loads(one['patch']) for one in kustomization['patches']]}\n")
 
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
     manifest = tmp_path / "net.yaml"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A chart is rendered by a verified helm, and applied where the cluster differs."""
+"""Test kube_chart: rendering a chart with a verified helm, and applying it."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.modules import kube_chart
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, Json, config_map, daemon_set
 
-# It prints what it was told: the values as the one object, its arguments as a comment.
+# The fake helm prints the values as the only object, and its arguments as a comment.
 HELM = '#!/bin/sh\necho "# $*"\ncat\n'
 
 
@@ -31,7 +31,7 @@ def sha256(path: Path) -> str:
 
 @pytest.fixture
 def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """A chart and a helm that are on this machine."""
+    """Options with local archives of a chart and helm."""
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
     monkeypatch.setattr(download, "PAUSES", ())
     chart, program, helm = tmp_path / "net-1.0.0.tgz", tmp_path / "helm", tmp_path / "helm-v4.tar.gz"
@@ -118,10 +118,10 @@ def test_what_the_chart_no_longer_renders_is_deleted_except_secrets(params: dict
 
 
 def test_settings_that_helm_installed_are_overwritten_only_on_request(params: dict[str, Any]) -> None:
-    api, careful = Cluster(config_map(mtu="9000"), manager="helm"), {**params, "overwrite": False}
+    api, no_overwrite = Cluster(config_map(mtu="9000"), manager="helm"), {**params, "overwrite": False}
     with pytest.raises(QuorumError, match=r"E2766 .*mtu: '9000' -> '1400'"):
-        converge(careful, api)
+        converge(no_overwrite, api)
     assert list(api.objects) == [("configmap", "settings")]
-    assert converge(careful, api, config_map(mtu="9000", added="key"), check=True)["changed"]
+    assert converge(no_overwrite, api, config_map(mtu="9000", added="key"), check=True)["changed"]
     assert converge(params, api)["changed"]
-    assert converge(careful, api, config_map(mtu="1300"))["changed"]
+    assert converge(no_overwrite, api, config_map(mtu="1300"))["changed"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Each state changes a node once, and check mode says what would keep its pods."""
+"""Test kube_drain: each state, idempotence, and blocked evictions in check mode."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The gate waits for what is missing, names it, and spreads CoreDNS once."""
+"""Test kube_health: waiting for conditions, reporting unmet ones, and spreading CoreDNS."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import conta
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_kubelet import pod as static_pod
 
-TOGETHER = (node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a"))
+COREDNS_ON_ONE_NODE = (node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a"))
 
 PARAMS: dict[str, Any] = {
     "api_ready": False,
@@ -67,15 +67,15 @@ def test_a_coredns_pod_counts_only_when_it_is_an_endpoint_and_is_probed_as_soon_
 ) -> None:
     new = pod("q", "b", ready=False)
     new["status"]["podIP"] = "10.244.1.2"
-    asked: list[str] = []
+    calls: list[str] = []
     monkeypatch.setattr(
-        kubelet, "passes_probe", lambda _pod, _name, address, _seconds: asked.append(address) or answers
+        kubelet, "passes_probe", lambda _pod, _name, address, _seconds: calls.append(address) or answers
     )
     objects = items(node("a"), node("b"), coredns(1), pod("p", "a"), new)
     runner = FakeRunner().on("get nodes,deployments.apps,pods", objects)
     with pytest.raises(QuorumError, match="CoreDNS has 1 of 2 replicas"):
         check_health(tmp_path, runner, nodes_ready=["a", "b"])
-    assert set(asked) == {"10.244.1.2"}
+    assert set(calls) == {"10.244.1.2"}
     assert sum("patch pod q" in line for line in runner.lines()) == answers
 
 
@@ -149,7 +149,7 @@ def test_kube_proxy_may_have_no_pods_because_a_cni_can_replace_it(tmp_path: Path
 
 
 def test_check_mode_looks_once_and_never_fails(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(*TOGETHER))
+    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(*COREDNS_ON_ONE_NODE))
     result = check_health(tmp_path, runner, check=True, nodes_ready=["c"])
     assert result["missing"] == ["c has no Node object"]
     assert result["moved"] in ("p", "q")
@@ -159,15 +159,17 @@ def test_check_mode_looks_once_and_never_fails(tmp_path: Path) -> None:
 
 def test_a_replica_is_moved_once_and_awaited() -> None:
     together = [node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a")]
-    looks = [
+    observations = [
         health.Observation({}, tuple(together)),
         health.Observation({}, (*together[:3], pod("p", "a"), pod("r", "a"))),
     ]
     runner = FakeRunner().on("delete pod")
-    gate = kube_health.Poller(kubectl_of(runner), health.Requirements(coredns=True, spread=True), lambda: looks.pop(0))
-    assert gate.missing(gate.poll()) == ["a CoreDNS replica is moving to another node"]
-    assert gate.missing(gate.poll()) == []
-    assert gate.moved == "q" and len(runner.calls) == 1
+    plugin = kube_health.Poller(
+        kubectl_of(runner), health.Requirements(coredns=True, spread=True), lambda: observations.pop(0)
+    )
+    assert plugin.missing(plugin.poll()) == ["a CoreDNS replica is moving to another node"]
+    assert plugin.missing(plugin.poll()) == []
+    assert plugin.moved == "q" and len(runner.calls) == 1
 
 
 def test_a_host_without_an_api_server_cannot_wait_for_its_own(tmp_path: Path) -> None:
@@ -206,13 +208,13 @@ def test_an_old_api_server_does_not_use_up_its_half_minute(tmp_path: Path, monke
 def test_an_old_api_server_does_not_answer_for_the_new_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     only = {"nodes_ready": [], "coredns": False, "spread_coredns": False, "static_pods": True}
     old, new = (container("kube-apiserver", 1, identifier=name, uid=name) for name in ("old", "new"))
-    asked: list[str] = []
+    calls: list[str] = []
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": [old, new]})))
-    monkeypatch.setattr(kubelet, "pods", lambda disk: asked.append("kubelet") or [static_pod("new", "kube-apiserver")])
-    monkeypatch.setattr(kube_health, "api_reason", lambda *_unused: asked.append("API server") or "")
+    monkeypatch.setattr(kubelet, "pods", lambda disk: calls.append("kubelet") or [static_pod("new", "kube-apiserver")])
+    monkeypatch.setattr(kube_health, "api_reason", lambda *_unused: calls.append("API server") or "")
     result = check_health(tmp_path, runner, check=True, api_servers=["10.0.0.11:6443"], **only)
     assert result["missing"] == ["the old kube-apiserver is still running"]
-    assert asked == ["kubelet", "API server"], "else the old one could answer, and end before the kubelet is asked"
+    assert calls == ["kubelet", "API server"], "else the old one could answer, and end before the kubelet is asked"
 
 
 def test_conditions_that_need_no_objects_ask_for_none(tmp_path: Path) -> None:
@@ -221,8 +223,8 @@ def test_conditions_that_need_no_objects_ask_for_none(tmp_path: Path) -> None:
     assert "nodes" not in result and runner.calls == []
 
 
-class Gate(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
-    """The action with a module that has ended, and a host that tells its cause."""
+class FakeAction(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
+    """The action, with a fixed module result and a host that reports the root cause."""
 
     def __init__(self, ended: dict[str, Any]) -> None:
         self.ended = ended
@@ -237,8 +239,8 @@ class Gate(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
 def test_a_gate_that_stops_a_run_says_the_cause(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
     failed = {"failed": True, "code": "E2211", "msg": "E2211 w1 is not Ready. Fix: look"}
-    assert Gate(failed).run()["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
-    assert Gate({"changed": False}).run() == {"changed": False}
+    assert FakeAction(failed).run()["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
+    assert FakeAction({"changed": False}).run() == {"changed": False}
 
 
 def test_the_cause_is_what_a_check_would_name_first() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""One run at a time works on a cluster, and one that is gone for good stops nobody."""
+"""Test kube_lock: mutual exclusion, and taking over stale locks."""
 
 from __future__ import annotations
 
@@ -62,15 +62,15 @@ def test_check_mode_takes_nothing(tmp_path: Path) -> None:
 
 
 def test_a_run_of_this_controller_is_alive_while_its_process_is() -> None:
-    own = run_identity.run_id(os.getpid())
-    assert not run_identity.is_gone(own)
-    host, boot, namespace, pid, started = own.split(":")
+    run_id = run_identity.run_id(os.getpid())
+    assert not run_identity.is_gone(run_id)
+    host, boot, namespace, pid, started = run_id.split(":")
     assert f"pid:{namespace}" == os.readlink("/proc/self/ns/pid")
     later = str(int(started) + 1)
     assert run_identity.is_gone(":".join([host, boot, namespace, pid, later]))
     assert run_identity.is_gone(":".join([host, "another boot", namespace, pid, started]))
     assert not run_identity.is_gone(":".join(["another host", boot, namespace, pid, "1"]))
-    # In a container of the same kernel the numbers of processes are others.
+    # A container on the same kernel has its own PID namespace.
     assert not run_identity.is_gone(":".join([host, boot, "[1]", pid, later]))
     assert not run_identity.is_gone(":".join([host, "another boot", "[1]", pid, later]))
     assert not run_identity.is_gone(":".join([host, boot, "-", pid, later]))

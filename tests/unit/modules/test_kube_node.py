@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Nodes are read once, and only those that differ are written."""
+"""Test kube_node: patching only the nodes that differ."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 
-def converge(runner: FakeRunner, kubeconfig: Path, check: bool = False, *wanted: dict[str, Any]) -> dict[str, Any]:
-    module = SimpleNamespace(params={"nodes": list(wanted), "kubeconfig": str(kubeconfig)}, check_mode=check)
+def converge(runner: FakeRunner, kubeconfig: Path, check: bool = False, *desired: dict[str, Any]) -> dict[str, Any]:
+    module = SimpleNamespace(params={"nodes": list(desired), "kubeconfig": str(kubeconfig)}, check_mode=check)
     return kube_node.converge(module, kubectl_of(runner))
 
 

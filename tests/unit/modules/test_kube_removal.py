@@ -1,4 +1,4 @@
-"""Which nodes leave, and how: the module compares the plan, the API's nodes and etcd's members."""
+"""Test kube_removal: planning removals from the plan, the nodes and the etcd members."""
 
 from __future__ import annotations
 
@@ -44,10 +44,10 @@ def test_nothing_is_changed_and_the_order_is_told(monkeypatch: pytest.MonkeyPatc
 def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_node_is_ready(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    asked: list[set[str]] = []
+    queried: list[set[str]] = []
 
     def expired(_kubectl: Kubectl, names: Collection[str]) -> set[str]:
-        asked.append(set(names))
+        queried.append(set(names))
         return {"w1"}
 
     monkeypatch.setattr(heartbeats, "expired", expired)
@@ -58,7 +58,7 @@ def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_nod
         name: {"node_name": name, "node_ip": "", "state": state, "roles": ["worker"]} for name, state in states.items()
     }
     removals = plan(list(found), found, Kubectl(runner), [], "6443")["removals"]
-    assert asked == [{"w1", "w2"}], "of the others it is known"
+    assert queried == [{"w1", "w2"}], "of the others it is known"
     assert {name: removal["drain"] for name, removal in removals.items()} == {
         "w1": False,
         "w2": True,

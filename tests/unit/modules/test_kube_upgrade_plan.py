@@ -1,4 +1,4 @@
-"""The plan puts nodes, static pods, the configuration and drains together, and refuses before the first change."""
+"""Test kube_upgrade_plan: the upgrade plan, and refusing forbidden evictions."""
 
 from __future__ import annotations
 

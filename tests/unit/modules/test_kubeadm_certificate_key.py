@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The key to a cluster's certificates is in a private file, and nowhere else."""
+"""Test kubeadm_certificate_key: passing the key only in a private file."""
 
 from __future__ import annotations
 

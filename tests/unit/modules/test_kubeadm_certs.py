@@ -1,4 +1,4 @@
-"""Certificates are renewed once, and static pods use them afterwards, whatever was interrupted."""
+"""Test kubeadm_certs: renewal and static pod restarts, also after an interruption."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ Json = dict[str, Any]
 APISERVER = "/etc/kubernetes/pki/apiserver.crt"
 ETCD = "/etc/kubernetes/pki/etcd/server.crt"
 DAY = 86400.0
-KEPT = "kubernetesVersion: v1.37.1\n"
+STORED_CONFIG = "kubernetesVersion: v1.37.1\n"
 TEN_YEARS = {"kind": "ClusterConfiguration", "certificateValidityPeriod": "87600h0m0s"}
 
 
 class FakeHost:
-    """A control plane 30 days before its certificates end; the kubelet starts a stopped container 2 s later."""
+    """A control plane 30 days before its certificates expire; the kubelet starts a stopped container 2 s later."""
 
     def __init__(self, root: Path, control_plane: bool = True) -> None:
         self.root = root
@@ -43,7 +43,10 @@ class FakeHost:
             .on("crictl stop", self._stop)
             .on("kubeadm certs renew all", self._renew)
             .on("systemctl restart kubelet.service", self._kubelet)
-            .on("kubectl get configmap kubeadm-config", Result(0, json.dumps({"data": {"ClusterConfiguration": KEPT}})))
+            .on(
+                "kubectl get configmap kubeadm-config",
+                Result(0, json.dumps({"data": {"ClusterConfiguration": STORED_CONFIG}})),
+            )
         )
 
     def run(self, state: str = "renewed", check_mode: bool = False, days: int = 90) -> Json:
@@ -58,7 +61,7 @@ class FakeHost:
         return run(params, check_mode, certs)
 
     def renew(self) -> None:
-        """Do what kubeadm does."""
+        """Simulate kubeadm."""
         for path in (APISERVER, ETCD):
             self._write(path, RSA, self.clock())
 
@@ -159,7 +162,7 @@ def test_the_clusters_validity_holds_also_while_no_api_server_can_tell_it(tmp_pa
 def test_a_certificate_whose_authority_is_elsewhere_is_not_called_renewed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """kubeadm says that it cannot renew it, and ends with 0."""
+    """kubeadm reports that it cannot renew the certificate, but exits with 0."""
     host = FakeHost(tmp_path)
     monkeypatch.setattr(host, "renew", lambda: None)
     with pytest.raises(QuorumError, match="E2542 kubeadm did not renew apiserver, etcd-server"):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How a host's configuration is changed, and what happens when a part does not bear it."""
+"""Test kubeadm_config: configuration changes, and rollback when a component fails."""
 
 from __future__ import annotations
 
@@ -56,13 +56,13 @@ FLAGS = 'KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.11"\n'
 
 SCHEDULER_MANIFEST = paths.manifest("kube-scheduler")
 # What kubeadm prints for kube-proxy. The last separator is not followed by a line break.
-PRINTED = (
+KUBE_PROXY_MANIFEST = (
     "[patches] Reading\n---\nkind: Role\n\n---\nkind: ConfigMap\ndata: {}\n\n---apiVersion: apps/v1\nkind: DaemonSet\n"
 )
 
 
 class KilledError(BaseException):
-    """The module's process ends."""
+    """Simulates that the module's process is killed."""
 
 
 def pod(name: str, *arguments: str) -> Json:
@@ -80,7 +80,7 @@ class Fake:
 
     def __init__(self, root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         self.host = Host(root)
-        self.kept = {"kubeadm-config": CLUSTER, "kubelet-config": KUBELET}
+        self.stored = {"kubeadm-config": CLUSTER, "kubelet-config": KUBELET}
         self.ran: list[list[str]] = []
         self.tried: list[str] = []
         self.given: Json = {}
@@ -143,7 +143,7 @@ class Fake:
 
     def manifests(self) -> list[str]:
         """Components with a manifest."""
-        return [name for name in module.PHASES if self.host.disk.has_content(f"{paths.MANIFESTS}/{name}.yaml")]
+        return [name for name in module.POD_PHASES if self.host.disk.has_content(f"{paths.MANIFESTS}/{name}.yaml")]
 
     def write_pod(self, manifest: Json) -> None:
         """Write a manifest."""
@@ -182,17 +182,17 @@ class Fake:
         return found
 
     def name_endpoint(self, endpoint: str) -> None:
-        """Let the cluster, this host's kubeconfigs and the one for joins name an endpoint."""
+        """Point the stored configuration, this host's kubeconfigs and cluster-info at an endpoint."""
         info = json.dumps({"data": {"kubeconfig": KUBELET_CONF.replace("10.0.0.100:6443", endpoint)}})
         self.runner.on("get configmap cluster-info", Result(0, info)).on("patch configmap cluster-info")
-        self.kept["kubeadm-config"] = {**CLUSTER, "controlPlaneEndpoint": endpoint}
+        self.stored["kubeadm-config"] = {**CLUSTER, "controlPlaneEndpoint": endpoint}
         for path in (paths.ADMIN_CONF, paths.KUBELET_CONF):
             self.host.write(path, KUBELET_CONF.replace("10.0.0.100:6443", endpoint))
 
     def _maps(self, _argv: list[str], _stdin: str | None) -> Result:
         items = [
-            {"metadata": {"name": n}, "data": {CONFIG_MAP_KEYS[n]: yaml.safe_dump(kept)}}
-            for n, kept in self.kept.items()
+            {"metadata": {"name": n}, "data": {CONFIG_MAP_KEYS[n]: yaml.safe_dump(stored)}}
+            for n, stored in self.stored.items()
         ]
         return Result(0, json.dumps({"items": items}))
 
@@ -201,7 +201,7 @@ class Fake:
             self.tried.append(argv[-1])
             if "kubelet-start" in argv[-1]:
                 self.given = {one["kind"]: one for one in yaml.safe_load_all(config)}
-                self.host.write(module.GENERATED, json.dumps(self.given["KubeletConfiguration"]))
+                self.host.write(module.GENERATED_FILE, json.dumps(self.given["KubeletConfiguration"]))
             return Outcome("success")
         self.ran.append(argv)
         if config.startswith(("KUBELET_KUBEADM_ARGS=", "clusters:")):
@@ -214,23 +214,23 @@ class Fake:
         given = self.given = {one["kind"]: one for one in yaml.safe_load_all(config)} if config else {}
         phase = argv[3:5]
         if phase == ["upload-config", "kubelet"]:
-            self.kept["kubelet-config"] = given["KubeletConfiguration"]
+            self.stored["kubelet-config"] = given["KubeletConfiguration"]
         elif phase == ["upload-config", "kubeadm"]:
-            self.kept["kubeadm-config"] = given["ClusterConfiguration"]
+            self.stored["kubeadm-config"] = given["ClusterConfiguration"]
         elif phase == ["control-plane", "scheduler"]:
             extra = given["ClusterConfiguration"].get("scheduler", {}).get("extraArgs", [])
             self.write_pod(pod("kube-scheduler", *(f"--{one['name']}={one['value']}" for one in extra)))
         elif "--print-manifest" in argv[-1]:
             data = {"config.conf": json.dumps(given["KubeProxyConfiguration"])}
-            self.host.write(module.GENERATED, PRINTED.replace("{}", json.dumps(data)))
+            self.host.write(module.GENERATED_FILE, KUBE_PROXY_MANIFEST.replace("{}", json.dumps(data)))
         elif "upgrade node phase kubelet-config" in argv[-1]:
-            self.host.write(paths.KUBELET_CONFIG, json.dumps(self.kept["kubelet-config"]))
+            self.host.write(paths.KUBELET_CONFIG, json.dumps(self.stored["kubelet-config"]))
         return Outcome("success")
 
 
 @pytest.fixture
 def fake(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fake:
-    """A control plane that is as the cluster keeps it."""
+    """A control plane that matches the stored configuration."""
     return Fake(tmp_path, monkeypatch)
 
 
@@ -267,7 +267,7 @@ def test_parts_that_differ_are_changed_and_a_second_call_finds_nothing(fake: Fak
 def test_a_canary_gets_new_kubelet_settings_that_the_cluster_has_not_stored(fake: Fake) -> None:
     assert fake.change(SCHEDULER, {"maxPods": 50}, part="kubelet")["changes"] == {"kubelet": ["+ maxPods: 50"]}
     assert json.loads(fake.host.disk.read(paths.KUBELET_CONFIG))["maxPods"] == 50
-    assert fake.kept["kubelet-config"]["maxPods"] == 100
+    assert fake.stored["kubelet-config"]["maxPods"] == 100
     assert fake.change(SCHEDULER, {"maxPods": 50}, part="kubelet")["changed"] is False
 
 
@@ -318,7 +318,7 @@ def test_a_kubelet_that_does_not_come_up_gets_its_old_file_back_and_starts_with_
     with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*restored"):
         fake.change({}, {"maxPods": 50})
     assert json.loads(fake.host.disk.read(paths.KUBELET_CONFIG)) == KUBELET
-    assert fake.kept["kubelet-config"] == KUBELET
+    assert fake.stored["kubelet-config"] == KUBELET
     assert sum("restart kubelet.service" in line for line in fake.runner.lines()) == 1
 
 
@@ -342,11 +342,11 @@ def test_a_kubelet_that_does_not_bear_a_flag_gets_its_old_ones_back(fake: Fake) 
 
 
 def test_a_setting_of_the_kubelet_that_is_taken_out_is_gone_from_cluster_and_host(fake: Fake) -> None:
-    wanted = [CLUSTER, {"kind": "KubeletConfiguration"}]
-    result = fake.run(wanted, "host", kubectl=Kubectl(fake.runner))
+    desired = [CLUSTER, {"kind": "KubeletConfiguration"}]
+    result = fake.run(desired, "host", kubectl=Kubectl(fake.runner))
     assert result["changes"] == {"kubelet-config": ["- maxPods: 100"], "kubelet": ["- maxPods: 100"]}
     assert "maxPods" not in json.loads(fake.host.disk.read(paths.KUBELET_CONFIG))
-    assert fake.run(wanted, "host", kubectl=Kubectl(fake.runner))["changed"] is False
+    assert fake.run(desired, "host", kubectl=Kubectl(fake.runner))["changed"] is False
 
 
 def test_a_certificate_is_made_beside_the_one_that_is_used(fake: Fake) -> None:
@@ -370,7 +370,7 @@ class Proxy:
         self.spec["updateStrategy"] = {"type": "RollingUpdate"}
         self.failure = failure
         self.rollouts: list[tuple[str, int, bool, str]] = []
-        fake.kept["kube-proxy"] = PROXY
+        fake.stored["kube-proxy"] = PROXY
         fake.runner.on("get configmap kube-proxy -o json -n kube-system", self._config_map(fake))
         fake.runner.on("get daemonset", lambda *_unused: Result(0, json.dumps({"spec": self.spec})))
         fake.runner.on("patch configmap kube-proxy", partial(self._patch, self.data, "data"))
@@ -423,16 +423,16 @@ def test_an_interrupted_rollout_of_kube_proxy_is_rolled_back_by_the_next_run(fak
 
 
 def test_a_cluster_without_kube_proxy_gets_none(fake: Fake) -> None:
-    wanted = [CLUSTER, KUBELET, {"kind": "KubeProxyConfiguration", "mode": "nftables"}]
-    result = fake.run(wanted, "cluster", kubectl=Kubectl(fake.runner))
+    desired = [CLUSTER, KUBELET, {"kind": "KubeProxyConfiguration", "mode": "nftables"}]
+    result = fake.run(desired, "cluster", kubectl=Kubectl(fake.runner))
     assert (result["changed"], fake.ran) == (False, [])
 
 
 def test_a_worker_asks_for_nothing_that_only_a_control_plane_knows(fake: Fake) -> None:
     for name in fake.manifests():
         fake.host.disk.remove(f"{paths.MANIFESTS}/{name}.yaml")
-    wanted = [CLUSTER, {"kind": "KubeletConfiguration", "maxPods": 50}]
-    result = fake.run(wanted, "host", check=True)
+    desired = [CLUSTER, {"kind": "KubeletConfiguration", "maxPods": 50}]
+    result = fake.run(desired, "host", check=True)
     assert result["changes"] == {"kubelet": ["+ maxPods: 50"]}
 
 
@@ -451,8 +451,8 @@ def test_the_directory_that_kubeadm_writes_into_goes_again_when_it_fails(fake, t
     scratch = fake.host.disk.path(module.SCRATCH)
     fake.host.write("/bin/kubeadm", f"#!/bin/sh\ntouch {scratch}/apiserver.key && exit 7\n")
     (tmp_path / "bin/kubeadm").chmod(0o755)
-    ended = subprocess.run(["/bin/sh", "-c", script], env={"PATH": f"{tmp_path}/bin:/usr/bin:/bin"}, check=False)
-    assert (ended.returncode, Path(scratch).exists()) == (7, False)
+    process = subprocess.run(["/bin/sh", "-c", script], env={"PATH": f"{tmp_path}/bin:/usr/bin:/bin"}, check=False)
+    assert (process.returncode, Path(scratch).exists()) == (7, False)
 
 
 def test_a_phase_is_tried_beside_the_manifests(fake: Fake) -> None:
@@ -492,20 +492,20 @@ MOVE = [f"- server: https://{OLD}", f"+ server: https://{NEW}"]
 def test_a_cluster_gets_another_endpoint_when_one_of_its_api_servers_answers_there(
     fake: Fake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked: list[str] = []
-    monkeypatch.setattr(cluster_facts, "readyz", lambda host, port, _ca: asked.append(f"{host}:{port}") or "")
+    probed: list[str] = []
+    monkeypatch.setattr(cluster_facts, "readyz", lambda host, port, _ca: probed.append(f"{host}:{port}") or "")
     fake.name_endpoint(OLD)
-    wanted = {"controlPlaneEndpoint": NEW}
-    assert fake.change(wanted)["changed"] is False, "before all control planes have the certificate"
-    assert fake.change(wanted, part="cluster")["changes"] == {"kubeadm-config": MOVE, "cluster-info": MOVE}
-    assert fake.kept["kubeadm-config"]["controlPlaneEndpoint"] == NEW
+    desired = {"controlPlaneEndpoint": NEW}
+    assert fake.change(desired)["changed"] is False, "before all control planes have the certificate"
+    assert fake.change(desired, part="cluster")["changes"] == {"kubeadm-config": MOVE, "cluster-info": MOVE}
+    assert fake.stored["kubeadm-config"]["controlPlaneEndpoint"] == NEW
     (patch,) = (call.stdin or "" for call in fake.runner.calls if "patch configmap cluster-info" in call.line)
     assert json.loads(patch)["data"]["kubeconfig"] == KUBELET_CONF
-    assert fake.change(wanted, part="kubeconfigs")["changes"] == {"admin.conf": MOVE, "kubelet.conf": MOVE}
+    assert fake.change(desired, part="kubeconfigs")["changes"] == {"admin.conf": MOVE, "kubelet.conf": MOVE}
     assert fake.host.disk.read(paths.ADMIN_CONF) == fake.host.disk.read(paths.KUBELET_CONF) == KUBELET_CONF
     assert ["restart kubelet" in argv[-1] for argv in fake.ran[-2:]] == [False, True]
-    assert fake.change(wanted, part="kubeconfigs")["changed"] is False
-    assert asked == [NEW, NEW]
+    assert fake.change(desired, part="kubeconfigs")["changed"] is False
+    assert probed == [NEW, NEW]
 
 
 @pytest.mark.parametrize("part", ["cluster", "kubeconfigs"])
@@ -515,7 +515,7 @@ def test_an_endpoint_that_is_not_this_clusters_is_refused_before_anything_names_
     monkeypatch.setattr(cluster_facts, "readyz", lambda *_unused: "certificate verify failed")
     fake.name_endpoint(OLD)
     with pytest.raises(
-        QuorumError, match=r"E2575 .*10.0.0.100:6443 is no endpoint of this cluster: certificate verify"
+        QuorumError, match=r"E2575 .*10.0.0.100:6443 does not reach an API server of this cluster: certificate verify"
     ):
         fake.change({"controlPlaneEndpoint": NEW}, part=part)
     assert fake.ran == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Facts are gathered after a running command has finished."""
+"""Test kubeadm_info: gathering facts after a running command has finished."""
 
 from __future__ import annotations
 

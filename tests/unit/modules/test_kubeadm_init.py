@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""init: what it runs, what it leaves alone, what it says in check mode."""
+"""Test kubeadm_init: commands, idempotence and check mode."""
 
 from __future__ import annotations
 
@@ -57,9 +57,9 @@ def test_a_fresh_host(tmp_path: Path) -> None:
 def test_the_first_member_forms_a_cluster_and_what_is_kept_lets_no_other_do_so(tmp_path: Path) -> None:
     host, command = Host(tmp_path), FakeLongCommand()
     init(host, command=command)
-    first, kept = (documents.find(_documents(text), "ClusterConfiguration") for text in command.configs)
+    first, stored = (documents.find(_documents(text), "ClusterConfiguration") for text in command.configs)
     assert "initial-cluster-state" not in json.dumps(first)
-    assert kept and kept["etcd"]["local"]["extraArgs"] == [data_guard.EXISTING]
+    assert stored and stored["etcd"]["local"]["extraArgs"] == [data_guard.EXISTING]
     assert "upload-config kubeadm" in command.started[1][2]
     assert host.disk.exists(f"{paths.ETCD_DATA}/member/wal") and host.disk.exists(data_guard.PATCH)
 
@@ -67,8 +67,8 @@ def test_the_first_member_forms_a_cluster_and_what_is_kept_lets_no_other_do_so(t
 def test_external_etcd_has_nothing_on_a_control_plane(tmp_path: Path) -> None:
     host, command = Host(tmp_path), FakeLongCommand()
     etcd = {"endpoints": ["https://10.0.0.41:2379"], "ca_file": "a", "cert_file": "b", "key_file": "c"}
-    wanted = documents.kubeadm_documents({**SETTINGS, "external_etcd": etcd}, "init")
-    init(host, command=command, documents=wanted)
+    desired = documents.kubeadm_documents({**SETTINGS, "external_etcd": etcd}, "init")
+    init(host, command=command, documents=desired)
     assert host.files() == set() and "initial-cluster-state" not in "".join(command.configs)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""join: what it runs, what it leaves alone, what it says in check mode."""
+"""Test kubeadm_join: commands, idempotence and check mode."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def test_a_fresh_host_joins_pinned_and_with_its_secrets_in_the_file_alone(tmp_pa
 
 
 class SlowJoin(FakeLongCommand):
-    """Looks five times while kubeadm runs, which writes the API server's manifest on a control plane."""
+    """Polls five times while kubeadm runs, which writes the API server's manifest on a control plane."""
 
     def __init__(self, host: Host, control_plane: bool) -> None:
         super().__init__()
@@ -79,12 +79,15 @@ class SlowJoin(FakeLongCommand):
         return super().run(title, argv, timeout, config)
 
 
-@pytest.mark.parametrize(("control_plane", "answers", "asked"), [(True, 3, 3), (True, 9, 5), (False, 1, 0)])
+@pytest.mark.parametrize(("control_plane", "answers", "polls"), [(True, 3, 3), (True, 9, 5), (False, 1, 0)])
 def test_the_kubelet_of_a_control_plane_asks_again_as_soon_as_its_api_server_is_there(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, control_plane: bool, answers: int, asked: int
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, control_plane: bool, answers: int, polls: int
 ) -> None:
     node = {**SETTINGS["node"], "control_plane": control_plane}
-    runner, wanted = FakeRunner().on("kubeadm version"), documents.kubeadm_documents({**SETTINGS, "node": node}, "join")
+    runner, desired = (
+        FakeRunner().on("kubeadm version"),
+        documents.kubeadm_documents({**SETTINGS, "node": node}, "join"),
+    )
     restarts: list[int] = []
 
     def readyz(*_arguments: Any) -> str:
@@ -93,8 +96,8 @@ def test_the_kubelet_of_a_control_plane_asks_again_as_soon_as_its_api_server_is_
 
     monkeypatch.setattr(cluster_facts, "readyz", readyz)
     host = Host(tmp_path)
-    join({**JOIN, "documents": wanted}, False, runner, host.disk, SlowJoin(host, control_plane))
-    assert restarts == [0] * asked
+    join({**JOIN, "documents": desired}, False, runner, host.disk, SlowJoin(host, control_plane))
+    assert restarts == [0] * polls
     assert _restarts(runner) == int(control_plane)
 
 

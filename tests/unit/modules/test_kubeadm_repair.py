@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The module changes nothing in check mode, and nothing that is missing on purpose."""
+"""Test kubeadm_repair: check mode, and skipping disabled add-ons."""
 
 from __future__ import annotations
 

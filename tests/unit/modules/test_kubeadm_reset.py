@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""reset: what it would remove, and when it must not or need not."""
+"""Test kubeadm_reset: what is removed, and when a reset is refused or skipped."""
 
 from __future__ import annotations
 

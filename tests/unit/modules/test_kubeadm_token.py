@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A token is short-lived, leaves no secret behind, and ours alone are cleaned up."""
+"""Test kubeadm_token: token lifetime, secrecy, and deleting only managed tokens."""
 
 from __future__ import annotations
 

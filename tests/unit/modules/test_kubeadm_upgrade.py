@@ -1,4 +1,4 @@
-"""kubeadm upgrade runs where something is older than it should be, with the right command, and not twice."""
+"""Test kubeadm_upgrade: choosing the command, and skipping hosts that are up to date."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ class FakeCommand(FakeLongCommand):
         return [" ".join(argv) for argv in self.started]
 
     def run(self, title: str, argv: Any, timeout: float, config: str = "", meanwhile: Any = None) -> Outcome:
-        """Record, leave a copy of etcd behind if there is to be one, and answer."""
+        """Record the command, leave an etcd backup if configured, and return the outcome."""
         self.before()
         if self.leaves:
             self.found = os.listdir(self.leaves.parents[2])
@@ -97,7 +97,7 @@ class FakeHost:
             folder.joinpath(f"{name}.yaml").write_text(text, encoding="utf-8")
 
     def upgraded(self, apply: bool) -> None:
-        """Do what kubeadm does."""
+        """Simulate kubeadm."""
         if self.control_plane:
             self.write_manifests("1.37.1")
         if apply:
@@ -130,7 +130,7 @@ class FakeHost:
         return upgrade(params, check_mode, self.runner, Disk(str(self.root)), command, lambda _credentials: self.etcd)
 
     def stacked(self) -> list[Path]:
-        """Give it a member of etcd, and what earlier upgrades left; return that."""
+        """Add an etcd member and the backups of earlier upgrades. Return the backups."""
         manifest = self.root / "etc/kubernetes/manifests/etcd.yaml"
         manifest.write_text("    image: registry.k8s.io/etcd:3.6.8-0\n", encoding="utf-8")
         places = ("etc/kubernetes/tmp", "var/lib/etcd")
@@ -155,8 +155,8 @@ def test_check_then_run_then_check_then_run(tmp_path: Path) -> None:
     ]
     assert command.ran == ["kubeadm upgrade apply --yes --config=/run/quorum/run-1.json"]
     assert any("crictl" in line for line in host.runner.lines()), "the old API server has to make way"
-    wanted = kubeadm_upgrade.configuration("1.37.1", ["SystemVerification"], {"kubernetesAPICall": "2m0s"})
-    assert json.loads(command.configs[0]) == wanted
+    expected = kubeadm_upgrade.configuration("1.37.1", ["SystemVerification"], {"kubernetesAPICall": "2m0s"})
+    assert json.loads(command.configs[0]) == expected
     host.kubelet = "1.37.1"
     for check_mode in (True, False):
         assert host.run(command, check_mode) == {"changed": False, "reasons": []}
@@ -198,17 +198,17 @@ def test_a_drained_api_server_closes_its_connections_before_etcd_ends(
         host.stacked()
     host.runner.on("crictl ps", Result(0, json.dumps({"containers": [container("kube-apiserver")]}))).on("crictl stop")
     command = FakeCommand(host)
-    command.before = lambda: ended.extend(line for line in host.runner.lines() if " stop " in line)
-    ended: list[str] = []
+    command.before = lambda: stops.extend(line for line in host.runner.lines() if " stop " in line)
+    stops: list[str] = []
     host.run(command, drained=drained)
-    assert len(ended) == (drained and stacked and not alone)
+    assert len(stops) == (drained and stacked and not alone)
 
 
-@pytest.mark.parametrize("sick", [{"up": False}, {"alarm": "CORRUPT"}, {"learner": True}])
-def test_no_copy_goes_while_the_member_is_not_healthy(tmp_path: Path, sick: Json) -> None:
+@pytest.mark.parametrize("fault", [{"up": False}, {"alarm": "CORRUPT"}, {"learner": True}])
+def test_no_copy_goes_while_the_member_is_not_healthy(tmp_path: Path, fault: Json) -> None:
     host = FakeHost(tmp_path)
     copies = host.stacked()
-    vars(host.etcd.members[0]).update(sick)
+    vars(host.etcd.members[0]).update(fault)
     host.run(FakeCommand(host))
     assert all(one.exists() for one in copies)
 
@@ -217,7 +217,7 @@ def test_no_copy_goes_while_the_member_is_not_healthy(tmp_path: Path, sick: Json
 def test_kubeadm_does_not_begin_where_a_copy_of_etcd_has_no_room(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, check_mode: bool
 ) -> None:
-    """The copy that is there goes before, so that its room counts."""
+    """The existing backup is removed first, so its space counts as free."""
     host = FakeHost(tmp_path)
     host.stacked()
     command = FakeCommand(host)
@@ -238,12 +238,12 @@ def test_a_host_that_was_interrupted_before_its_kubelet_goes_on(tmp_path: Path) 
 
 def test_a_connection_that_is_cut_is_tried_once_more(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
-    cut = Outcome("exit-code", "error: failed to get config map: unexpected EOF\n")
-    command = FakeCommand(host, cut, Outcome("success", ""))
+    eof = Outcome("exit-code", "error: failed to get config map: unexpected EOF\n")
+    command = FakeCommand(host, eof, Outcome("success", ""))
     host.run(command)
     assert len(command.ran) == 2
     with pytest.raises(QuorumError, match=r"E2561 kubeadm upgrade apply failed: .*unexpected EOF"):
-        FakeHost(tmp_path / "b").run(FakeCommand(host, cut, cut))
+        FakeHost(tmp_path / "b").run(FakeCommand(host, eof, eof))
 
 
 def test_a_file_that_etcd_renamed_while_kubeadm_copied_it_is_no_failure(tmp_path: Path) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A server leaves and comes back once, and all of them come back after an interruption."""
+"""Test load_balancer_server: draining and re-enabling servers, also after an interruption."""
 
 from __future__ import annotations
 

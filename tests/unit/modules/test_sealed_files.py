@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The files of another host are sealed as they are."""
+"""Test sealed_files: encrypting files for a backup."""
 
 from __future__ import annotations
 

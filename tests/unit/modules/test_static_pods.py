@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The kubelet stops before the containers it would start again, and only what runs is stopped."""
+"""Test static_pods: stopping the kubelet first, then only running containers."""
 
 from __future__ import annotations
 
