@@ -15,7 +15,7 @@ _BACKEND_MISSING = ("not found", "not present", "no endpoints")
 
 
 def _suspects(cluster: Cluster, error: str) -> tuple[str, ...]:
-    return () if any(words in error for words in _BACKEND_MISSING) else cluster.nodes
+    return () if any(phrase in error for phrase in _BACKEND_MISSING) else cluster.nodes
 
 
 def unreachable_webhooks(cluster: Cluster) -> Iterator[Fault]:
@@ -24,17 +24,17 @@ def unreachable_webhooks(cluster: Cluster) -> Iterator[Fault]:
     if blocking:
         message = f"the API server rejects pods, because webhook {blocking.name} is unreachable"
         yield Fault(message, detail=blocking.message, suspects=_suspects(cluster, blocking.message), cluster_wide=True)
-    for one in cluster.objects.unreachable_webhooks:
-        if not blocking or one.name != blocking.name:
-            message = f"webhook {one.name} is unreachable, so the API server rejects the requests that it matches"
-            yield Fault(message, detail=one.message, suspects=_suspects(cluster, one.message))
+    for webhook in cluster.objects.unreachable_webhooks:
+        if not blocking or webhook.name != blocking.name:
+            message = f"webhook {webhook.name} is unreachable, so the API server rejects the requests that it matches"
+            yield Fault(message, detail=webhook.message, suspects=_suspects(cluster, webhook.message))
 
 
 def unavailable_apis(cluster: Cluster) -> Iterator[Fault]:
     """Aggregated APIs whose servers do not respond."""
-    for one in cluster.objects.unavailable_apis:
-        suspects = _suspects(cluster, one.message)
-        yield Fault(f"APIService {one.name} is not available", detail=one.message, suspects=suspects, cluster_wide=True)
+    for api in cluster.objects.unavailable_apis:
+        suspects = _suspects(cluster, api.message)
+        yield Fault(f"APIService {api.name} is not available", detail=api.message, suspects=suspects, cluster_wide=True)
 
 
 def unreachable_kubelets(cluster: Cluster) -> Iterator[Fault]:
@@ -47,18 +47,18 @@ def unreachable_kubelets(cluster: Cluster) -> Iterator[Fault]:
 
 def stuck_namespaces(cluster: Cluster) -> Iterator[Fault]:
     """Namespaces whose deletion does not finish."""
-    for one in cluster.objects.stuck_namespaces:
-        yield Fault(f"namespace {one.name} is stuck in Terminating", state=WARNING, detail=one.message)
+    for namespace in cluster.objects.stuck_namespaces:
+        yield Fault(f"namespace {namespace.name} is stuck in Terminating", state=WARNING, detail=namespace.message)
 
 
 def leaderless_controllers(cluster: Cluster) -> Iterator[Fault]:
     """Control plane components without an active leader, even if their containers are running."""
-    for one in cluster.objects.stale_leases:
-        message = f"{one.name} has no active leader: its lease was last renewed {duration(one.seconds)} ago"
+    for lease in cluster.objects.stale_leases:
+        message = f"{lease.name} has no active leader: its lease was last renewed {duration(lease.seconds)} ago"
         yield Fault(message, suspects=cluster.control_planes, cluster_wide=True)
 
 
-#: Causes that make a backend pod unreachable.
+#: Conditions whose failure makes a backend pod unreachable.
 _NO_ROUTE = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards", "PodRoutesExist", "PodNetworkConnects")
 
 CONDITIONS = (

@@ -17,7 +17,7 @@ from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 SYSTEM_NAMESPACES = ("kube-system", "kube-flannel", "calico-system")
 ETCD, COMPONENT, SYSTEM_POD, APPLICATION, DNS_LOOP = "etcd", "component", "system pod", "application", "DNS loop"
-_LIFT_RESTRICTION = f"run cluster.yml, which sets {RESTRICTION} to 0"
+_FIX_SYSCTL = f"run cluster.yml, which sets {RESTRICTION} to 0"
 _UPGRADE_CONTAINERD = "or install containerd 2.3.8, 2.4.3 or later and reboot the node"
 
 
@@ -36,7 +36,7 @@ def _crashes(cluster: Cluster, category: str) -> Iterator[tuple[str, Crash]]:
 
 
 def crashed(category: str, cluster: Cluster) -> Iterator[Fault]:
-    """Crashed containers of one category. An application is only a warning, and is ignored if it failed just once."""
+    """Crashed containers of one category. An application crash is a warning, and is ignored the first time."""
     for host, crash in _crashes(cluster, category):
         if category == APPLICATION and not crash["restarts"]:
             continue
@@ -69,7 +69,7 @@ def invalid_manifests(cluster: Cluster) -> Iterator[Fault]:
 
 
 def dns_loops(cluster: Cluster) -> Iterator[Fault]:
-    """CoreDNS exits because its queries are forwarded back to it."""
+    """CoreDNS containers that exit because their queries are forwarded back to them."""
     for host, crash in _crashes(cluster, DNS_LOOP):
         yield Fault("CoreDNS detected a forwarding loop and exited", (host,), detail=crash["said"], cluster_wide=True)
 
@@ -77,19 +77,19 @@ def dns_loops(cluster: Cluster) -> Iterator[Fault]:
 def denied_signals(cluster: Cluster) -> Iterator[Fault]:
     """Nodes with containerd's old AppArmor profile: an error if processes have stacked labels, else a warning."""
     for host, facts in cluster.facts_of(cluster.nodes):
-        found = facts.apparmor or {}
-        if found.get("stacked"):
-            message = f"the AppArmor profile of containerd {found['containerd']} denies signals inside containers"
-            detail = f"{found['stacked']} processes have an AppArmor label stacked with unconfined"
-            first = f"{_LIFT_RESTRICTION}, then " if found["restricted"] else ""
-            yield Fault(message, (host,), detail=detail, fix=f"{first}restart the node's pods; {_UPGRADE_CONTAINERD}")
-        elif found.get("restricted"):
-            message = f"{RESTRICTION} is 1, but the AppArmor profile of containerd {found['containerd']} is too old"
+        apparmor = facts.apparmor or {}
+        if apparmor.get("stacked"):
+            message = f"the AppArmor profile of containerd {apparmor['containerd']} denies signals inside containers"
+            detail = f"{apparmor['stacked']} processes have an AppArmor label stacked with unconfined"
+            prefix = f"{_FIX_SYSCTL}, then " if apparmor["restricted"] else ""
+            yield Fault(message, (host,), detail=detail, fix=f"{prefix}restart the node's pods; {_UPGRADE_CONTAINERD}")
+        elif apparmor.get("restricted"):
+            message = f"{RESTRICTION} is 1, so containerd {apparmor['containerd']} may deny signals inside containers"
             yield Fault(message, (host,), WARNING, harmless=True)
 
 
-_NODE_SETUP = ("ContainerdRuns", "KubeletRuns", "ManifestsAreRead", "HostsAreNodes")
-_LOGS = "read its log on the host: crictl ps -a, then crictl logs ID"
+_NODE_SETUP_CAUSES = ("ContainerdRuns", "KubeletRuns", "ManifestsAreRead", "HostsAreNodes")
+_FIX_READ_LOG = "read the container log on the host: crictl ps -a, then crictl logs ID"
 
 CONDITIONS = (
     Condition(
@@ -102,41 +102,41 @@ CONDITIONS = (
     Condition(
         "EtcdRuns",
         "An etcd member is down, so fault tolerance is reduced.",
-        f"{_LOGS}; for external etcd, journalctl -u etcd",
+        f"{_FIX_READ_LOG}; for external etcd, journalctl -u etcd",
         lambda cluster: chain(stopped_service("etcd", cluster), crashed(ETCD, cluster), not_started((ETCD,), cluster)),
         (*BROKEN_NODE, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes"),
     ),
     Condition(
         "ComponentsRun",
-        "The other control planes carry its load, and fault tolerance is reduced.",
-        _LOGS,
+        "A control plane component is down, so fault tolerance is reduced.",
+        _FIX_READ_LOG,
         lambda cluster: chain(crashed(COMPONENT, cluster), not_started(COMPONENTS, cluster)),
-        (*BROKEN_NODE, *_NODE_SETUP, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
+        (*BROKEN_NODE, *_NODE_SETUP_CAUSES, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
     ),
     Condition(
         "DnsHasNoLoop",
         "Pods cannot resolve Service names or external names.",
-        "point resolvConf in kube_kubelet_config, or forward in the ConfigMap coredns, at the upstream name servers",
+        "use the upstream name servers in resolvConf (kube_kubelet_config) or in the Corefile's forward plugin",
         dns_loops,
     ),
     Condition(
         "SystemPodsRun",
         "System pods provide networking, DNS and IP addresses to all other pods.",
-        _LOGS,
+        _FIX_READ_LOG,
         partial(crashed, SYSTEM_POD),
         (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "EndpointAnswers"),
     ),
     Condition(
         "ApplicationsRun",
         "A container in CrashLoopBackOff is unavailable, and its restart delay keeps growing.",
-        "read its log with kubectl logs --previous",
+        "read the container log with kubectl logs --previous",
         partial(crashed, APPLICATION),
         (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "DnsHasNoLoop", "DnsAnswers", "SystemPodsRun"),
     ),
     Condition(
         "ContainersCanSignal",
         "PostgreSQL cannot start or checkpoint if the processes of a container cannot signal each other.",
-        f"{_LIFT_RESTRICTION}; {_UPGRADE_CONTAINERD}",
+        f"{_FIX_SYSCTL}; {_UPGRADE_CONTAINERD}",
         denied_signals,
     ),
 )

@@ -15,15 +15,15 @@ from ..facts.records import Unknown
 from .machines import DAY, duration
 from .model import WARNING, Cluster, Condition, Fault, common_hosts
 
-#: A few writes are slow on every disk.
-MAX_SLOW_WRITES = 0.01
+#: The tolerated fraction of slow writes. Every disk has a few.
+MAX_SLOW_WRITE_RATIO = 0.01
 #: At 100 percent of its quota, etcd raises the NOSPACE alarm and rejects writes.
 MAX_QUOTA_PERCENT = 85
 #: Defragmentation is recommended if it frees more than this percentage of the database.
 DEFRAGMENT_PERCENT = 30
-BACKUP_DAYS = 7
+MAX_BACKUP_AGE_DAYS = 7
 _FREE_SPACE = (
-    "find the objects that fill it (kubectl get --raw /metrics | grep apiserver_storage_objects), delete them,"
+    "find the objects that fill etcd (kubectl get --raw /metrics | grep apiserver_storage_objects), delete them,"
     " then run etcdctl compact, defrag and alarm disarm; or raise quota-backend-bytes"
 )
 
@@ -55,7 +55,7 @@ def is_leaderless(voters: Sequence[MemberStatus]) -> bool:
 
 
 def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
-    """Loss of quorum. Unreachable hosts alone are no proof: an etcd member or the API servers must confirm it."""
+    """Loss of quorum. An etcd member or the API servers must confirm it; unreachable hosts are not enough."""
     voters, hosts = voting_members(cluster), cluster.etcd_hosts or cluster.control_planes
     if voters:
         down = [host for one in voters if not responds(one) for host in cluster.host_of(one["name"])]
@@ -76,7 +76,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
     voters = voting_members(cluster)
     for one in all_members(cluster):
         if one["is_learner"] and not one["name"]:
-            fix = "run cluster.yml, which removes it; no other member can join until then"
+            fix = "run cluster.yml to remove the learner; no other member can join until then"
             yield Fault(f"etcd learner {', '.join(one['peer_urls'])} has never started", state=WARNING, fix=fix)
     for one in voters:
         hosts = cluster.host_of(one["name"])
@@ -85,7 +85,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
         if one["alarms"]:
             is_full = "NOSPACE" in one["alarms"]
             detail = "the database has reached its quota and rejects writes" if is_full else ""
-            message = f"{subject} has the alarm {', '.join(one['alarms'])}"
+            message = f"{subject} has an active alarm: {', '.join(one['alarms'])}"
             yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=_FREE_SPACE if is_full else "")
         elif not responds(one) or not (is_healthy(one) or is_leaderless(voters)):
             yield Fault(f"{subject} does not respond", hosts, detail=one["error"])
@@ -97,16 +97,16 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
 
 
 def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
-    """etcd members that only some control planes reach. A single failed request is no proof."""
-    reaches = {
+    """etcd members that only some control planes reach. A single failed request is ignored."""
+    reachable = {
         host: {peer: responds(one) for one in view.etcd["members"] for peer in cluster.host_of(one["name"])}
         for host, view in cluster.views.items()
         if view.etcd
     }
-    running = {peer for peers in reaches.values() for peer, is_reached in peers.items() if is_reached}
-    broken = [{host, peer} for host, peers in reaches.items() for peer in running if not peers.get(peer, True)]
-    if len(broken) > 1:
-        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, broken))
+    running = {peer for peers in reachable.values() for peer, is_reached in peers.items() if is_reached}
+    links = [{host, peer} for host, peers in reachable.items() for peer in running if not peers.get(peer, True)]
+    if len(links) > 1:
+        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, links))
 
 
 def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
@@ -114,7 +114,7 @@ def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.hosts):
         if (status := facts.snapshots) and status["wrong"]:
             age = duration(facts.epoch - status["last"])
-            last = f"the last one is {age} old" if status["last"] else "none exists"
+            last = f"the latest is {age} old" if status["last"] else "none has succeeded yet"
             yield Fault(f"scheduled etcd snapshots are failing, and {last}", (host,), WARNING, status["wrong"])
 
 
@@ -129,19 +129,19 @@ def stale_backups(cluster: Cluster) -> Iterator[Fault]:
     times = [one["last"] for one in (*backups.values(), *snapshots) if one["last"] and not one["wrong"]]
     created = cluster.objects.created or cluster.now
     age = cluster.now - max(times or [created])
-    if age > BACKUP_DAYS * DAY:
-        subject = "the newest backup is" if times else "there is no backup, and the cluster is"
+    if age > MAX_BACKUP_AGE_DAYS * DAY:
+        subject = "the newest backup is" if times else "no backup was found, and the cluster is"
         fix = "run backup.yml, and schedule etcd snapshots with kube_etcd_snapshot_schedule"
         yield Fault(f"{subject} {duration(age)} old", state=WARNING, fix=fix)
-    elif not backups and cluster.now - created > BACKUP_DAYS * DAY:
-        message = "there are etcd snapshots but no backup, and only a backup contains the PKI"
+    elif not backups and cluster.now - created > MAX_BACKUP_AGE_DAYS * DAY:
+        message = "no backup was found, only etcd snapshots, which do not contain the PKI"
         yield Fault(message, state=WARNING, fix="run backup.yml once, and again whenever the PKI changes")
 
 
 def slow_disks(cluster: Cluster) -> Iterator[Fault]:
     """Disks on which etcd writes are slow enough to cause leader elections."""
     for host, facts in cluster.facts_of(cluster.hosts):
-        if facts.slow_writes and facts.slow_writes > MAX_SLOW_WRITES:
+        if facts.slow_writes and facts.slow_writes > MAX_SLOW_WRITE_RATIO:
             message = f"etcd's disk is too slow: {100 * facts.slow_writes:.0f} % of its writes took more than a second"
             yield Fault(message, (host,), WARNING)
 
@@ -158,7 +158,7 @@ def is_api_down(cluster: Cluster) -> bool:
 
 
 def api_down(cluster: Cluster) -> Iterator[Fault]:
-    """No API server is ready."""
+    """A fault if no API server is ready."""
     if is_api_down(cluster) and cluster.knows_state_of(cluster.control_planes):
         yield Fault("the API is down: no API server is ready", suspects=cluster.control_planes, cluster_wide=True)
 
@@ -181,16 +181,16 @@ def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
 
 
 def misplaced_vip(cluster: Cluster) -> Iterator[Fault]:
-    """The virtual IP is on no load balancer, on several, or on another host."""
+    """A fault if the virtual IP is on no load balancer, on several, or on another host."""
     if not cluster.vip:
         return
     holders = tuple(host for host, facts in cluster.facts_of(cluster.hosts) if cluster.vip in (facts.addresses or ()))
     errors = _endpoint_errors(cluster)
     # A load balancer that Ansible cannot reach may still hold the VIP, unless no node reaches the API either.
     is_certain = cluster.errors.keys().isdisjoint(cluster.load_balancers) or (errors and all(errors))
-    if others := tuple(host for host in holders if host not in cluster.load_balancers):
-        fix = "remove it from this host (ip address del), and find out what added it"
-        yield Fault(f"the virtual IP {cluster.vip} is on a host that is not a load balancer", others, fix=fix)
+    if unexpected := tuple(host for host in holders if host not in cluster.load_balancers):
+        fix = "remove the address from this host (ip address del), and find out what added it"
+        yield Fault(f"the virtual IP {cluster.vip} is on a host that is not a load balancer", unexpected, fix=fix)
     elif not holders and is_certain and cluster.knows_state_of(cluster.load_balancers):
         message = f"no load balancer holds the virtual IP {cluster.vip}"
         yield Fault(message, suspects=cluster.load_balancers, cluster_wide=True)
@@ -205,11 +205,11 @@ def unused_api_servers(cluster: Cluster) -> Iterator[Fault]:
         servers = facts.haproxy_servers or {}
         used = {backend for name, is_up in servers.items() if is_up for backend in cluster.host_of(name)}
         if servers and (unused := sorted(ready - used)):
-            message = f"HAProxy sends no connections to {', '.join(unused)}, whose API server is ready"
+            message = f"HAProxy sends no connections to the ready API server on {', '.join(unused)}"
             yield Fault(message, (host,), WARNING)
 
 
-_MACHINE = (
+_HOST_CAUSES = (
     "HostsAnswer",
     "HostsAreNodes",
     "DisksHaveRoom",
@@ -227,14 +227,14 @@ CONDITIONS = (
         "Without quorum etcd rejects all writes. Pods keep running, but none are created, moved or replaced.",
         "start the failed members; if their data is lost, restore a backup with restore.yml",
         lost_quorum,
-        (*_MACHINE, "EtcdMembersWork", "EtcdMembersConnect", "EtcdRuns"),
+        (*_HOST_CAUSES, "EtcdMembersWork", "EtcdMembersConnect", "EtcdRuns"),
     ),
     Condition(
         "ApiAnswers",
         "kubectl and all controllers stop working. Existing pods keep running.",
         "check the kube-apiserver containers on the control planes (crictl ps -a, crictl logs)",
         api_down,
-        (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "ComponentsRun", "ApiServersAreReady"),
+        (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "ComponentsRun", "ApiServersAreReady"),
     ),
     Condition(
         "AddressIsHeld",
@@ -263,35 +263,35 @@ CONDITIONS = (
         "A partitioned member receives no updates and does not count toward quorum.",
         "check what blocks TCP ports 2379 and 2380 between the control planes",
         partitioned_members,
-        _MACHINE,
+        _HOST_CAUSES,
     ),
     Condition(
         "EtcdMembersWork",
         "Each failed member brings etcd closer to losing quorum.",
         "check the etcd container on that host (crictl ps -a, crictl logs)",
         unhealthy_members,
-        (*_MACHINE, "EtcdRuns", "EtcdMembersConnect"),
+        (*_HOST_CAUSES, "EtcdRuns", "EtcdMembersConnect"),
     ),
     Condition(
         "EtcdIsSaved",
         "If all etcd members are lost, the cluster can only be restored from a backup.",
         f"check journalctl -u {monitoring.UNIT}, or run backup.yml",
         lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster)),
-        (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "EtcdRuns"),
+        (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "EtcdRuns"),
     ),
     Condition(
         "EtcdWritesFast",
         "Slow writes cause leader elections, during which writes fail and control plane components may restart.",
         "give etcd a dedicated disk, preferably an SSD, and check for other I/O load (iostat -x 1)",
         slow_disks,
-        _MACHINE,
+        _HOST_CAUSES,
     ),
     Condition(
         "ApiServersAreReady",
-        "The other API servers carry its load, and fault tolerance is reduced.",
+        "The remaining API servers carry more load, and fault tolerance is reduced.",
         "check the kube-apiserver container on that host (crictl ps -a, crictl logs)",
         unready_api_servers,
-        (*_MACHINE, "EtcdHasQuorum", "EtcdMembersWork", "EtcdMembersConnect", "ComponentsRun"),
+        (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "EtcdMembersConnect", "ComponentsRun"),
     ),
     Condition(
         "BalancersServeAll",

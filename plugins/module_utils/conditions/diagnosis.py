@@ -12,9 +12,9 @@ from ..core import log_lines
 from . import api, containers, control_plane, machines, network, nodes, settings, unknown
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_SUBJECTS = (control_plane, api, machines, containers, network, nodes, settings, unknown)
-_ALL = [one for subject in _SUBJECTS for one in subject.CONDITIONS]
-#: In order of decreasing severity.
+_MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown)
+_ALL = [one for module in _MODULES for one in module.CONDITIONS]
+#: The names of all conditions, in order of decreasing severity.
 ORDER = (
     "ServiceAnswers",
     "EtcdHasQuorum",
@@ -88,16 +88,16 @@ class Problem:
     @property
     def sort_key(self) -> tuple[bool, int]:
         """Errors first, then by the most severe condition among the fault and its effects."""
-        found = (self, *self.effects)
-        return self.fault.state != ERROR, min(ORDER.index(one.condition.name) for one in found)
+        problems = (self, *self.effects)
+        return self.fault.state != ERROR, min(ORDER.index(one.condition.name) for one in problems)
 
 
 def diagnose(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
-    """The root causes in the cluster, the worst first. The `accepted` conditions are not evaluated."""
+    """The root causes in the cluster, the worst first. Conditions in `accepted` are skipped."""
     enabled = [condition for condition in CONDITIONS if condition.name not in accepted]
-    found = [Problem(condition, fault) for condition in enabled for fault in _faults(condition, cluster)]
-    causes = {one: [other for other in found if _explains(other, one)] for one in found}
-    roots = [replace(one, effects=_effects(one, causes)) for one in found if not causes[one]]
+    problems = [Problem(condition, fault) for condition in enabled for fault in _faults(condition, cluster)]
+    causes = {one: [other for other in problems if _explains(other, one)] for one in problems}
+    roots = [replace(one, effects=_effects(one, causes)) for one in problems if not causes[one]]
     return sorted(_merge_hosts(roots), key=lambda one: one.sort_key)
 
 
@@ -117,15 +117,15 @@ def _explains(cause: Problem, effect: Problem) -> bool:
         return False
     if (cause.fault.state, effect.fault.state) == (WARNING, ERROR):
         return False
-    suspects = (*effect.fault.hosts, *effect.fault.suspects)
-    return cause.fault.cluster_wide or not set(suspects).isdisjoint(cause.fault.hosts)
+    candidate_hosts = (*effect.fault.hosts, *effect.fault.suspects)
+    return cause.fault.cluster_wide or not set(candidate_hosts).isdisjoint(cause.fault.hosts)
 
 
 def _effects(root: Problem, causes: dict[Problem, list[Problem]]) -> tuple[Problem, ...]:
     """All direct and indirect effects of a fault."""
     reached = [root]
     for one in reached:
-        reached += [effect for effect, breaking in causes.items() if one in breaking and effect not in reached]
+        reached += [effect for effect, direct in causes.items() if one in direct and effect not in reached]
     return tuple(sorted(_merge_hosts(reached[1:]), key=lambda one: one.sort_key))
 
 

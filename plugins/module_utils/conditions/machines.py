@@ -16,17 +16,17 @@ from .model import WARNING, Cluster, Condition, Fault
 
 DAY = 86400.0
 CERTIFICATE_DAYS = 30
-#: Applies to file systems for which the kubelet has no eviction threshold.
+#: The minimum free space on file systems for which the kubelet has no eviction threshold.
 MIN_DISK_PERCENT = 3
 MIN_INODES_PERCENT = 5
 MIN_MEMORY_PERCENT = 5
 MAX_CONNTRACK_USAGE = 0.95
 
-_CHECK_SSH = "check that the controller can reach their network, and that the SSH user and key are correct"
+_CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
 _ROTATE_CA = "follow 'Manual Rotation of CA Certificates' on kubernetes.io; no playbook rotates a CA"
 #: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
-_RENEWALS = {
+_RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
     "etcd's ": "run cluster.yml, which renews it",
     "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
@@ -54,13 +54,13 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
         if read_only := [path for path, disk in disks.items() if disk["read_only"]]:
             fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
             yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
-        full: dict[tuple[int, int], list[str]] = {}
+        full_paths: dict[tuple[int, int], list[str]] = {}
         for path, disk in disks.items():
             total = disk["total_mib"]
             threshold = disk_limits.least_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
             if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
-                full.setdefault((total, disk["inodes"]), []).append(path)
-        for paths in full.values():
+                full_paths.setdefault((total, disk["inodes"]), []).append(path)
+        for paths in full_paths.values():
             disk = disks[paths[0]]
             free = f"{disk['available_mib']} of {disk['total_mib']} MiB"
             if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]):
@@ -76,7 +76,7 @@ def unmounted(cluster: Cluster) -> Iterator[Fault]:
     """File systems in /etc/fstab or in a mount unit that are not mounted."""
     for host, facts in cluster.facts_of(cluster.hosts):
         if facts.unmounted:
-            yield Fault(f"nothing is mounted at {', '.join(facts.unmounted)}", (host,))
+            yield Fault(f"the file system for {', '.join(facts.unmounted)} is not mounted", (host,))
 
 
 def clock_skew(cluster: Cluster) -> Iterator[Fault]:
@@ -87,14 +87,14 @@ def clock_skew(cluster: Cluster) -> Iterator[Fault]:
         if facts.sent and facts.received and facts.started
     }
     for host, skew in predicates.skewed_clocks(offsets).items():
-        yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} the others", (host,))
+        yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} other hosts", (host,))
 
 
 def swap(cluster: Cluster) -> Iterator[Fault]:
     """Nodes with swap enabled whose kubelet does not allow it."""
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.machine and predicates.swap_blocks_kubelet(devices := facts.machine["swap"], facts.swap_allowed):
-            yield Fault(f"swap is on ({', '.join(devices)}), and the kubelet does not start with swap", (host,))
+            yield Fault(f"swap is on ({', '.join(devices)}), which prevents the kubelet from starting", (host,))
 
 
 def forwarding(cluster: Cluster) -> Iterator[Fault]:
@@ -127,16 +127,16 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
             if one.get("wrong"):
                 yield Fault("a certificate cannot be read", (host,), detail=one["wrong"])
             else:
-                fix = next((fix for prefix, fix in _RENEWALS.items() if one["name"].startswith(prefix)), "")
+                fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
                 by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
         for fix, remaining in by_fix.items():
             expired = [name for name, seconds in remaining.items() if seconds <= 0]
-            soon = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
+            expiring = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
             if expired:
                 age = duration(-min(remaining.values()))
                 yield Fault(f"{_certificates(expired)} expired {age} ago", (host,), fix=fix)
-            if soon:
-                message = f"{_certificates(list(soon))} will expire in {duration(min(soon.values()))}"
+            if expiring:
+                message = f"{_certificates(list(expiring))} will expire in {duration(min(expiring.values()))}"
                 yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
@@ -145,10 +145,10 @@ def _certificates(names: list[str]) -> str:
 
 
 def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
-    """Control planes whose service account key differs from the majority. They reject the tokens of the others."""
+    """Control planes whose service account key differs from the majority. They reject other hosts' tokens."""
     keys = {host: facts.signer for host, facts in cluster.facts_of(cluster.control_planes) if facts.signer}
-    most_common = max(keys.values(), key=list(keys.values()).count, default="")
-    if hosts := tuple(host for host, key in keys.items() if key != most_common):
+    majority_key = max(keys.values(), key=list(keys.values()).count, default="")
+    if hosts := tuple(host for host, key in keys.items() if key != majority_key):
         fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
         yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
 
@@ -177,7 +177,7 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
         elif error:
             yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error))
         elif host in required_on and not unit.enabled:
-            fix = f"systemctl enable {name}"
+            fix = f"run systemctl enable {name}"
             yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
 
 
@@ -189,11 +189,11 @@ def duration(seconds: float) -> str:
     return f"{seconds:.0f} s"
 
 
-#: Causes that break almost everything on a host.
+#: Conditions whose failure breaks almost everything on a host.
 BROKEN_MACHINE = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
-#: Causes that break almost every Kubernetes component on a host.
+#: Conditions whose failure breaks almost every Kubernetes component on a host.
 BROKEN_NODE = (*BROKEN_MACHINE, "CertificatesAreValid")
-#: The services that start pods and keep them running.
+#: The conditions of the services that start pods and keep them running.
 NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
 
 CONDITIONS = (
@@ -212,7 +212,7 @@ CONDITIONS = (
     Condition(
         "DisksMounted",
         "Data is written to the wrong disk, and the existing data appears to be lost.",
-        "mount it (mount -a), and find out why it was not mounted at boot",
+        "mount the file system (mount -a), and find out why it was not mounted at boot",
         unmounted,
     ),
     Condition(
@@ -242,7 +242,7 @@ CONDITIONS = (
     Condition(
         "KernelForwards",
         "Pods on this node cannot reach other pods or Services.",
-        "run cluster.yml, which sets it, and check what overrides it at boot (sysctl --system)",
+        "run cluster.yml to set the sysctl, and check what overrides it at boot (sysctl --system)",
         forwarding,
     ),
     Condition(
@@ -255,28 +255,28 @@ CONDITIONS = (
     Condition(
         "ContainerdRuns",
         "No container starts or restarts on this host.",
-        "start it (systemctl start containerd) and check journalctl -u containerd",
+        "run systemctl start containerd, and check journalctl -u containerd",
         partial(stopped_service, "containerd"),
         BROKEN_MACHINE,
     ),
     Condition(
         "KubeletRuns",
         "No pod starts or restarts on this node. It becomes NotReady within a minute, and its pods are evicted later.",
-        "start it (systemctl start kubelet) and check journalctl -u kubelet",
+        "run systemctl start kubelet, and check journalctl -u kubelet",
         partial(stopped_service, "kubelet"),
         (*BROKEN_MACHINE, "SwapIsOff", "CertificatesAreValid", "HostsAreNodes", "ContainerdRuns"),
     ),
     Condition(
         "HaproxyRuns",
         "Clients cannot reach the API through this host. Without a second load balancer, the API is down.",
-        "start it (systemctl start haproxy) and check journalctl -u haproxy",
+        "run systemctl start haproxy, and check journalctl -u haproxy",
         partial(stopped_service, "haproxy"),
         BROKEN_MACHINE,
     ),
     Condition(
         "KeepalivedRuns",
         "This host cannot take over the virtual IP when another load balancer fails.",
-        "start it (systemctl start keepalived) and check journalctl -u keepalived",
+        "run systemctl start keepalived, and check journalctl -u keepalived",
         partial(stopped_service, "keepalived"),
         BROKEN_MACHINE,
     ),

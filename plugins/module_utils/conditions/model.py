@@ -20,7 +20,7 @@ WARNING = "warning"
 
 
 class CheckInfo(TypedDict, total=False):
-    """The result of the module check_info."""
+    """The result of check_info: the facts (`host`), or else an error (`silent`) and whether it timed out (`late`)."""
 
     host: Mapping[str, object]
     silent: str
@@ -44,7 +44,7 @@ class Cluster:
     stored_config: Configuration = field(default_factory=Configuration)
     desired_config: Configuration = field(default_factory=Configuration)
     inventory: Inventory | None = None
-    disabled_addons: tuple[str, ...] = ()  # this and the next are arguments of cluster_objects.to_restore
+    disabled_addons: tuple[str, ...] = ()  # the kubeadm phases of the add-ons that the inventory disables
     unmanaged_network: bool = False
 
     @cached_property
@@ -95,7 +95,7 @@ class Fault:
 
 @dataclass(frozen=True)
 class Condition:
-    """A property of a healthy cluster. `causes` names the conditions whose faults can break this one."""
+    """A property of a healthy cluster. `why` is the impact of a fault; `causes` are conditions that can break it."""
 
     name: str
     why: str

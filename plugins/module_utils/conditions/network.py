@@ -28,7 +28,7 @@ def missing_routes(cluster: Cluster) -> Iterator[Fault]:
         if overlay["down"]:
             yield Fault(f"the pod network interface {', '.join(overlay['down'])} is down", (host,))
         elif owners and not overlay["own"]:
-            yield Fault("the pod network interface is missing, although other nodes have it", (host,))
+            yield Fault("the pod network interface is missing on this node", (host,))
         elif unrouted:
             yield Fault(f"there is no route to the pods of {', '.join(unrouted)}", (host,))
 
@@ -49,14 +49,14 @@ def isolated_pods(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.nodes):
         if not (pod := facts.pod):
             continue
-        lost_peers = set(pod.unreachable).difference(facts.overlay["unreached"] if facts.overlay else ())
-        lost = {"the cluster DNS": pod.dns_error and facts.dns_error == "", "other nodes": lost_peers}
+        unreachable_peers = set(pod.unreachable).difference(facts.overlay["unreached"] if facts.overlay else ())
+        failures = {"the cluster DNS": pod.dns_error and facts.dns_error == "", "other nodes": unreachable_peers}
         if pod.error:
             fix = "check /etc/cni/net.d and the CNI pods (kubectl -n kube-flannel get pods -o wide)"
-            yield Fault("a new pod gets no network", (host,), detail=pod.error, fix=fix)
-        elif targets := " and ".join(name for name, is_lost in lost.items() if is_lost):
+            yield Fault("network setup fails for new pods", (host,), detail=pod.error, fix=fix)
+        elif targets := " and ".join(name for name, failed in failures.items() if failed):
             # Each DNS query may go to a different CoreDNS pod, so the cause may be on any node.
-            suspects = () if lost_peers else cluster.nodes
+            suspects = () if unreachable_peers else cluster.nodes
             message = f"pods cannot reach {targets}, although the node can"
             yield Fault(message, (host,), detail=pod.dns_error, suspects=suspects)
 
@@ -77,14 +77,14 @@ def unenforced_policies(cluster: Cluster) -> Iterator[Fault]:
 
 
 def failing_name_servers(cluster: Cluster) -> Iterator[Fault]:
-    """Upstream name servers that do not respond to CoreDNS, or to a host, whose list new pods inherit."""
+    """Upstream name servers that do not respond to CoreDNS or to a host. New pods inherit the host's servers."""
     for host, facts in cluster.facts_of(cluster.nodes):
         if not (dns := facts.external_dns):
             continue
         if dns.failing_servers:
             yield Fault(f"the host's name server {', '.join(dns.failing_servers)} does not respond", (host,), WARNING)
         elif dns.cluster_dns_error and dns.working_servers and facts.dns_error == "":
-            message = "CoreDNS resolves cluster names, but no external names"
+            message = "CoreDNS resolves cluster names, but not external names"
             yield Fault(message, detail=dns.cluster_dns_error, suspects=cluster.nodes)
 
 
@@ -94,7 +94,7 @@ def service_diagnosis(cluster: Cluster) -> Diagnosis:
 
 
 def broken_service(cluster: Cluster) -> Iterator[Fault]:
-    """The first broken link between the name of that Service and its pods."""
+    """The first failing step between the DNS name of the Service in kube_check_service and its pods."""
     service = service_diagnosis(cluster)
     if service.get("wrong"):
         hosts = tuple(host for node in service["nodes"] for host in cluster.host_of(node))
@@ -102,8 +102,8 @@ def broken_service(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(f"{service['name']}: {service['wrong']}", suspects=suspects, fix=service["fix"])
 
 
-#: Causes that make Services unreachable, including the cluster DNS.
-_SERVICES = ("KernelForwards", "PodRoutesExist", "PodNetworkConnects", "KubeadmObjectsExist")
+#: Conditions whose failure makes Services unreachable, including the cluster DNS.
+_DATA_PLANE = ("KernelForwards", "PodRoutesExist", "PodNetworkConnects", "KubeadmObjectsExist")
 
 CONDITIONS = (
     Condition(
@@ -125,21 +125,21 @@ CONDITIONS = (
         "Applications on this node fail, although the node itself appears healthy.",
         "check what drops forwarded packets (iptables -S FORWARD, nft list ruleset)",
         isolated_pods,
-        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES),
+        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE),
     ),
     Condition(
         "DnsAnswers",
         "Pods cannot resolve Service names, so most applications fail.",
         "check the CoreDNS pods (kubectl -n kube-system get pods -l k8s-app=kube-dns) and kube-proxy",
         failing_dns,
-        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
     ),
     Condition(
         "NameServersAnswer",
         "Pods cannot resolve external names, and image pulls may fail.",
-        "correct forward in the ConfigMap kube-system/coredns, or the name servers in the host's /etc/resolv.conf",
+        "correct the name servers in the host's /etc/resolv.conf or in the forward plugin of CoreDNS's Corefile",
         failing_name_servers,
-        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "DnsHasNoLoop", "DnsAnswers"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "DnsAnswers"),
     ),
     Condition(
         "PoliciesHold",
@@ -149,9 +149,9 @@ CONDITIONS = (
     ),
     Condition(
         "ServiceAnswers",
-        "You selected this Service with kube_check_service.",
-        "check each step from its DNS name to its pods",
+        "Clients cannot reach the Service in kube_check_service.",
+        "check the Service's DNS name, selector, endpoints and pods",
         broken_service,
-        (*BROKEN_NODE, *NODE_SERVICES, *_SERVICES, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
+        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
     ),
 )

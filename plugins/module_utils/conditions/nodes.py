@@ -16,7 +16,7 @@ from .machines import BROKEN_NODE, NODE_SERVICES
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 COMPONENT_NAMES = tuple(name.partition(".")[0] for name in KUBEADM_MANIFESTS)
-#: All other pods depend on these.
+#: All other pods depend on these workloads.
 ESSENTIAL = ("kube-system/coredns", "kube-system/kube-proxy")
 
 
@@ -36,18 +36,20 @@ def unhealthy_nodes(cluster: Cluster) -> Iterator[Fault]:
 
 def mixed_versions(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that an upgrade has left behind, and nodes that are newer than the control plane."""
-    hosts: dict[str, tuple[str, ...]] = {}
+    by_version: dict[str, tuple[str, ...]] = {}
     for node in cluster.objects.nodes:
-        hosts[node["version"]] = hosts.get(node["version"], ()) + cluster.host_of(node["name"])
-    parsed = {version: versions.parse(version) or versions.Version(0, 0, 0) for version in hosts}
-    control_plane = [version for version, found in hosts.items() if not set(found).isdisjoint(cluster.control_planes)]
-    newest = max(control_plane or hosts, key=lambda version: parsed[version], default="")
-    for version, found in hosts.items():
+        by_version[node["version"]] = by_version.get(node["version"], ()) + cluster.host_of(node["name"])
+    parsed = {version: versions.parse(version) or versions.Version(0, 0, 0) for version in by_version}
+    control_plane = [
+        version for version, hosts in by_version.items() if not set(hosts).isdisjoint(cluster.control_planes)
+    ]
+    newest = max(control_plane or by_version, key=lambda version: parsed[version], default="")
+    for version, hosts in by_version.items():
         if parsed[version] > parsed[newest]:
             fix = f"reinstall kubelet {newest}, find out what upgraded it, and pin it (apt-mark hold kubelet)"
-            yield Fault(f"kubelet {version} is newer than the control plane ({newest})", found, WARNING, fix=fix)
+            yield Fault(f"kubelet {version} is newer than the control plane ({newest})", hosts, WARNING, fix=fix)
         elif version != newest:
-            yield Fault(f"kubelet {version} is older than on other nodes ({newest})", found, WARNING)
+            yield Fault(f"kubelet {version} is older than the kubelet on other nodes ({newest})", hosts, WARNING)
 
 
 def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
@@ -64,21 +66,21 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
         if copies:
             message = f"the kubelet may run {', '.join(copies)} instead of the original manifest"
             yield Fault(message, (host,), fix="move the copy out of /etc/kubernetes/manifests")
-        if others := [name for name in kubeadm.unknown_manifests if name not in copies]:
-            message = f"the kubelet also runs the manifest {', '.join(others)}, which kubeadm did not write"
+        if unmanaged := [name for name in kubeadm.unknown_manifests if name not in copies]:
+            message = f"the kubelet runs the manifest {', '.join(unmanaged)}, which kubeadm does not manage"
             fix = "remove it from /etc/kubernetes/manifests unless it is intended"
             yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
 def duplicate_machine_ids(cluster: Cluster) -> Iterator[Fault]:
     """Cloned machines that still share a machine ID."""
-    ids: dict[str, list[str]] = {}
+    hosts_by_id: dict[str, list[str]] = {}
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.machine and facts.machine["machine_id"]:
-            ids.setdefault(facts.machine["machine_id"], []).append(host)
-    for hosts in ids.values():
+            hosts_by_id.setdefault(facts.machine["machine_id"], []).append(host)
+    for hosts in hosts_by_id.values():
         if len(hosts) > 1:
-            fix = "remove /etc/machine-id and run systemd-machine-id-setup on all but one of them"
+            fix = "remove /etc/machine-id and run systemd-machine-id-setup on all but one of these hosts"
             message = "the hosts have the same machine ID, and may be assigned the same addresses"
             yield Fault(message, tuple(hosts), WARNING, fix=fix, harmless=True)
 
@@ -87,7 +89,7 @@ def removed_apis(cluster: Cluster) -> Iterator[Fault]:
     """APIs in use that the desired version removes. Each API server counts only its own requests."""
     apis = sorted({api for view in cluster.views.values() if view.objects for api in view.objects.removed_apis})
     if apis:
-        yield Fault(f"clients use {', '.join(apis)}, which the desired version no longer serves", state=WARNING)
+        yield Fault(f"clients use {', '.join(apis)}, which the target version no longer serves", state=WARNING)
 
 
 def cordoned_nodes(cluster: Cluster) -> Iterator[Fault]:
@@ -112,8 +114,8 @@ def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(message, cluster_wide=True, fix="correct it with kubectl -n kube-system edit, or run cluster.yml")
 
 
-# If one of these is broken, object statuses are no longer updated.
-_CONTROL = ("EtcdMembersWork", "WebhooksAnswer", "ControllersWork")
+# If one of these conditions fails, object statuses are no longer updated.
+_STATUS_CAUSES = ("EtcdMembersWork", "WebhooksAnswer", "ControllersWork")
 
 CONDITIONS = (
     Condition(
@@ -149,7 +151,7 @@ CONDITIONS = (
         (
             *BROKEN_NODE,
             *NODE_SERVICES,
-            *_CONTROL,
+            *_STATUS_CAUSES,
             "ComponentsRun",
             "ApiServersAreReady",
             "NodesAreReady",
@@ -165,7 +167,7 @@ CONDITIONS = (
         (
             *BROKEN_NODE,
             *NODE_SERVICES,
-            *_CONTROL,
+            *_STATUS_CAUSES,
             "ApiServersAreReady",
             "EndpointAnswers",
             "AddressIsHeld",

@@ -105,13 +105,13 @@ def count(items: Collection[object], noun: str) -> str:
 def document(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[str]) -> Report:
     """The JSON report: the state of each condition, and the problems in order of severity."""
     states = {one.name: "accepted" if one.name in accepted else "ok" for one in CONDITIONS}
-    broken: dict[str, str] = {}
+    failing: dict[str, str] = {}
     for one in (found for problem in problems for found in (problem, *problem.effects)):
-        broken[one.condition.name] = min(one.fault.state, broken.get(one.condition.name, one.fault.state))
+        failing[one.condition.name] = min(one.fault.state, failing.get(one.condition.name, one.fault.state))
     return {
         "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(cluster.now)),
         "state": state(problems),
-        "conditions": {**states, **broken},
+        "conditions": {**states, **failing},
         "troubles": [
             {**_entry(one), "why": one.condition.why, "fix": one.fix, "effects": list(map(_entry, one.effects))}
             for one in problems

@@ -18,7 +18,7 @@ from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
 MAX_MESSAGE_LENGTH = 1000
-_KEEP_MANUAL_CHANGES = "run cluster.yml --check, which prints how to keep them"
+_KEEP_MANUAL_CHANGES = "run cluster.yml --check, which prints the inventory settings that preserve these changes"
 
 
 def desired_config(inventory: Inventory, stored: Configuration) -> Configuration:
@@ -43,8 +43,8 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
 
 def _nodes(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that are not in the inventory, and a kube_version that is older than all nodes."""
-    nodes, known = cluster.objects.nodes, {*cluster.hosts, *cluster.node_names.values()}
-    for name in predicates.unknown_nodes((node["name"] for node in nodes), known):
+    nodes, inventory_names = cluster.objects.nodes, {*cluster.hosts, *cluster.node_names.values()}
+    for name in predicates.unknown_nodes((node["name"] for node in nodes), inventory_names):
         fix = "add it to the inventory, or remove it from the cluster (kubectl drain, then kubectl delete node)"
         yield Fault(f"node {name} is not in the inventory", state=WARNING, fix=fix)
     desired = versions.parse(str(cluster.desired_config.cluster.get("kubernetesVersion", "")).lstrip("v"))
@@ -84,7 +84,7 @@ def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]
         message = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
         yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
     if moved := manual_changes.moved_data(running, cluster.stored_config):
-        message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm is set to {moved.generated}"
+        message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm would use {moved.generated}"
         yield Fault(log_lines.sanitized(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
     for name, settings in manual_changes.find(running, cluster.stored_config, cluster.desired_config).items():
         message = (
@@ -95,7 +95,7 @@ def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]
 
 def _summary(changes: Mapping[str, Sequence[str]]) -> str:
     """The first few changes, sanitized because their values come from the cluster."""
-    lines = [line for found in changes.values() for line in found]
+    lines = [line for part_changes in changes.values() for line in part_changes]
     more = f" and {len(lines) - MAX_CHANGES_SHOWN} more" if len(lines) > MAX_CHANGES_SHOWN else ""
     return log_lines.sanitized(", ".join(lines[:MAX_CHANGES_SHOWN])) + more
 
@@ -109,7 +109,7 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
     changes = cni_takeover.changes(inventory, cni)
     message = f"{cni.plugin} was installed {'with Helm' if cni.helm else 'manually'}"
     if changes:
-        message += f", and the inventory lacks its settings {cni_takeover.described(changes)}"
+        message += f", with settings that are not in the inventory: {cni_takeover.described(changes)}"
         yield Fault(message, state=WARNING, fix=cni_takeover.advice(changes), harmless=True)
     elif cni.helm:
         yield Fault(message, state=WARNING, harmless=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions that every probe returned a result, and that the objects which kubeadm installed still exist."""
+"""Conditions for failed probes and for deleted kubeadm objects."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ QUERIES: dict[str, tuple[str, Callable[[ClusterHealth], object]]] = {
     "unenforced": ("NetworkPolicies", lambda view: view.unenforced_policy),
     "service": ("the Service", lambda view: view.service),
 }
-_FORBIDDEN = f"run cluster.yml, which restores the {cluster_objects.ADMIN_BINDING} if it was deleted"
+_FIX_FORBIDDEN = f"run cluster.yml, which restores the {cluster_objects.ADMIN_BINDING} if it was deleted"
 
 
 def failed_probes(cluster: Cluster) -> Iterator[Fault]:
     """Probes and API queries without a result. A query that no control plane could run is an error."""
     views = cluster.views
-    unknown = {
+    failed_everywhere = {
         name for name, (_, get) in QUERIES.items() if all(isinstance(get(one), Unknown) for one in views.values())
     }
     for host, facts in cluster.facts_of(cluster.hosts):
         # ApiServersAreReady reports an API server that is not ready, and HostsAnswer the probes that timed out.
         queries = [name for name in QUERIES if name in facts.failed and not (facts.cluster and facts.cluster.api_error)]
         if queries:
-            message = f"API queries failed, so these are unknown: {', '.join(QUERIES[name][0] for name in queries)}"
-            fix = _FORBIDDEN if cluster_objects.is_forbidden(facts.failed[name] for name in queries) else ""
-            state = WARNING if unknown.isdisjoint(queries) else ERROR
+            message = f"API queries failed for: {', '.join(QUERIES[name][0] for name in queries)}"
+            fix = _FIX_FORBIDDEN if cluster_objects.is_forbidden(facts.failed[name] for name in queries) else ""
+            state = WARNING if failed_everywhere.isdisjoint(queries) else ERROR
             yield Fault(message, (host,), state, facts.failed[queries[0]], fix=fix)
         for name, reason in facts.failed.items():
             if name not in QUERIES and name not in facts.timed_out:
@@ -52,14 +52,14 @@ def failed_probes(cluster: Cluster) -> Iterator[Fault]:
 def deleted_objects(cluster: Cluster) -> Iterator[Fault]:
     """kubeadm's objects that do not exist. DNS and Services depend on some of them, and joins on the rest."""
     absent = next((view.missing for view in cluster.views.values() if not isinstance(view.missing, Unknown)), ())
-    found = cluster_objects.to_restore(absent, cluster.disabled_addons, cluster.unmanaged_network)
+    deleted = cluster_objects.to_restore(absent, cluster.disabled_addons, cluster.unmanaged_network)
     # The kube-proxy Role only lets joining nodes read its ConfigMap.
-    urgent = [one for one in found if one.phase in cluster_objects.ADDONS and not one.kind.startswith("Role")]
-    others = [one for one in found if one not in urgent and not one.optional]
-    if urgent:
-        yield Fault(f"missing: {', '.join(map(str, urgent))}", cluster_wide=True)
-    if others:
-        yield Fault(f"missing: {', '.join(map(str, others))}", state=WARNING, harmless=True)
+    addons = [one for one in deleted if one.phase in cluster_objects.ADDONS and not one.kind.startswith("Role")]
+    join_objects = [one for one in deleted if one not in addons and not one.optional]
+    if addons:
+        yield Fault(f"objects not found: {', '.join(map(str, addons))}", cluster_wide=True)
+    if join_objects:
+        yield Fault(f"objects not found: {', '.join(map(str, join_objects))}", state=WARNING, harmless=True)
 
 
 CONDITIONS = (
@@ -85,7 +85,7 @@ CONDITIONS = (
     Condition(
         "KubeadmObjectsExist",
         "Pods need CoreDNS and kube-proxy to reach Services. Joins and upgrades need kubeadm's ConfigMaps and RBAC.",
-        "run cluster.yml, which restores them; if you removed an add-on on purpose, set dns.disabled or proxy.disabled"
+        "run cluster.yml to restore them; if you removed an add-on on purpose, set dns.disabled or proxy.disabled"
         " in kube_cluster_configuration",
         deleted_objects,
     ),

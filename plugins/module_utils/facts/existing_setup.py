@@ -13,7 +13,7 @@ from ..host.balancer_files import HAPROXY, KEEPALIVED
 from ..host.runtime import CONTAINERD
 from .model import ExistingSetup, HaproxySection
 
-NETWORKS = "/etc/cni/net.d"
+CNI_DIRECTORY = "/etc/cni/net.d"
 
 #: Kubernetes distributions that do not use kubeadm, and their systemd units.
 DISTRIBUTIONS = {
@@ -22,13 +22,13 @@ DISTRIBUTIONS = {
     "k0s": ("k0scontroller", "k0sworker"),
     "MicroK8s": ("snap.microk8s.daemon-kubelite",),
 }
-_UNITS = ("/etc/systemd/system", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system")
+_UNIT_DIRECTORIES = ("/etc/systemd/system", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system")
 
-_PROXIES = ("frontend", "backend", "listen")
+_PROXY_SECTIONS = ("frontend", "backend", "listen")
 _OTHER_SECTION = re.compile("global|defaults|userlist|peers|resolvers|mailers|program|http-errors|ring|cache")
-_INSTANCE = re.compile(r"^\s*(vrrp_instance|virtual_server)\s+([^{\s]+)", re.MULTILINE)
+_KEEPALIVED_INSTANCE = re.compile(r"^\s*(vrrp_instance|virtual_server)\s+([^{\s]+)", re.MULTILINE)
 _TABLE = re.compile(r"""^\s*\[plugins\..*\.((?:runtimes|mirrors|configs)\.(?:"[^"]*"|'[^']*'|[\w-]+))""", re.MULTILINE)
-_ADDRESSES = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
+_VIRTUAL_IPS = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
 
 
 def read(disk: Disk) -> ExistingSetup:
@@ -38,7 +38,7 @@ def read(disk: Disk) -> ExistingSetup:
         managed=apt.HEADER in disk.read(apt.sources_path("kubernetes")).splitlines(),
         distribution=distribution(disk),
         # The container runtime reads only files with these extensions, and uses the first.
-        networks=[name for name in disk.names(NETWORKS) if name.endswith((".conf", ".conflist", ".json"))],
+        networks=[name for name in disk.names(CNI_DIRECTORY) if name.endswith((".conf", ".conflist", ".json"))],
         haproxy=haproxy(disk.read(HAPROXY)),
         keepalived=keepalived(disk.read(KEEPALIVED)),
         containerd=containerd(containerd_config),
@@ -48,7 +48,7 @@ def read(disk: Disk) -> ExistingSetup:
 
 def distribution(disk: Disk) -> str:
     """The entry of DISTRIBUTIONS that is installed on this host, or ""."""
-    units = {name for directory in _UNITS for name in disk.names(directory)}
+    units = {name for directory in _UNIT_DIRECTORIES for name in disk.names(directory)}
     installed = (name for name, services in DISTRIBUTIONS.items() if any(f"{one}.service" in units for one in services))
     return next(installed, "")
 
@@ -61,12 +61,12 @@ def containerd(text: str) -> list[str]:
 
 def haproxy(text: str) -> dict[str, HaproxySection]:
     """The frontend, backend and listen sections of an HAProxy configuration, by their first line."""
-    found: dict[str, HaproxySection] = {}
+    sections: dict[str, HaproxySection] = {}
     section = None
     for line in text.splitlines():
         words = [*line.partition("#")[0].split(), "", "", ""]
-        if words[0] in _PROXIES:
-            section = found.setdefault(" ".join(words[:2]), HaproxySection())
+        if words[0] in _PROXY_SECTIONS:
+            section = sections.setdefault(" ".join(words[:2]), HaproxySection())
         elif section is None or _OTHER_SECTION.fullmatch(words[0]):
             section = None
         elif words[0] in ("server", "server-template"):
@@ -75,15 +75,15 @@ def haproxy(text: str) -> dict[str, HaproxySection]:
             section.uses.append(words[1])
         elif words[0] == "stats":
             section.stats = True
-    return found
+    return sections
 
 
 def keepalived(text: str) -> dict[str, list[str]]:
     """The virtual IPs of each instance in keepalived's configuration. A virtual server has none."""
-    plain = re.sub(r"[!#].*", "", text)
-    parts = _INSTANCE.split(plain)[1:]
-    found = {}
+    without_comments = re.sub(r"[!#].*", "", text)
+    parts = _KEEPALIVED_INSTANCE.split(without_comments)[1:]
+    instances = {}
     for kind, name, body in zip(parts[::3], parts[1::3], parts[2::3]):
-        lines = "\n".join(_ADDRESSES.findall(body)).splitlines()
-        found[f"{kind} {name}"] = [line.split()[0].partition("/")[0] for line in lines if line.split()]
-    return found
+        lines = "\n".join(_VIRTUAL_IPS.findall(body)).splitlines()
+        instances[f"{kind} {name}"] = [line.split()[0].partition("/")[0] for line in lines if line.split()]
+    return instances

@@ -41,10 +41,10 @@ from . import existing_setup, pod_network
 from .model import Address, ClusterFacts, HostFacts, KubeadmState, LoadBalancer
 from .records import NOT_REPORTED, Unknown
 
-# Short, so that an unreachable name server does not delay the other facts.
+# This timeout is short, so that an unreachable name server does not delay the other facts.
 RESOLVE_SECONDS = 6.0
 COMMAND_SECONDS = 60.0
-# Shorter, so that a query that hangs is reported by name before the facts as a whole time out.
+# This is below COMMAND_SECONDS, so that a hanging query is reported by name before the whole module times out.
 QUERY_SECONDS = 50.0
 
 T = TypeVar("T")
@@ -80,11 +80,11 @@ class Probes:
     def run(self, build: Callable[[], T], timeout: float) -> T:
         """Call `build` to queue its probes, run them, and call it again to get its value with their results."""
         build()
-        results, failed, late = parallel(self._pending, timeout)
+        results, failed, timed_out = parallel(self._pending, timeout)
         self._pending = {}
         self._results.update(results)
         self.failed.update(failed)
-        self.timed_out += late
+        self.timed_out += timed_out
         return build()
 
 
@@ -126,11 +126,11 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
-        found = probe("kubernetes", lambda: kubernetes(runner, disk, options))
-        return facts if isinstance(found, Unknown) else replace(facts, cluster=found[1], **vars(found[0]))
+        state = probe("kubernetes", lambda: kubernetes(runner, disk, options))
+        return facts if isinstance(state, Unknown) else replace(facts, cluster=state[1], **vars(state[0]))
 
     facts = probe.run(build, COMMAND_SECONDS + options["api_timeout"])
-    if "kubernetes" in facts.failed:  # it must not be mistaken for a new host
+    if "kubernetes" in facts.failed:  # otherwise the host would be mistaken for a new one
         raise QuorumError(
             "E2103",
             f"the state of kubeadm on this host could not be determined: {facts.failed['kubernetes']}",
@@ -140,13 +140,13 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
 
 
 def _resolve(names: Sequence[str]) -> dict[str, list[str]]:
-    found = parallel({name: partial(network.resolve, name) for name in names}, RESOLVE_SECONDS).results
-    return {name: found.get(name) or [] for name in names}
+    addresses = parallel({name: partial(network.resolve, name) for name in names}, RESOLVE_SECONDS).results
+    return {name: addresses.get(name) or [] for name in names}
 
 
 def _images(runner: Runner) -> list[str] | Unknown:
-    found = images.present(runner)
-    return Unknown("containerd does not respond") if found is None else found
+    present = images.present(runner)
+    return Unknown("containerd does not respond") if present is None else present
 
 
 def _load_balancer(disk: Disk) -> LoadBalancer:
@@ -247,7 +247,7 @@ def kubelet_runs(runner: Runner) -> bool:
 def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Observed:
     """The findings from the disk, completed by what the cluster reports about this host."""
     name = on_disk.node_name or node
-    names = {found["name"] for found in cluster.nodes or ()}
+    names = {summary["name"] for summary in cluster.nodes or ()}
     address = on_disk.api[0] if on_disk.api else ""
     loss = on_disk.observed.data_loss
     return replace(

@@ -84,7 +84,7 @@ _Fact = TypeVar("_Fact")
 
 
 class Options(NamedTuple):
-    """The options of the module check_info."""
+    """The options of check_info. `speaker` is the address of the control plane that runs cluster-wide queries."""
 
     paths: Sequence[str]
     version: str = ""
@@ -100,7 +100,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     on_disk = disk_facts.read(disk)
     config_text = disk.read(paths.KUBELET_CONFIG)
     config = kubelet_config.parse(config_text)
-    addresses = lru_cache(partial(own_addresses, runner))
+    addresses = lru_cache(partial(host_addresses, runner))
     is_node = disk.has_content(paths.KUBELET_CONFIG)
     on_node, on_control_plane = _only_if(is_node, probe), _only_if(on_disk.api, probe)
     on_etcd = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
@@ -207,12 +207,12 @@ def seconds_left() -> float:
     return max(MIN_PROBE_SECONDS, BUDGET_SECONDS - age)
 
 
-def own_addresses(runner: Runner) -> list[network.Address]:
-    """The addresses of this host. It has at least one, so an empty list must not be read as "the VIP is not here"."""
-    found = network.addresses(runner)
-    if not found:
+def host_addresses(runner: Runner) -> list[network.Address]:
+    """The addresses of this host. An empty list is an error, or it would be mistaken for a missing VIP."""
+    addresses = network.addresses(runner)
+    if not addresses:
         raise QuorumError(PROBE_FAILED, "ip address show failed, or listed no address")
-    return found
+    return addresses
 
 
 def conntrack(disk: Disk) -> Conntrack:
@@ -232,13 +232,13 @@ def units(runner: Runner) -> dict[str, Unit]:
     """The state of each installed service in UNITS."""
     argv = ["systemctl", *services.SHOW, "--property=Result", *(f"{name}.service" for name in UNITS)]
     output = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout
-    found = {}
+    states = {}
     for name, text in zip(UNITS, output.split("\n\n")):
         unit = services.parse_show(text, services.boot_time())
         if unit.exists:
             last_log = "" if unit.ready or "Result=success" in text else services.log_tail(runner, name)
-            found[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
-    return found
+            states[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
+    return states
 
 
 def certificate_expiry(disk: Disk) -> list[Certificate]:
@@ -312,13 +312,13 @@ def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> 
 def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
     """Send small and large packets through the flannel network to three other nodes."""
 
-    def delivers(peer: str) -> str:
+    def delivered_sizes(peer: str) -> str:
         if not overlay.reaches(runner, peer):
             return "nothing"
         return "all" if overlay.passes_full_mtu(runner, peer, state["mtu"]) else "small"
 
     peers = overlay.peers_to_probe(state["routes"], [state["own"]])
-    results = probe_peers({peer: partial(delivers, peer) for peer in peers}, "nothing")
+    results = probe_peers({peer: partial(delivered_sizes, peer) for peer in peers}, "nothing")
     return {
         **state,
         "unreached": [peer for peer in peers if results[peer] == "nothing"],

@@ -37,9 +37,9 @@ KINDS = (
     "apiservices.apiregistration.k8s.io,validatingwebhookconfigurations.admissionregistration.k8s.io,"
     "mutatingwebhookconfigurations.admissionregistration.k8s.io"
 )
-#: Longer than the default webhook timeout of 10 seconds.
+#: This must exceed the default webhook timeout of 10 seconds.
 ADMISSION_SECONDS = 11
-#: Their leaders renew a lease every 2 seconds, and lose it after 15.
+#: The leader of each of these components renews its lease every 2 seconds, and loses it after 15.
 LEADER_ELECTED = ("kube-controller-manager", "kube-scheduler")
 STALE_LEASE_SECONDS = 45
 #: Deleting a large namespace can take minutes.
@@ -99,12 +99,12 @@ def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
 
 def removed_apis(metrics: str, desired: versions.Version) -> list[str]:
     """APIs that clients have requested since the API server started, and that the desired version no longer serves."""
-    found = set()
+    apis = set()
     for labels in (dict(_LABEL.findall(text)) for text in _DEPRECATED.findall(metrics)):
         removed = tuple(int(part) for part in labels.get("removed_release", "").split(".") if part.isdigit())
         if len(removed) == 2 and removed <= (desired.major, desired.minor):
-            found.add("/".join(filter(None, map(labels.get, ("group", "version", "resource")))))
-    return sorted(found)
+            apis.add("/".join(filter(None, map(labels.get, ("group", "version", "resource")))))
+    return sorted(apis)
 
 
 def scaled_to_zero(workloads: Sequence[Workload]) -> list[str]:
@@ -119,24 +119,24 @@ def scaled_to_zero(workloads: Sequence[Workload]) -> list[str]:
 
 def stale_leases(leases: Sequence[Lease], now: float) -> list[StaleLease]:
     """The leases of control plane components that have no active leader."""
-    found = []
+    stale = []
     for lease in leases:
         name, renewed = lease["metadata"]["name"], (lease.get("spec") or {}).get("renewTime")
         if name in LEADER_ELECTED and renewed and (age := now - pods.parse_time(renewed)) > STALE_LEASE_SECONDS:
-            found.append(StaleLease(name, int(age)))
-    return found
+            stale.append(StaleLease(name, int(age)))
+    return stale
 
 
 def stuck_namespaces(namespaces: Sequence[ObjectWithConditions], now: float) -> list[FailingObject]:
     """Namespaces that are stuck in Terminating, with what blocks their deletion."""
-    found = []
+    stuck = []
     for namespace in namespaces:
         deleted = namespace["metadata"].get("deletionTimestamp")
         if deleted and now - pods.parse_time(deleted) > TERMINATING_SECONDS:
             conditions = (namespace.get("status") or {}).get("conditions") or []
             message = "; ".join(str(one.get("message")) for one in conditions if one.get("status") == "True")
-            found.append(FailingObject(namespace["metadata"]["name"], log_lines.sanitized(message)))
-    return found
+            stuck.append(FailingObject(namespace["metadata"]["name"], log_lines.sanitized(message)))
+    return stuck
 
 
 def unavailable_apis(services: Sequence[ObjectWithConditions]) -> list[FailingObject]:
@@ -157,13 +157,13 @@ def unreachable_webhooks(kubectl: Kubectl, configurations: Sequence[WebhookConfi
             targets.setdefault((service["namespace"], service["name"], service.get("port") or 443), webhook["name"])
     services = kubectl.services("metadata.name!=kubernetes") if targets else []
     ips = {(one["metadata"]["namespace"], one["metadata"]["name"]): one["spec"].get("clusterIP") for one in services}
-    found = []
+    unreachable = []
     for (namespace, name, port), webhook_name in targets.items():
         ip = ips.get((namespace, name), "")
         error = "" if ip in _NO_CLUSTER_IP else tcp.connect(ip, port) if ip else "not found"
         if error:
-            found.append(FailingObject(webhook_name, f"service {namespace}/{name}: {error}"))
-    return found
+            unreachable.append(FailingObject(webhook_name, f"service {namespace}/{name}: {error}"))
+    return unreachable
 
 
 def blocking_webhook(kubectl: Kubectl) -> FailingObject | None:

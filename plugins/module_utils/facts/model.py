@@ -288,19 +288,19 @@ class HostFacts(KubeadmState):
         If ClusterConfiguration has no endpoint, or one without a port, that of cluster-info is used.
         """
         servers = {**self.running_config.servers, **self.stored_config.servers}
-        found = {name: url.partition("://")[2] for name, url in servers.items()}
+        by_source = {name: url.partition("://")[2] for name, url in servers.items()}
         stored = str(self.cluster_configuration.get(ENDPOINT) or "")
         if stored.rpartition(":")[2].isdigit():
-            return {**found, KUBEADM_MAP: stored}
-        return {**found, KUBEADM_MAP: found[CLUSTER_INFO]} if CLUSTER_INFO in found else found
+            return {**by_source, KUBEADM_MAP: stored}
+        return {**by_source, KUBEADM_MAP: by_source[CLUSTER_INFO]} if CLUSTER_INFO in by_source else by_source
 
     @property
     def built_with(self) -> str:
         """The node IP that kubeadm configured on this host, "" if it is unknown or detected automatically."""
         flags = (*self.running_config.components.get(API_SERVER, ()), *self.running_config.kubelet_flags)
-        given = (flag.partition("=")[2] for flag in flags if flag.startswith(("--advertise-address=", "--node-ip=")))
-        found = next(given, "").split(",")[0]
-        return "" if found in ("0.0.0.0", "::") else found  # noqa: S104 - for the kubelet these select an IP family
+        values = (flag.partition("=")[2] for flag in flags if flag.startswith(("--advertise-address=", "--node-ip=")))
+        address = next(values, "").split(",")[0]
+        return "" if address in ("0.0.0.0", "::") else address  # noqa: S104 - for the kubelet these select an IP family
 
     def interface_of(self, address: str) -> Address | None:
         """The entry of `addresses` for this IP address, None if the host does not have it."""

@@ -17,10 +17,10 @@ from ..core.module import Json
 from .model import Flannel, PodNetwork, UnmanagedCni
 
 # Matches the names of DaemonSets that enforce NetworkPolicies.
-_ENFORCERS = re.compile(r"calico|canal|cilium|kube-router|weave|antrea|ovn|network-polic")
+_POLICY_ENFORCERS = re.compile(r"calico|canal|cilium|kube-router|weave|antrea|ovn|network-polic")
 _AUTODETECTION = "IP_AUTODETECTION_METHOD"
-_CILIUM = re.compile(r"/cilium\S*:v(\d+\.\d+\.\d+)")
-_CALICO = re.compile(r"/node:v(\d+\.\d+\.\d+)")
+_CILIUM_VERSION = re.compile(r"/cilium\S*:v(\d+\.\d+\.\d+)")
+_CALICO_VERSION = re.compile(r"/node:v(\d+\.\d+\.\d+)")
 #: The CNI plugin and the ConfigMap for each DaemonSet that the network role can install.
 _PLUGINS = {
     "cilium": ("cilium", "cilium-config"),
@@ -62,7 +62,7 @@ CILIUM_VALUES: dict[str, tuple[str, object]] = {
 }
 _CALICO_KEYS = ("veth_mtu", "calico_backend", "typha_service_name")
 #: Settings that the role writes, that other checks compare, or that have flannel's default value.
-_FLANNEL_COVERED = re.compile(
+_FLANNEL_IGNORED = re.compile(
     r"(Network|IPv6Network|EnableIPv[46]|Backend\.Type)=.*|.*=false|Backend\.(VNI=1|Port=8472)|SubnetLen=.*"
 )
 _FLANNEL_INTERFACE = re.compile(r"--?((?:iface|public-ip)[\w-]*)(?:=(.*))?")
@@ -71,13 +71,13 @@ _FLANNEL_INTERFACE = re.compile(r"--?((?:iface|public-ip)[\w-]*)(?:=(.*))?")
 def read(kubectl: Kubectl) -> PodNetwork:
     """The facts of the pod network; QuorumError if a query fails."""
     daemon_sets = {item["metadata"]["name"]: item for item in _daemon_sets(kubectl)}
-    agent = _CILIUM.search(json.dumps(daemon_sets.get("cilium", {}).get("spec", {})))
+    cilium_version = _CILIUM_VERSION.search(json.dumps(daemon_sets.get("cilium", {}).get("spec", {})))
     calico = daemon_sets.get("calico-node", {})
     namespace = calico.get("metadata", {}).get("namespace", "")
     pools = _items(kubectl, "/apis/crd.projectcalico.org/v1/ippools") if namespace else []
     environment = _container(calico).get("env") or []
     return PodNetwork(
-        cilium=agent[1] if agent else "",
+        cilium=cilium_version[1] if cilium_version else "",
         calico=namespace,
         vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
         autodetection=next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
@@ -89,19 +89,19 @@ def read(kubectl: Kubectl) -> PodNetwork:
 def flannel(kubectl: Kubectl) -> Flannel | None:
     """The cluster's flannel, None if it is not installed."""
     # Until release 0.19.2 its manifest used the namespace kube-system.
-    found = kubectl.workload("daemonset", "kube-flannel-ds", "kube-flannel") or next(
+    daemon_set = kubectl.workload("daemonset", "kube-flannel-ds", "kube-flannel") or next(
         iter(kubectl.workloads("daemonsets", "kube-system", "app=flannel")), None
     )
-    if found is None:
+    if daemon_set is None:
         return None
-    namespace = found["metadata"]["namespace"]
+    namespace = daemon_set["metadata"]["namespace"]
     settings = kubectl.config_map("kube-flannel-cfg", namespace) or {}
     try:
         backend = json.loads(settings["data"]["net-conf.json"])["Backend"]["Type"]
     except (KeyError, TypeError, ValueError):
         backend = ""
-    selector = found["spec"]["selector"].get("matchLabels") or {}
-    return Flannel(namespace, _container(found).get("args") or [], selector, backend)
+    selector = daemon_set["spec"]["selector"].get("matchLabels") or {}
+    return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend)
 
 
 def unmanaged(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:
@@ -112,7 +112,7 @@ def unmanaged(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -
             plugin, config_map = _PLUGINS[metadata["name"]]
             data = (kubectl.config_map(config_map, metadata["namespace"]) or {}).get("data") or {}
             image = _container(item).get("image", "")
-            version = _CILIUM.search(image) or _CALICO.search(image)
+            version = _CILIUM_VERSION.search(image) or _CALICO_VERSION.search(image)
             return UnmanagedCni(
                 plugin=plugin,
                 helm="meta.helm.sh/release-name" in (metadata.get("annotations") or {}),
@@ -141,13 +141,13 @@ def _flannel_settings(data: Mapping[str, str], container: Container) -> dict[str
     except ValueError:  # flannel cannot read it either
         config = {}
     backend = config.pop("Backend", None) or {}
-    # Other backends have keys such as PSK, and are refused as a whole.
+    # Other backends have keys such as PSK, and the preflight checks reject those backends.
     config |= {f"Backend.{key}": value for key, value in backend.items() if backend.get("Type") == "vxlan"}
     texts = {key: json.dumps(value).strip('"') for key, value in config.items()}
-    settings = {key: value for key, value in texts.items() if not _FLANNEL_COVERED.fullmatch(f"{key}={value}")}
-    words = [*(container.get("command") or []), *(container.get("args") or [])]
-    for word, following in zip(words, [*words[1:], ""]):
-        if flag := _FLANNEL_INTERFACE.fullmatch(word):
+    settings = {key: value for key, value in texts.items() if not _FLANNEL_IGNORED.fullmatch(f"{key}={value}")}
+    arguments = [*(container.get("command") or []), *(container.get("args") or [])]
+    for argument, following in zip(arguments, [*arguments[1:], ""]):
+        if flag := _FLANNEL_INTERFACE.fullmatch(argument):
             name = f"--{flag[1]}"
             settings[name] = ",".join(filter(None, [settings.get(name), flag[2] or following]))
     return settings
@@ -160,7 +160,7 @@ def unenforced(kubectl: Kubectl, names: Sequence[str] | None = None) -> str:
         return ""
     if names is None:
         names = [item["metadata"]["name"] for item in _daemon_sets(kubectl)]
-    return "" if any(map(_ENFORCERS.search, names)) else "{namespace}/{name}".format(**policies[0]["metadata"])
+    return "" if any(map(_POLICY_ENFORCERS.search, names)) else "{namespace}/{name}".format(**policies[0]["metadata"])
 
 
 def _daemon_sets(kubectl: Kubectl) -> list[Workload]:

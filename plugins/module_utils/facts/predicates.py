@@ -39,7 +39,7 @@ def largest_clock_skew(offsets: Mapping[str, ClockOffset]) -> tuple[str, str, fl
 
 
 def skewed_clocks(offsets: Mapping[str, ClockOffset]) -> dict[str, float]:
-    """Hosts that are too far ahead of (positive) or behind (negative) the median clock. The controller's counts too."""
+    """Hosts that are too far ahead of (positive) or behind (negative) the median clock. The controller is included."""
     median = sorted([*offsets.values(), ClockOffset()], key=sum)[(len(offsets) + 1) // 2]
     skews = {host: offset.lead(median) or -median.lead(offset) for host, offset in offsets.items()}
     return {host: skew for host, skew in skews.items() if abs(skew) > MAX_CLOCK_SKEW_SECONDS}
@@ -65,6 +65,6 @@ def unregistered_hosts(node_names: Mapping[str, str], registered: Collection[str
     return [host for host, name in node_names.items() if registered and name not in registered]
 
 
-def lagging_nodes(kubelets: Mapping[str, Version], newest: Version) -> dict[str, Version]:
+def lagging_nodes(kubelet_versions: Mapping[str, Version], newest: Version) -> dict[str, Version]:
     """Nodes that an unfinished upgrade to `newest` has left on an older version."""
-    return {name: version for name, version in kubelets.items() if version < newest}
+    return {name: version for name, version in kubelet_versions.items() if version < newest}

@@ -86,9 +86,9 @@ def _decoder(kind: type) -> _Decoder:
     if origin is Literal:
         return lambda value: value
     if type(None) in arguments or Unknown in arguments:
-        known = _decoder(next(one for one in arguments if one not in (type(None), Unknown)))
+        decode_present = _decoder(next(one for one in arguments if one not in (type(None), Unknown)))
         absent = None if type(None) in arguments else NOT_REPORTED
-        return lambda value: absent if value is None else known(value)
+        return lambda value: absent if value is None else decode_present(value)
     if origin in (list, tuple, Sequence):
         item, sequence = _decoder(arguments[0]), list if origin is list else tuple
         return lambda value: sequence(map(item, value if isinstance(value, (list, tuple)) else ()))
@@ -123,14 +123,14 @@ def _dataclass_decoder(kind: type) -> _Decoder:
     def decode(value: object) -> object:
         data, values = _mapping(value), dict[str, object]()
         for name, one in _formats(kind).items():
-            given = data.get(one.key)
-            is_empty = given is None or given == one.empty
+            raw = data.get(one.key)
+            is_empty = raw is None or raw == one.empty
             reason = _reason(data, one) if is_empty and name in can_fail else ""
             if reason:
                 values[name] = Unknown(reason)
             elif one.key in data or name in required:
                 is_none = is_empty and type(None) in get_args(hints[name])
-                values[name] = None if is_none else _decoder(hints[name])(given)
+                values[name] = None if is_none else _decoder(hints[name])(raw)
         return kind(**values)
 
     return decode

@@ -119,7 +119,7 @@ class Leftovers:
 
 def find(runner: Runner, disk: Disk) -> Leftovers:
     """List what Kubernetes has left on this host."""
-    interfaces, others = _interfaces(runner), _other_networks(disk)
+    interfaces, foreign = _interfaces(runner), _other_networks(disk)
     saved = {program: runner.run([f"{program}-save"], timeout=30).stdout for program in ("iptables", "ip6tables")}
     ipvs: list[list[str]] = []
     if IPVS_INTERFACE in interfaces:
@@ -127,8 +127,8 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
         ipvs = host_firewall_leftovers.own_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
     return Leftovers(
         etcd=tuple(_etcd(disk)),
-        directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (others and path == CNI_STATE)),
-        files=(*_files(disk), *(_cni_state(disk, others) if others else [])),
+        directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (foreign and path == CNI_STATE)),
+        files=(*_files(disk), *(_cni_state(disk, foreign) if foreign else [])),
         mounts=tuple(_mounts(disk)),
         cgroups=tuple(_cgroups(disk)),
         interfaces=tuple(interfaces),
@@ -181,15 +181,15 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
 
     Returns the new path of that data, or "" if there was none. The data is handled first, as in `reset`.
     """
-    copy = ""
+    saved_data = ""
     if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd(disk):
         runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
         _stop_etcd(runner, disk, timeout)
-        copy = data_directory.set_aside(disk, core_paths.ETCD_DATA)
+        saved_data = data_directory.set_aside(disk, core_paths.ETCD_DATA)
     _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
     reset(runner, disk, long_command, find_for_rejoin(runner, disk), timeout, find_for_rejoin)
     restore_saved_pki(disk)
-    return copy
+    return saved_data
 
 
 def restore_saved_pki(disk: Disk) -> None:
@@ -238,7 +238,7 @@ def reset(
         runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     _remove_remaining_pods(runner, disk, timeout)
     leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
-    # Deepest first.
+    # Unmount the deepest paths first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
         run_checked(runner, ["umount", path], "E2116", f"find the processes that use the mount: fuser -vm {path}")
     for path in leftovers.directories:
@@ -316,8 +316,8 @@ def _remove_network(runner: Runner, leftovers: Leftovers) -> None:
         run_checked(runner, ["nft", "delete", "table", family, name], "E2118")
     for arguments in leftovers.ipvs:
         run_checked(runner, ["ipvsadm", *arguments], "E2118")
-    for command in leftovers.kernel:
-        run_checked(runner, command, "E2118")
+    for argv in leftovers.kernel:
+        run_checked(runner, argv, "E2118")
     # Some interfaces disappear together with their pods, or with their veth peer.
     for name in leftovers.interfaces:
         if name in _interfaces(runner):
@@ -352,15 +352,15 @@ def _other_networks(disk: Disk) -> list[str]:
     return [match.group(1) for match in map(_NETWORK_NAME.search, texts) if match]
 
 
-def _cni_state(disk: Disk, others: Sequence[str]) -> list[str]:
-    """The CNI state files, except those of the `others` networks, whose containers still run."""
+def _cni_state(disk: Disk, foreign: Sequence[str]) -> list[str]:
+    """The CNI state files, except those of the `foreign` networks, whose containers still run."""
     state_files = [
         f"{CNI_STATE}/{directory}/{name}"
         for directory in disk.names(CNI_STATE)
         for name in disk.names(f"{CNI_STATE}/{directory}")
     ]
     return [
-        path for path in state_files if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in others)
+        path for path in state_files if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in foreign)
     ]
 
 

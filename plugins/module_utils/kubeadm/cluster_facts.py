@@ -115,10 +115,10 @@ def own_member(members: Sequence[MemberStatus], node_name: str, address: str) ->
     """The status of this host in etcd's member list, as one of host_state.MEMBER_*."""
     if not members:
         return host_state.MEMBER_UNKNOWN
-    own_url = server_url(address, "")
+    url_prefix = server_url(address, "")
     for member in members:
         peers = member.get("peer_urls") or []
-        if (node_name and member.get("name") == node_name) or any(url.startswith(own_url) for url in peers):
+        if (node_name and member.get("name") == node_name) or any(url.startswith(url_prefix) for url in peers):
             if member.get("is_learner"):
                 return host_state.MEMBER_LEARNER
             return host_state.MEMBER_VOTER if member.get("name") else host_state.MEMBER_UNSTARTED

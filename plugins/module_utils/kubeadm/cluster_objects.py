@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ..api.kubectl import Kubectl
 from .drift import CONFIG_MAP_KEYS, KUBEADM_MAP, KUBELET_MAP
 
-#: The phases of kubeadm init that create them.
+#: The phases of kubeadm init that create the objects.
 KUBEADM_CONFIG, KUBELET_CONFIG = "upload-config kubeadm", "upload-config kubelet"
 BOOTSTRAP_TOKEN = "bootstrap-token"  # noqa: S105 - the name of a phase
 COREDNS, KUBE_PROXY = "addon coredns", "addon kube-proxy"

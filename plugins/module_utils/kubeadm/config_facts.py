@@ -70,22 +70,22 @@ def stored(kubectl: Kubectl) -> Configuration:
 
 def texts(maps: Sequence[ConfigMap]) -> dict[str, str]:
     """The YAML text of each of kubeadm's ConfigMaps, by name."""
-    found = {one["metadata"]["name"]: one.get("data") or {} for one in maps}
-    return {name: found.get(name, {}).get(key, "") for name, key in CONFIG_MAP_KEYS.items()}
+    data = {one["metadata"]["name"]: one.get("data") or {} for one in maps}
+    return {name: data.get(name, {}).get(key, "") for name, key in CONFIG_MAP_KEYS.items()}
 
 
 def running(kubectl: Kubectl, disk: Disk) -> Running:
     """The settings that this host runs with, from its files only; QuorumError if they cannot be read."""
     pods = host_state.static_pods(disk.has_content)
     texts = [disk.read(paths.manifest(name)) for name in pods]
-    found = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
+    parsed = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
-    components = {name: pod_settings(cast("Pod", pod)) for name, pod in zip(pods, found)}
+    components = {name: pod_settings(cast("Pod", pod)) for name, pod in zip(pods, parsed)}
     journal = Journal(disk)
     return Running(
         components,
         x509.alternative_names(certificate) if certificate else [],
-        found[-1],
+        parsed[-1],
         kubelet_flags(disk.read(paths.KUBELET_FLAGS)),
         _servers(disk),
         journal.applied(),
@@ -99,8 +99,8 @@ def shutdown_limit(disk: Disk) -> dict[str, int]:
     """The systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, with its value in seconds."""
     # The last name wins. If several directories have a file with that name, the last directory wins.
     files = {name: f"{directory}/{name}" for directory in _LOGIND_DIRECTORIES for name in disk.names(directory)}
-    later = [files[name] for name in sorted(files) if name > KUBELET_LOGIND_FILE and name.endswith(".conf")]
-    delays = [(path, delay) for path in later for delay in _INHIBIT_DELAY.findall(disk.read(path))]
+    overriding = [files[name] for name in sorted(files) if name > KUBELET_LOGIND_FILE and name.endswith(".conf")]
+    delays = [(path, delay) for path in overriding for delay in _INHIBIT_DELAY.findall(disk.read(path))]
     return {path: int(delay) for path, delay in delays[-1:] if delay.isdigit()}
 
 
@@ -109,22 +109,22 @@ def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
     names = [one for one in disk.names(data_guard.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
     text = _COMMENT.sub("", "\n".join(disk.read(f"{data_guard.PATCHES}/{name}") for name in names))
 
-    def is_named(setting: str) -> bool:
+    def is_in_patch(setting: str) -> bool:
         mount = parse_mount(setting)
-        word = (mount.host_path or mount.path) if mount else setting
+        needle = (mount.host_path or mount.path) if mount else setting
         key = r"\bpath[\"']?:\s*[\"']?|\bvalue[\"']?:\s*[\"']?" if mount and mount.host_path else r"[\s\"'\[,]"
-        return bool(re.search(rf"(?:{key}){re.escape(word)}/?(?:[\s\"'\]}}]|,\s|$)", text))
+        return bool(re.search(rf"(?:{key}){re.escape(needle)}/?(?:[\s\"'\]}}]|,\s|$)", text))
 
-    return list(filter(is_named, settings)) if text else []
+    return list(filter(is_in_patch, settings)) if text else []
 
 
 def _servers(disk: Disk) -> dict[str, str]:
     """The server URL in each kubeconfig of this host, except kubelet.conf if it points to the local API server."""
-    found = {name: kubeconfigs.server(disk.read(path)) for name, path in kubeconfigs.FILES.items()}
+    servers = {name: kubeconfigs.server(disk.read(path)) for name, path in kubeconfigs.FILES.items()}
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
-    if api and found["kubelet.conf"] == server_url(*api):
-        del found["kubelet.conf"]
-    return {name: url for name, url in found.items() if url}
+    if api and servers["kubelet.conf"] == server_url(*api):
+        del servers["kubelet.conf"]
+    return {name: url for name, url in servers.items() if url}
 
 
 def missing_sans(api: tuple[str, str], desired: Configuration) -> list[str]:
@@ -141,6 +141,6 @@ def _served_certificate(host: str, port: str) -> str:
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
-    plain = socket.create_connection((host, int(port)), timeout=CONNECT_SECONDS)
-    with plain, context.wrap_socket(plain) as connection:
+    tcp_socket = socket.create_connection((host, int(port)), timeout=CONNECT_SECONDS)
+    with tcp_socket, context.wrap_socket(tcp_socket) as connection:
         return ssl.DER_cert_to_PEM_cert(connection.getpeercert(binary_form=True) or b"")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Recognizes a join that failed because the host could not reach the API endpoint."""
+"""Recognize a join that failed because the host could not reach the API endpoint."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ _NO_RESPONSE = re.compile(r'failed to request the cluster-info ConfigMap: Get "h
 
 def with_endpoint_advice(error: QuorumError, log: str) -> QuorumError:
     """Add advice to the error of a failed `kubeadm join` if its log shows that the endpoint was unreachable."""
-    found = _NO_RESPONSE.search(log)
-    if found is None:
+    match = _NO_RESPONSE.search(log)
+    if match is None:
         return error
     fix = (
-        f"the API endpoint {found[1]} is unreachable from this host: check the load balancer, routes and firewalls. "
+        f"the API endpoint {match[1]} is unreachable from this host: check the load balancer, routes and firewalls. "
         f"kube_api_vip relies on ARP, which most clouds do not support; use kube_api_endpoint there. Then {error.fix}"
     )
     return QuorumError(error.code, error.problem, fix)

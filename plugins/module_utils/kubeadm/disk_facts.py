@@ -79,10 +79,10 @@ def ca_hash(pem: str) -> str | None:
 def node_name(kubelet_conf: str, certificate: str) -> str:
     """The kubelet's node name: from its certificate, or else from the context in kubelet.conf."""
     try:
-        found = x509.node_name(certificate)
+        name = x509.node_name(certificate)
     except QuorumError:
-        found = ""
-    return found or kubeconfigs.node_name(kubelet_conf)
+        name = ""
+    return name or kubeconfigs.node_name(kubelet_conf)
 
 
 def cri_socket(disk: Disk) -> str:

@@ -31,5 +31,5 @@ def least_mib(limits: Mapping[str, object], path: str, total_mib: float) -> floa
     limit = str(limits.get(SIGNALS.get(path, ""), ""))
     if not limit.endswith("%"):
         return mib(limit)
-    share = re.fullmatch(r"[0-9]+(?:\.[0-9]+)?", limit[:-1])
-    return total_mib * float(share[0]) / 100 if share else 0.0
+    percent = re.fullmatch(r"[0-9]+(?:\.[0-9]+)?", limit[:-1])
+    return total_mib * float(percent[0]) / 100 if percent else 0.0

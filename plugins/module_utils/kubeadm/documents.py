@@ -189,14 +189,14 @@ def with_discovery(
         raise QuorumError("E2152", "ca_cert_hashes is empty", "pass the ca_cert_hash that kubeadm_token returns")
     bootstrap = {"token": token, "apiServerEndpoint": endpoint, "caCertHashes": list(ca_cert_hashes)}
 
-    def completed(join: Document) -> Document:
+    def with_secrets(join: Document) -> Document:
         key = (
             {"controlPlane": {"certificateKey": certificate_key}} if certificate_key and "controlPlane" in join else {}
         )
         merged: Document = merge(join, {"discovery": {"bootstrapToken": bootstrap}, **key})
         return merged
 
-    return [completed(one) if one.get("kind") == "JoinConfiguration" else one for one in documents]
+    return [with_secrets(one) if one.get("kind") == "JoinConfiguration" else one for one in documents]
 
 
 def to_text(documents: Sequence[Mapping[str, object]]) -> str:

@@ -67,7 +67,7 @@ _FLAGS_VARIABLE = "KUBELET_KUBEADM_ARGS"
 # Flags that this collection always writes, with the component's default value.
 _DEFAULTS = ("--node-cidr-mask-size=24", "--node-cidr-mask-size-ipv4=24", "--node-cidr-mask-size-ipv6=64")
 # List flags whose order does not matter.
-_UNORDERED = ("feature-gates", "admission-plugins", "runtime-config", "cipher-suites", "--controllers")
+_UNORDERED_FLAGS = ("feature-gates", "admission-plugins", "runtime-config", "cipher-suites", "--controllers")
 
 # Settings that kubeadm always overwrites.
 _KUBELET_FORCED = {"rotateCertificates": True}
@@ -253,8 +253,8 @@ def mount(host_path: object, mount_path: object, read_only: object) -> str:
 
 def parse_mount(setting: str) -> Mount | None:
     """Parse the result of `mount`; None for other settings."""
-    found = _MOUNT.fullmatch(setting)
-    return Mount(found[1] if found[1].startswith("/") else "", found[2], bool(found[3])) if found else None
+    match = _MOUNT.fullmatch(setting)
+    return Mount(match[1] if match[1].startswith("/") else "", match[2], bool(match[3])) if match else None
 
 
 def kubelet_flags(text: str) -> list[str]:
@@ -307,10 +307,10 @@ def normalized(setting: str) -> str:
     name, equals, value = setting.partition("=")
     if flag_name(setting):
         name, equals, value = f"--{flag_name(setting)}", "=", value if equals else "true"
-    time = seconds(value)
-    if time is not None:
-        value = f"{time} s"
-    elif name.endswith(_UNORDERED):
+    duration = seconds(value)
+    if duration is not None:
+        value = f"{duration} s"
+    elif name.endswith(_UNORDERED_FLAGS):
         value = ",".join(sorted(value.split(",")))
     return f"{name}{equals}{value}"
 

@@ -27,15 +27,15 @@ from .host_state import Observed, State
 LAST_PHASE = "kubelet-finalize"
 SKIPPED_PHASES = (LAST_PHASE, "show-join-command")
 
-# Repeated before the last phase, because joins and upgrades must not read etcd's bootstrap settings.
+# This phase is repeated before the last one, because joins and upgrades must not read etcd's bootstrap settings.
 UPLOAD_PHASE = "upload-config"
 
 # The kernel truncates process names to 15 characters.
 KUBERNETES_PROCESSES = ("kube-apiserver", "kube-controller", "kube-scheduler", "etcd", "kubelet")
 
 # Keys and their certificates or public keys. kubeadm writes the key first.
-AUTHORITIES = (("ca.key", "ca.crt"), ("front-proxy-ca.key", "front-proxy-ca.crt"), ("sa.key", "sa.pub"))
-ETCD_AUTHORITY = ("etcd/ca.key", "etcd/ca.crt")
+CA_KEY_PAIRS = (("ca.key", "ca.crt"), ("front-proxy-ca.key", "front-proxy-ca.crt"), ("sa.key", "sa.pub"))
+ETCD_CA_KEY_PAIR = ("etcd/ca.key", "etcd/ca.crt")
 
 
 @dataclass(frozen=True)
@@ -74,24 +74,24 @@ def plan(observed: Observed, current: State, ports: Mapping[str, Listener], loca
             f"{paths.ETCD_DATA} contains etcd data, but {paths.PKI} lacks {', '.join(missing)}",
             "restore that cluster's PKI, or move the data away if it is no longer needed",
         )
-    return InitPlan(True, _derived(local_etcd, missing), (*data_check, *_checks(observed, ports)))
+    return InitPlan(True, _derived_files(local_etcd, missing), (*data_check, *_checks_to_ignore(observed, ports)))
 
 
 def missing_ca_files(observed: Observed, local_etcd: bool) -> list[str]:
     """Missing keys and certificates of the CAs. Without them no certificate can be signed."""
-    return [name for pair in _authorities(local_etcd) for name in pair if f"{paths.PKI}/{name}" not in observed.files]
+    return [name for pair in _ca_key_pairs(local_etcd) for name in pair if f"{paths.PKI}/{name}" not in observed.files]
 
 
-def _authorities(local_etcd: bool) -> list[tuple[str, str]]:
-    return [*AUTHORITIES, *([ETCD_AUTHORITY] if local_etcd else [])]
+def _ca_key_pairs(local_etcd: bool) -> list[tuple[str, str]]:
+    return [*CA_KEY_PAIRS, *([ETCD_CA_KEY_PAIR] if local_etcd else [])]
 
 
-def _derived(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
+def _derived_files(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
     """The files that kubeadm regenerates from its CAs, and incomplete CAs, on which no data depends yet."""
     leaves = [*paths.LEAVES, *(paths.LOCAL_ETCD_LEAVES if local_etcd else ())]
-    derived = [f"{paths.PKI}/{name}{end}" for name in leaves for end in (".crt", ".key")]
+    derived = [f"{paths.PKI}/{name}{suffix}" for name in leaves for suffix in (".crt", ".key")]
     derived += [*paths.CONTROL_PLANE_CONFS, paths.SUPER_ADMIN_CONF, paths.KUBELET_CONF, paths.BOOTSTRAP_CONF]
-    for pair in _authorities(local_etcd):
+    for pair in _ca_key_pairs(local_etcd):
         # A certificate without its key may be an external CA. Keep it, and let kubeadm decide whether to accept it.
         if pair[1] in missing:
             derived += [f"{paths.PKI}/{name}" for name in pair]
@@ -100,7 +100,7 @@ def _derived(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
     return tuple(derived)
 
 
-def _checks(observed: Observed, ports: Mapping[str, Listener]) -> tuple[str, ...]:
+def _checks_to_ignore(observed: Observed, ports: Mapping[str, Listener]) -> tuple[str, ...]:
     """The preflight checks that would fail on the remains of the interrupted init."""
     manifests = [
         f"FileAvailable--etc-kubernetes-manifests-{name}" for name in host_state.known_manifests(observed.manifests)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Makes control planes that join in parallel add their etcd members one at a time.
+"""Make control planes that join in parallel add their etcd members one at a time.
 
 etcd accepts one learner at a time, and kubeadm would retry until it is accepted. But each rejected request stays in the
 raft log. If etcd 3.7 restarts before its next snapshot, it treats each as a peer and dials it forever (applyConfChange
@@ -20,7 +20,7 @@ from ..etcd import client as etcd_client
 #: Subphases of kubeadm's control-plane-prepare that run before the wait. They create the client certificate for
 #: querying etcd, and the join reuses their files.
 EARLY_PHASES = ("download-certs", "certs", "kubeconfig")
-TURN_SECONDS = 300.0
+WAIT_SECONDS = 300.0
 POLL_SECONDS = 0.25
 
 
@@ -36,15 +36,15 @@ def wait_for(
     that time, and its phase check-etcd waits for the response before it adds the next member.
     """
     for address in addresses:
-        deadline = clock() + TURN_SECONDS
-        while not _votes(gateway, addresses[0], address):
+        deadline = clock() + WAIT_SECONDS
+        while not _is_voting_member(gateway, addresses[0], address):
             if clock() >= deadline:
-                message = f"this host did not join: etcd on {address} is not a voting member after {TURN_SECONDS:g} s"
+                message = f"cannot join: etcd on {address} is still not a voting member after {WAIT_SECONDS:g} s"
                 raise QuorumError("E2125", message, "fix the error reported for that control plane and run again")
             sleep(POLL_SECONDS)
 
 
-def _votes(gateway: etcd_client.Gateway, queried: str, address: str) -> bool:
+def _is_voting_member(gateway: etcd_client.Gateway, queried: str, address: str) -> bool:
     try:
         members = etcd_client.read_members(gateway, etcd_client_url(queried))
     except QuorumError:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Records configuration changes on a host, so that a later run can finish, roll back or recognize them."""
+"""Record configuration changes on a host, so that a later run can finish, roll back or recognize them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..host import files
 
-# Outside the static pod directory, where the kubelet would run a copy. reset.yml empties kubeadm's directory.
+# Backups stay outside the static pod directory, where the kubelet would run them. reset.yml removes them.
 PREVIOUS = f"{paths.KUBEADM_SCRATCH}/quorum-previous"
 APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
 
@@ -30,7 +30,7 @@ class Journal:
         return [name for name in self._disk.names(PREVIOUS) if not name.startswith(".")]
 
     def begin(self, part: str, previous: str) -> None:
-        """Save the content of a part before its change. Content that an interrupted run saved stays."""
+        """Save the content of a part before its change. A copy from an interrupted run is not overwritten."""
         if part not in self.unverified():
             self._write(f"{PREVIOUS}/{part}", previous)
 
@@ -39,7 +39,7 @@ class Journal:
         return self._disk.read(f"{PREVIOUS}/{part}")
 
     def restore(self, part: str, path: str) -> None:
-        """Write the saved content to `path` in one step. Its mode stays, and so does a symbolic link."""
+        """Write the saved content to `path` atomically, preserving its mode and any symbolic link."""
         self._write(path, self.previous(part))
 
     def end(self, part: str) -> None:
@@ -50,22 +50,22 @@ class Journal:
     def applied(self) -> dict[str, list[str]]:
         """The settings from the inventory that this collection wrote into each manifest."""
         try:
-            found = json.loads(self._disk.read(APPLIED))
+            settings = json.loads(self._disk.read(APPLIED))
         except ValueError:
             return {}
-        return found if isinstance(found, dict) else {}
+        return settings if isinstance(settings, dict) else {}
 
     def record(self, component: str, settings: Sequence[str]) -> None:
         """Set what `applied` returns for a component."""
         self._write(APPLIED, json.dumps({**self.applied(), component: list(dict.fromkeys(settings))}))
 
     def _write(self, path: str, text: str) -> None:
-        """A new file is private, because a kubeconfig may contain a key."""
-        real = os.path.realpath(self._disk.path(path))
+        """Write a file atomically. A new file gets mode 0600, because a kubeconfig may contain a key."""
+        real_path = os.path.realpath(self._disk.path(path))
         try:
-            os.makedirs(os.path.dirname(real), mode=0o700, exist_ok=True)
-            mode = files.read(real).mode or 0o600
-            files.replace(real, text.encode(), lambda new: os.chmod(new, mode))
+            os.makedirs(os.path.dirname(real_path), mode=0o700, exist_ok=True)
+            mode = files.read(real_path).mode or 0o600
+            files.replace(real_path, text.encode(), lambda new: os.chmod(new, mode))
         except OSError as error:
             fix = "make the file system writable or free some space, and run again"
             raise QuorumError("E2578", f"{path} cannot be written: {error.strerror}", fix) from error

@@ -27,8 +27,8 @@ _NODE_CONTEXT = re.compile(r"system:node:([^@\s]+)@")
 
 
 def _field(kubeconfig: str, name: str) -> str:
-    found = re.search(rf"^\s*{name}:\s*(\S+)", kubeconfig, re.MULTILINE)
-    return found[1].strip("\"'") if found else ""
+    match = re.search(rf"^\s*{name}:\s*(\S+)", kubeconfig, re.MULTILINE)
+    return match[1].strip("\"'") if match else ""
 
 
 def server(kubeconfig: str) -> str:
@@ -48,13 +48,13 @@ def certificate_data(kubeconfig: str) -> str:
 
 def node_name(kubeconfig: str) -> str:
     """The node name in the context of a kubelet's kubeconfig, or ""."""
-    found = _NODE_CONTEXT.search(kubeconfig)
-    return found[1] if found else ""
+    match = _NODE_CONTEXT.search(kubeconfig)
+    return match[1] if match else ""
 
 
 def with_server(kubeconfig: str, url: str) -> str:
     """The kubeconfig with another API server URL."""
-    return _SERVER.sub(lambda found: found[1] + url, kubeconfig)
+    return _SERVER.sub(lambda match: match[1] + url, kubeconfig)
 
 
 def identity(kubeconfig: str) -> str:

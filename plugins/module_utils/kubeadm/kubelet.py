@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Queries this host's kubelet, and compares its static pods with the running containers.
+"""Query this host's kubelet, and compare its static pods with the running containers.
 
 After an upgrade to another minor version, the kubelet computes new UIDs for the same manifests. A few seconds after its
 start it therefore restarts every static pod. Until then everything looks healthy, and only the kubelet knows the new
@@ -31,8 +31,8 @@ CLIENT = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
 
 
-def _unverified() -> ssl.SSLContext:
-    """For this host's own servers, whose certificates may be self-signed. That is safe, because no secret is sent."""
+def _insecure_context() -> ssl.SSLContext:
+    """A TLS context without verification, for self-signed local servers. No secret is sent to them."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
@@ -41,7 +41,7 @@ def _unverified() -> ssl.SSLContext:
 
 def pods(disk: Disk) -> list[Pod]:
     """The pods of this host's kubelet. Raises OSError, ValueError or HTTPException with the reason."""
-    context = _unverified()
+    context = _insecure_context()
     context.load_cert_chain(disk.path(f"{CLIENT}.crt"), disk.path(f"{CLIENT}.key"))
     config = kubelet_config.read(disk)
     host, port = "127.0.0.1" if ipaddress.ip_address(config.address).is_unspecified else config.address, config.port
@@ -104,7 +104,7 @@ class FirstStart:
 def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:
     """Why the static pod of a component does not run with these settings (see `pod_settings`) yet.
 
-    The restart count in a pod's status is no evidence: a restored manifest keeps its old one.
+    The restart count in a pod's status is not used, because a restored manifest keeps its old count.
     """
     pod = next((one for one in kubelet_pods if is_static(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
@@ -125,7 +125,7 @@ def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float
         return False
     connection = http.client.HTTPConnection(host, int(port), timeout=timeout)
     if probe.get("scheme") == "HTTPS":
-        connection = http.client.HTTPSConnection(host, int(port), timeout=timeout, context=_unverified())
+        connection = http.client.HTTPSConnection(host, int(port), timeout=timeout, context=_insecure_context())
     try:
         with contextlib.closing(connection):
             connection.request("GET", probe.get("path") or "/")
@@ -157,8 +157,8 @@ def replaced(
     pods = {
         (pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in kubelet_pods if is_static(pod)
     }
-    found = [(one, pods.get((_label(one, "namespace"), _label(one, "name")))) for one in containers]
-    return [one for one, pod in found if pod and pod["metadata"].get("uid") != _label(one, "uid")]
+    pairs = [(one, pods.get((_label(one, "namespace"), _label(one, "name")))) for one in containers]
+    return [one for one, pod in pairs if pod and pod["metadata"].get("uid") != _label(one, "uid")]
 
 
 def in_backoff(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:

@@ -18,18 +18,18 @@ _SECRET = re.compile(r"(--manifest-url-header|--storage-driver-password)[=\s](?:
 
 def words(text: str) -> list[str]:
     """Split KUBELET_EXTRA_ARGS in the file's text into words, omitting the values of flags that hold credentials."""
-    found = _ASSIGNMENT.findall(text)
-    value = _SECRET.sub(r"\1=", found[-1].replace("\\\n", "")) if found else ""
+    assignments = _ASSIGNMENT.findall(text)
+    value = _SECRET.sub(r"\1=", assignments[-1].replace("\\\n", "")) if assignments else ""
     return re.sub(r"""["'\\]""", "", value).split()
 
 
 def flags(arguments: tuple[str, ...]) -> list[tuple[str, str]]:
     """Name and value of each long flag: `--name=value`, `--name value`, or `--name` alone for true."""
-    found = []
+    pairs = []
     for word, following in zip(arguments, (*arguments[1:], "--")):
         if word.startswith("--"):
             name, equals, value = word[2:].partition("=")
-            found.append(
+            pairs.append(
                 (name.replace("_", "-"), value if equals else "true" if re.match(r"-\D", following) else following)
             )
-    return found
+    return pairs

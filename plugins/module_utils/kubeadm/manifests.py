@@ -30,14 +30,14 @@ WAIT_SECONDS, INTERVAL = 15.0, 0.2
 CLEANUP_SECONDS = 2.0
 
 # Kubernetes ignores generateName if an object has a name, but the field changes the UID that the kubelet computes.
-_LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
+_STAND_IN_LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
 _LEFTOVER_LINE = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
 _METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
 
 
 def stand_in_of(manifest: str, number: int) -> str:
     """An equivalent manifest that the kubelet treats as a new pod. Unchanged if it lacks kubeadm's layout."""
-    return _METADATA.sub(lambda found: f"{found[0]}{found[1]}{_LINE.format(number)}\n", manifest, count=1)
+    return _METADATA.sub(lambda match: f"{match[0]}{match[1]}{_STAND_IN_LINE.format(number)}\n", manifest, count=1)
 
 
 class Manifests:
@@ -57,18 +57,18 @@ class Manifests:
         The API server stops before etcd and starts after it. Otherwise it would block all requests, including the one
         that the kubelet sends before it starts etcd.
         """
-        if not all(map(self._takes_stand_in, [name, paths.API_SERVER] if name == ETCD else [name])):
+        if not all(map(self._supports_stand_in, [name, paths.API_SERVER] if name == ETCD else [name])):
             write()
             self._containers.stop_api_server_for(name)
         elif name == ETCD:
             with self._stand_in(paths.API_SERVER):
                 self._replace(name, write)
-                self._await(lambda: self._runs_alone(name))
+                self._await(lambda: self._poll_without_api_server(name))
         else:
             self._replace(name, write)
 
-    def _takes_stand_in(self, name: str) -> bool:
-        """A symlinked manifest gets no stand-in, because the kubelet does not watch the link's target."""
+    def _supports_stand_in(self, name: str) -> bool:
+        """Whether a stand-in can be used. A symlink cannot, because the kubelet does not watch its target."""
         path = paths.manifest(name)
         return not os.path.islink(self._disk.path(path)) and bool(_METADATA.search(self._disk.read(path)))
 
@@ -78,7 +78,7 @@ class Manifests:
             self._sleep(CLEANUP_SECONDS)
             write()
 
-    def _runs_alone(self, name: str) -> bool:
+    def _poll_without_api_server(self, name: str) -> bool:
         """Whether the component is running. Until then, stop the API server stand-in, which a slow host may start."""
         if self._containers.is_running(name):
             return True

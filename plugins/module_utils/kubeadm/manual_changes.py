@@ -104,17 +104,17 @@ def find(running: Running, stored: Configuration, desired: Configuration | None 
     manual = {}
     for name, settings in running.components.items() if stored.cluster else ():
         defaults, host_specific = _defaults(name, running, stored.cluster)
-        known = [
+        configured = [
             *drift.component_settings(stored.cluster, name),
             *(drift.component_settings(desired.cluster, name) if desired else ()),
             *running.applied.get(name, ()),
             *running.patched.get(name, ()),
         ]
-        explained = {drift.normalized(one) for one in (*known, *defaults)}
+        expected = {drift.normalized(one) for one in (*configured, *defaults)}
         manual[name] = [
             one
             for one in dict.fromkeys(settings)
-            if drift.normalized(one) not in explained and drift.flag_name(one) not in host_specific
+            if drift.normalized(one) not in expected and drift.flag_name(one) not in host_specific
         ]
     return {name: settings for name, settings in manual.items() if settings}
 
@@ -180,15 +180,15 @@ def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], li
     """The default settings of a component, and the names of the flags that may have any value."""
     values = _values(name, running, cluster)
     flags = [one.format(**values) for one in _FLAGS[name].split()]
-    any_value = [one for one in flags if "=" not in one]
+    host_specific = [one for one in flags if "=" not in one]
     arguments = drift.records(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
-    any_value += [str(one.get("name")) for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
+    host_specific += [str(one.get("name")) for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
     if values["etcd_ca"].startswith(ETCD_CLIENT_PKI):
-        any_value.append("etcd-servers")  # follows the inventory's etcd group
+        host_specific.append("etcd-servers")  # follows the inventory's etcd group
     directories = _MOUNTS[name].format(**values).split()
     writable = [one for one in directories if name == ETCD or one == values["flex_volumes"]]
     mounts = [drift.mount(one, one, one not in writable) for one in directories]
-    return [*(f"--{one}" for one in flags if "=" in one), *mounts, data_guard.MOUNT], any_value
+    return [*(f"--{one}" for one in flags if "=" in one), *mounts, data_guard.MOUNT], host_specific
 
 
 def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
@@ -277,7 +277,7 @@ def _volume_name(path: str) -> str:
     return kubeadm_volumes.get(path) or re.sub(r"[^a-z0-9]+", "-", path.lower())[-63:].strip("-") or "root"
 
 
-def _replaced(present: object, entries: Sequence[Document], identity: str) -> list[Document]:
+def _replaced(current: object, entries: Sequence[Document], identity: str) -> list[Document]:
     replaced = {one[identity] for one in entries}
-    existing = present if isinstance(present, (list, tuple)) else []
+    existing = current if isinstance(current, (list, tuple)) else []
     return [*(one for one in existing if one.get(identity) not in replaced), *entries]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Plans the removal of hosts from a cluster: their order, and the steps that each one needs.
+"""Plan the removal of hosts from a cluster: their order, and the steps that each one needs.
 
 Workers go first, then failed control planes, because they count against etcd's quorum, then healthy control planes.
 Each step is checked against the quorum as if the earlier steps were done.
@@ -97,8 +97,8 @@ def _require_control_plane(
 ) -> None:
     names = {host.host: host.name for host in leaving}
     removed = [names[removal.host] for removal in removals if removal.kind in (CONTROL_PLANE, DEAD_CONTROL_PLANE)]
-    known = [node["name"] for node in nodes if CONTROL_PLANE_ROLE in node["roles"]]
-    remaining = [name for name in known if name not in removed]
+    registered = [node["name"] for node in nodes if CONTROL_PLANE_ROLE in node["roles"]]
+    remaining = [name for name in registered if name not in removed]
     if removed and not any(host.healthy and host.name in remaining for host in control_planes):
         raise QuorumError(
             "E1002",

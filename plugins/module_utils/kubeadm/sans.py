@@ -14,7 +14,7 @@ from typing import TypedDict
 
 from ..core.addresses import canonical
 
-_LOCAL = "localhost"
+_LOCALHOST = "localhost"
 
 
 class Host(TypedDict, total=False):
@@ -38,7 +38,7 @@ def api_server_sans(
     names = [endpoint_host(endpoint), vip]
     for host in [*control_planes, *load_balancers]:
         names += [host.get("name", ""), host.get("address", "")]
-    names += [*earlier, _LOCAL, "127.0.0.1", *extra]
+    names += [*earlier, _LOCALHOST, "127.0.0.1", *extra]
     return list(dict.fromkeys(canonical(name) for name in names if name))
 
 
@@ -48,7 +48,7 @@ def of_endpoints(stored: Sequence[str]) -> list[str]:
     They are never removed, because a kubeconfig may still use them. They precede localhost, while kube_cert_extra_sans
     follow it. In a list without localhost, which another tool wrote, the two groups cannot be told apart.
     """
-    return list(stored[: stored.index(_LOCAL)]) if _LOCAL in stored else []
+    return list(stored[: stored.index(_LOCALHOST)]) if _LOCALHOST in stored else []
 
 
 def endpoint_host(endpoint: str) -> str:

@@ -39,10 +39,10 @@ _LIST = '{range .items[*]}{.metadata.name}{"\\t"}{.data.description}{"\\n"}{end}
 def new_token() -> tuple[str, str]:
     """A new random token: its public ID and its secret."""
 
-    def text(length: int) -> str:
+    def random_text(length: int) -> str:
         return "".join(secrets.choice(ALPHABET) for _position in range(length))
 
-    return text(ID_LENGTH), text(SECRET_LENGTH)
+    return random_text(ID_LENGTH), random_text(SECRET_LENGTH)
 
 
 def new_certificate_key() -> str:

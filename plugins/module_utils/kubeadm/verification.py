@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Waits until a static pod or the kubelet works after a change, and fails early, with its own reason, if it crashes."""
+"""Wait until a static pod or the kubelet is healthy after a change. If it crashes, fail early with its error."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ FIX = "correct the setting and run again"
 _TRANSIENT = re.compile(
     r"address already in use|connection refused|deadline exceeded|timed out|leader ?election lost", re.IGNORECASE
 )
-_KILLED = (137, 143)
+_SIGNAL_EXIT_CODES = (137, 143)
 TRANSIENT_RESTARTS = 3
 
 
 def is_crash_loop(restarts: int, exit_code: int, reason: str) -> bool:
     """Whether a container that has just exited will not come up. The kubelet's first restart has no back-off."""
-    transient = exit_code in (0, *_KILLED) or bool(_TRANSIENT.search(reason))
+    transient = exit_code in (0, *_SIGNAL_EXIT_CODES) or bool(_TRANSIENT.search(reason))
     return restarts >= (TRANSIENT_RESTARTS if transient else 1)
 
 
@@ -66,10 +66,10 @@ class Verifier:
             self._wait(lambda: self._pod_pending(name, manifest, since), 0.5)
         except QuorumError as error:
             container = self._container(name, since) if error.code == "E2572" else None
-            logged = self._exit(container)[1] if container else ""
-            if not logged:
+            last_log = self._exit(container)[1] if container else ""
+            if not last_log:
                 raise
-            raise QuorumError("E2572", f"{error.problem}; the component logged: {logged}", FIX) from error
+            raise QuorumError("E2572", f"{error.problem}; the component logged: {last_log}", FIX) from error
 
     def node_is_ready(self) -> bool:
         """Whether the API reports this node as Ready."""
@@ -103,28 +103,28 @@ class Verifier:
     def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
         listed = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
-        found = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
-        newest = max(found, key=lambda one: int(one.get("createdAt") or 0), default=None)
+        containers = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
+        newest = max(containers, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
     def _exit(self, container: static_pods.CriContainer) -> tuple[int, str]:
         """A container's exit code, and the most relevant line of its log, else the runtime's message."""
-        shown = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
+        result = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
         try:
-            status = json.loads(shown.stdout)["status"]
+            status = json.loads(result.stdout)["status"]
         except (ValueError, KeyError):
             return 0, ""  # the kubelet has removed it
-        logged = log_lines.exit_reason(crashes.parse_log(self._disk.tail(str(status.get("logPath") or ""))))
-        return int(status.get("exitCode") or 0), logged or log_lines.sanitized(str(status.get("message") or ""))
+        last_log = log_lines.exit_reason(crashes.parse_log(self._disk.tail(str(status.get("logPath") or ""))))
+        return int(status.get("exitCode") or 0), last_log or log_lines.sanitized(str(status.get("message") or ""))
 
     def _kubelet_pending(self, ready: bool) -> list[str]:
-        shown = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
-        if {"SubState=auto-restart", "SubState=failed"}.intersection(shown.split()):
+        unit = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
+        if {"SubState=auto-restart", "SubState=failed"}.intersection(unit.split()):
             raise QuorumError("E2574", f"the kubelet crashed: {services.log_tail(self._runner, 'kubelet')}", FIX)
         reason = kubelet.unhealthy(self._disk)
         if reason:
             return [f"the kubelet is not healthy: {reason}"]
-        started_at = services.parse_show(shown, services.boot_time()).started_at
+        started_at = services.parse_show(unit, services.boot_time()).started_at
         try:
             lease = self._kubectl.get("lease", disk_facts.read(self._disk).node_name, heartbeats.NAMESPACE)
         except QuorumError as error:

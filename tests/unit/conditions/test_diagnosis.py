@@ -1,4 +1,4 @@
-"""The first trouble is the cause, and what follows from it stands below it."""
+"""The root cause is reported first, with its effects below it."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def test_every_condition_has_a_case() -> None:
 
 
 def test_no_condition_is_its_own_cause() -> None:
-    """Otherwise two faults could explain each other, and nobody would see either of them."""
+    """Otherwise two faults could explain each other, and neither would be reported."""
     causes = {one.name: set(one.causes) for one in diagnosis.CONDITIONS}
     assert {cause for found in causes.values() for cause in found} <= set(causes)
     left = dict(causes)

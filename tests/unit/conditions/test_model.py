@@ -1,4 +1,4 @@
-"""What conditions see of the inventory and of the hosts' answers."""
+"""Building the cluster model from the inventory and the hosts' results."""
 
 from __future__ import annotations
 

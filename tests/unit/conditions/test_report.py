@@ -1,4 +1,4 @@
-"""What people read, and what programs get."""
+"""The terminal report and the JSON report."""
 
 from __future__ import annotations
 

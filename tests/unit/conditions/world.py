@@ -1,4 +1,4 @@
-"""A healthy cluster with two load balancers, as its hosts tell, to be broken in one place by a test."""
+"""The facts of a healthy cluster with two load balancers, into which each test injects a fault."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def space(total: int = 50000, available: int = 40000, inodes: int = 1000, free: 
 
 
 def member(name: str) -> Facts:
-    """A member of etcd."""
+    """An etcd member."""
     return {
         "name": name,
         "peer_urls": [],
@@ -49,30 +49,30 @@ def member(name: str) -> Facts:
 
 
 def node(name: str) -> Facts:
-    """A node as the API server knows it."""
+    """A Node as the API server reports it."""
     return {"name": name, "ready": True, "reason": "", "pressure": [], "unschedulable": False, "version": "1.37.1"}
 
 
 def container(name: str = "web", namespace: str = "shop", restarts: int = 4, said: str = "no database") -> Facts:
-    """A container that ended."""
+    """An exited container."""
     pod = {"pod": f"{name}-1", "namespace": namespace, "name": name}
     return {**pod, "id": "1", "restarts": restarts, "exit_code": 1, "said": said}
 
 
 def ended(*containers: Facts) -> Facts:
-    """What runs on a node, and these containers that do not."""
+    """A node's running containers, plus these crashed ones."""
     names = {one["name"] for one in containers}
     return {"running": [name for name in COMPONENTS if name not in names], "ended": list(containers)}
 
 
 def overlay(host: str) -> Facts:
-    """A node's part of the pod network, in which it knows all others."""
+    """A node's flannel state, with routes to all other nodes."""
     routes = [f"pods-{name}" for name in NODES if name != host]
     return {"own": f"pods-{host}", "mtu": 1450, "down": [], "routes": routes, "unreached": [], "only_small": []}
 
 
 def facts(host: str) -> Facts:
-    """What this host tells when all is well."""
+    """The facts of a healthy host."""
     units = ("haproxy", "keepalived") if host in BALANCERS else ("containerd", "kubelet")
     told: Facts = {
         "asked": NOW - 5,
@@ -119,7 +119,7 @@ class World:
         self.inventory: object = None
 
     def kill(self, *hosts: str) -> World:
-        """Let hosts be dead: nobody hears of them but through others."""
+        """Make hosts unreachable."""
         for host in hosts:
             self.silent[host] = "No route to host"
             del self.facts[host]
@@ -131,7 +131,7 @@ class World:
         return self
 
     def delay(self, *hosts: str) -> World:
-        """Let hosts be so busy that they do not answer in time."""
+        """Make hosts time out."""
         self.late = self.late.union(hosts)
         for host in hosts:
             self.silent[host] = "no result after 25 s"
@@ -139,12 +139,12 @@ class World:
         return self
 
     def members(self, host: str) -> list[Facts]:
-        """The members of etcd as this control plane sees them."""
+        """The etcd members as this control plane reports them."""
         found: list[Facts] = self.facts[host]["cluster"]["etcd"]["members"]
         return found
 
     def on_control_planes(self, name: str, value: object) -> World:
-        """Let all control planes that answer tell the same."""
+        """Set a fact on all reachable control planes."""
         for host in CONTROL_PLANES:
             if host in self.facts:
                 self.facts[host]["cluster"][name] = value
@@ -160,12 +160,12 @@ class World:
         return Cluster(facts, self.silent, self.late, **groups, **more)  # type: ignore[arg-type]  # as named
 
     def look(self, *accepted: str) -> list[Problem]:
-        """What is wrong."""
+        """The diagnosed problems."""
         return diagnosis.diagnose(self.cluster, accepted)
 
 
 class Case(NamedTuple):
-    """What happens to the cluster, and the condition, the hosts and the words that come first."""
+    """An injected fault, and the expected condition, hosts and message of the first problem."""
 
     condition: str
     hosts: str
@@ -176,7 +176,7 @@ class Case(NamedTuple):
 
 
 def stop(host: str, unit: str, **more: object) -> Callable[[World], object]:
-    """Stop a service, and what else that changes."""
+    """Stop a service, and update the facts that depend on it."""
 
     def happens(world: World) -> None:
         world.facts[host]["services"][unit] = service(ready=False, said="signal 15")
@@ -186,5 +186,5 @@ def stop(host: str, unit: str, **more: object) -> Callable[[World], object]:
 
 
 def fact(host: str, name: str, value: object) -> Callable[[World], object]:
-    """Let one host tell something else."""
+    """Override a fact of one host."""
     return lambda world: world.facts[host].update({name: value})

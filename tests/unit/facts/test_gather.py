@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Facts of hosts in any condition, put together from disk, programs and cluster."""
+"""Gathering host facts from files, commands and the cluster."""
 
 from __future__ import annotations
 

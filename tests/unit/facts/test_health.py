@@ -1,4 +1,4 @@
-"""What a host says about its health, whatever is broken there."""
+"""Gathering health facts, including on a broken host."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What an API server tells about the cluster's health."""
+"""Health probes that query an API server."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ NOW = calendar.timegm((2026, 12, 23, 11, 0, 0))
 
 
 def named(kind: str, name: str, **parts: object) -> dict[str, object]:
-    """An object of the API."""
+    """An API object."""
     return {"kind": kind, "metadata": {"name": name}, **parts}
 
 

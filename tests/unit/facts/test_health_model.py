@@ -1,4 +1,4 @@
-"""Health facts survive the way from the host to the controller, and unknown stays distinct from empty."""
+"""Health facts survive a JSON round trip, and unknown stays distinct from empty."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The pod network of a running cluster, and whether it enforces what it should."""
+"""Gathering pod network facts, including whether NetworkPolicies are enforced."""
 
 from __future__ import annotations
 

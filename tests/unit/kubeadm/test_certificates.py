@@ -1,4 +1,4 @@
-"""How long certificates last, which are renewed, and who has to start again for that."""
+"""Certificate expiry, renewal, and the components that must restart afterwards."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_a_damaged_certificate_is_named(tmp_path: Path) -> None:
 
 
 def certificate(name: str, holder: str, days: float, written: float = 0.0) -> Certificate:
-    """Return a certificate with so many days left at time 0."""
+    """Return a certificate with the given days left at time 0."""
     return Certificate(name, f"/etc/{name}", holder, days * DAY, written)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What Kubernetes has left on a host goes, in an order that can be gone on with; what others have stays."""
+"""A reset removes Kubernetes' leftovers in a resumable order, and preserves unmanaged files."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ LINKS = json.dumps(
 
 
 def mounted(host: Host, points: list[str]) -> None:
-    """Let these be the host's mount points."""
+    """Set the host's mount points."""
     host.write("/proc/self/mounts", "".join(f"t {point} t rw 0 0\n".replace("b c", "b\\040c") for point in points))
 
 
 def used_host(root: Path) -> Host:
-    """A worker with files of Kubernetes and of others."""
+    """A worker with Kubernetes files and unmanaged files."""
     host = Host(root).worker()
     for path in (
         "/etc/cni/net.d/10-flannel.conflist",
@@ -51,14 +51,14 @@ def used_host(root: Path) -> Host:
 
 
 def programs() -> FakeRunner:
-    """Its programs."""
+    """A runner that fakes the host's commands."""
     runner = FakeRunner().on("kubeadm version").on("ip link delete").on("iptables-restore").on("nft delete")
     runner.on("ip -json link", Result(0, LINKS)).on("iptables-save", Result(0, SAVED)).on("ip6tables-save")
     return runner.on("nft list tables", Result(0, "table ip kube-proxy\ntable inet mine\n"))
 
 
 def clean(runner: FakeRunner, disk: Disk, command: FakeLongCommand | None = None) -> list[str]:
-    """Remove what is found, and say what that was."""
+    """Remove the leftovers, and return their description."""
     found = cleanup.find(runner, disk)
     cleanup.reset(runner, disk, command or FakeLongCommand(), found, 60)
     return found.describe()
@@ -163,12 +163,12 @@ def test_data_of_an_etcd_service_stays(tmp_path: Path) -> None:
 
 
 def test_what_others_have_beside_etcds_data_and_kubeconfigs_stays(tmp_path: Path) -> None:
-    others = {f"{paths.ETCD_DATA}/lost+found/x", f"{paths.ETCD_DATA}/notes", f"{paths.KUBERNETES}/cloud.conf"}
+    unowned = {f"{paths.ETCD_DATA}/lost+found/x", f"{paths.ETCD_DATA}/notes", f"{paths.KUBERNETES}/cloud.conf"}
     host = used_host(tmp_path).write(f"{paths.ETCD_DATA}/member/wal/0.wal").write(paths.ADMIN_CONF)
-    for path in others:
+    for path in unowned:
         host.write(path)
     assert f"{paths.ETCD_DATA}/member" in clean(programs(), host.disk)
-    assert {path for path in host.files() if "podman" not in path and "audit" not in path} == others
+    assert {path for path in host.files() if "podman" not in path and "audit" not in path} == unowned
 
 
 def test_containerd_is_started_first_since_kubeadm_only_warns_of_what_it_cannot_stop(tmp_path: Path) -> None:
@@ -184,7 +184,7 @@ def test_containerd_is_started_first_since_kubeadm_only_warns_of_what_it_cannot_
 
 
 def test_data_that_etcd_still_uses_are_not_touched(tmp_path: Path) -> None:
-    """Its process goes on when containerd cannot be started, and holds a lock on its database."""
+    """etcd keeps running, with a lock on its database, if containerd cannot be started."""
     host = used_host(tmp_path).write(f"{paths.ETCD_DATA}/member/snap/db")
     before, runner = host.files(), programs().on("crictl", Result(1, "", "connection refused"))
     with (tmp_path / f"{paths.ETCD_DATA}/member/snap/db".lstrip("/")).open() as held:
@@ -207,11 +207,11 @@ def test_a_host_on_which_pods_still_listen_is_not_called_clean(tmp_path: Path) -
 
 def test_containers_of_other_networks_keep_their_addresses(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/etc/cni/net.d/87-podman.conflist", '{"cniVersion": "1.0.0", "name": "podman"}')
-    theirs = {"/var/lib/cni/networks/podman/10.88.0.2", "/var/lib/cni/results/podman-abc-eth0"}
-    for path in (*theirs, "/var/lib/cni/networks/cbr0/10.244.0.2", "/var/lib/cni/results/cbr0-abc-eth0"):
+    foreign = {"/var/lib/cni/networks/podman/10.88.0.2", "/var/lib/cni/results/podman-abc-eth0"}
+    for path in (*foreign, "/var/lib/cni/networks/cbr0/10.244.0.2", "/var/lib/cni/results/cbr0-abc-eth0"):
         host.write(path)
     clean(programs(), host.disk)
-    assert {path for path in host.files() if path.startswith("/var/lib/cni")} == theirs
+    assert {path for path in host.files() if path.startswith("/var/lib/cni")} == foreign
     assert cleanup.find(FakeRunner(), host.disk).describe() == []
 
 
@@ -240,13 +240,13 @@ COMMIT
 
 def test_nothing_of_other_pod_networks_stays_and_nothing_of_others_goes(tmp_path: Path) -> None:
     host = Host(tmp_path)
-    theirs = {"/etc/cni/net.d/87-podman.conflist", "/opt/cni/bin/bridge", "/sys/fs/bpf/tc/globals/mine", "/run/mine"}
-    for path in (*theirs, "/run/cilium/state/a", "/sys/fs/bpf/cilium/x", "/sys/fs/bpf/tc/globals/cilium_ct4_global"):
+    foreign = {"/etc/cni/net.d/87-podman.conflist", "/opt/cni/bin/bridge", "/sys/fs/bpf/tc/globals/mine", "/run/mine"}
+    for path in (*foreign, "/run/cilium/state/a", "/sys/fs/bpf/cilium/x", "/sys/fs/bpf/tc/globals/cilium_ct4_global"):
         host.write(path)
     for path in ("/opt/cni/bin/calico", "/var/lib/calico/mtu", "/etc/cni/net.d/05-cilium.conflist"):
         host.write(path)
-    others = ("eth0", "lxcbr0", "calibre0")
-    names = (*others, "lxc0123456789ab", "cilium_host", "cali0123456789a", "vxlan.calico")
+    unowned = ("eth0", "lxcbr0", "calibre0")
+    names = (*unowned, "lxc0123456789ab", "cilium_host", "cali0123456789a", "vxlan.calico")
     runner = FakeRunner().on("ip -json link", Result(0, json.dumps([{"ifname": name} for name in names])))
     runner.on("iptables-save", Result(0, CILIUM_AND_CALICO)).on("ip link delete").on("ip -4 route flush proto 80")
     runner.on("iptables-restore").on("ipset destroy cali40masq-ipam-pools").on("tc filter delete")
@@ -256,9 +256,9 @@ def test_nothing_of_other_pod_networks_stays_and_nothing_of_others_goes(tmp_path
     program = "filter protocol all pref 1 bpf chain 0 handle 0x1 {}-eth0 direct-action not_in_hw id 5\n"
     runner.on("tc filter show dev eth0 ingress", Result(0, program.format("cil_from_netdev") + program.format("mine")))
     clean(runner, host.disk)
-    assert host.files() == theirs
+    assert host.files() == foreign
     deleted = [call.argv[-1] for call in runner.calls if call.argv[:3] == ["ip", "link", "delete"]]
-    assert deleted == [name for name in names if name not in others]
+    assert deleted == [name for name in names if name not in unowned]
     script = next(call.stdin or "" for call in runner.calls if call.argv[0] == "iptables-restore")
     assert [line.split('"')[1][:12] for line in script.splitlines() if line.startswith("-D")] == [
         "cilium-feede",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a control plane's own API server and etcd say, and what silence means."""
+"""Querying a control plane's local API server and etcd, including when they are unreachable."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which containers ended with an error, and why, without an API server."""
+"""Finding crashed containers and their errors without an API server."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ LOG = "/var/log/pods/kube-system_etcd-cp1_u/etcd/3.log"
 
 
 def life(name: str, attempt: int, age: float, running: bool = False, namespace: str = "kube-system") -> dict[str, Any]:
-    """Return one life of a container as crictl lists it."""
+    """Return one container instance as crictl lists it."""
     labels = {"uid": f"u-{name}", "name": f"{name}-cp1", "namespace": namespace}
     return {
         "id": f"{name}{attempt}",
@@ -46,7 +46,7 @@ def test_the_last_life_counts_unless_it_has_just_begun_again(lives: list[dict[st
 
 
 def answers(attempt: int = 3, age: float = 50, **status: object) -> FakeRunner:
-    """Return a container runtime with one container that ended so."""
+    """Return a container runtime with one exited container."""
     one = {**life("etcd", attempt, age), "id": "etcd3"}
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": [one]})))
     status = {"id": "etcd3", "exitCode": 0, "logPath": LOG, **status}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What nobody wrote has the value that kubeadm and the components give it."""
+"""Unset fields have the defaults of kubeadm and of the components."""
 
 from __future__ import annotations
 

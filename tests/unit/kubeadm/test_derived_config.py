@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The files of a control plane stand in for kubeadm-config."""
+"""ClusterConfiguration is derived from a control plane's files when kubeadm-config is missing."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What kubeadm has left on a host's disk, whole, in part or damaged."""
+"""Reading kubeadm's files on a host, whether complete, partial or corrupt."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""kubeadm's documents from settings: known answers."""
+"""Building kubeadm's configuration from settings."""
 
 from __future__ import annotations
 
@@ -202,7 +202,7 @@ def test_the_text_is_one_json_document_after_the_other() -> None:
 
 
 class TestDiscovery:
-    """A join's secrets are added last, always with the CA's pin."""
+    """The join secrets are added last, always with the CA certificate hash."""
 
     TOKEN = "abcdef.0123456789abcdef"
 

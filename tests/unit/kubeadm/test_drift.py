@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What of a living cluster's configuration has to change, and what is left as it is."""
+"""Detecting configuration drift in a running cluster."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def cluster(**parts: Any) -> Json:
 DEFAULTS = drift.of_documents(cluster_documents({"version": "1.37.1"}))
 
 # What the cluster keeps and a control plane runs with.
-KEPT = Configuration(
+STORED = Configuration(
     cluster(
         networking=DEFAULTS.cluster["networking"],
         apiServer={"certSANs": ["api.example.com"], "extraArgs": arguments(profiling="false")},
@@ -51,58 +51,60 @@ HOST = Running(
         "kube-scheduler": ["--leader-elect=true"],
     },
     ["cp1", "10.96.0.1", "api.example.com"],
-    {**KEPT.kubelet, "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock", "resolvConf": "/run/x"},
+    {**STORED.kubelet, "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock", "resolvConf": "/run/x"},
     ["--node-ip=10.0.0.11"],
 )
 
 
 def wanting(kubelet: Json | None = None, **parts: Any) -> Configuration:
-    """What is wanted: as it is kept, but for these parts."""
-    return replace(KEPT, cluster={**KEPT.cluster, **parts}, kubelet={**KEPT.kubelet, **(kubelet or {})})
+    """The desired configuration: the stored one with these overrides."""
+    return replace(STORED, cluster={**STORED.cluster, **parts}, kubelet={**STORED.kubelet, **(kubelet or {})})
 
 
 def test_what_is_as_it_is_wanted_has_no_changes() -> None:
-    assert drift.host_changes(HOST, KEPT, KEPT) == {}
-    assert drift.stored_changes(KEPT, KEPT) == {}
-    assert drift.to_store(KEPT, KEPT) == KEPT
+    assert drift.host_changes(HOST, STORED, STORED) == {}
+    assert drift.stored_changes(STORED, STORED) == {}
+    assert drift.to_store(STORED, STORED) == STORED
 
 
 def test_an_argument_that_comes_and_one_that_goes_are_named() -> None:
-    wanted = wanting(apiServer={**KEPT.cluster["apiServer"], "extraArgs": arguments(audit_log_path="-")})
-    assert drift.host_changes(HOST, KEPT, wanted) == {"kube-apiserver": ["- --profiling=false", "+ --audit-log-path=-"]}
-    assert drift.stored_changes(KEPT, wanted) == {
+    wanted = wanting(apiServer={**STORED.cluster["apiServer"], "extraArgs": arguments(audit_log_path="-")})
+    assert drift.host_changes(HOST, STORED, wanted) == {
+        "kube-apiserver": ["- --profiling=false", "+ --audit-log-path=-"]
+    }
+    assert drift.stored_changes(STORED, wanted) == {
         "kubeadm-config": ["- kube-apiserver --profiling=false", "+ kube-apiserver --audit-log-path=-"]
     }
 
 
 def test_api_servers_follow_external_etcd_which_keeps_its_files() -> None:
     before, after = "https://10.0.1.1:2379,https://10.0.1.2:2379", "https://10.0.1.1:2379,https://10.0.1.9:2379"
-    kept = replace(KEPT, cluster=cluster(etcd={"external": {"endpoints": before.split(","), "caFile": "/ca.crt"}}))
-    wanted = replace(KEPT, cluster=cluster(etcd={"external": {"endpoints": after.split(",")}}))
+    stored = replace(STORED, cluster=cluster(etcd={"external": {"endpoints": before.split(","), "caFile": "/ca.crt"}}))
+    wanted = replace(STORED, cluster=cluster(etcd={"external": {"endpoints": after.split(",")}}))
     host = Running({"kube-apiserver": ["--secure-port=6443", f"--etcd-servers={before}"]})
     lines = [f"- --etcd-servers={before}", f"+ --etcd-servers={after}"]
-    assert drift.host_changes(host, kept, wanted) == {"kube-apiserver": lines}
-    assert drift.host_changes(host, kept, kept) == {}
-    external = drift.to_store(kept, wanted).cluster["etcd"]["external"]
+    assert drift.host_changes(host, stored, wanted) == {"kube-apiserver": lines}
+    assert drift.host_changes(host, stored, stored) == {}
+    external = drift.to_store(stored, wanted).cluster["etcd"]["external"]
     assert external == {"endpoints": after.split(","), "caFile": "/ca.crt"}
 
 
 def test_a_member_that_could_start_without_its_data_is_changed() -> None:
     unprotected = replace(HOST, components={**HOST.components, "etcd": ["--name=cp1"]})
-    assert drift.host_changes(unprotected, KEPT, KEPT) == {"etcd": [f"+ {data_guard.MOUNT}"]}
+    assert drift.host_changes(unprotected, STORED, STORED) == {"etcd": [f"+ {data_guard.MOUNT}"]}
 
 
 def test_what_counts_at_the_first_start_of_a_member_is_kept_and_restarts_none() -> None:
     wanted = wanting(etcd={"local": {"dataDir": "/var/lib/etcd", "extraArgs": [data_guard.EXISTING]}})
-    assert drift.host_changes(HOST, KEPT, wanted) == {}
-    assert drift.stored_changes(KEPT, wanted) == {"kubeadm-config": ["+ etcd --initial-cluster-state=existing"]}
+    assert drift.host_changes(HOST, STORED, wanted) == {}
+    assert drift.stored_changes(STORED, wanted) == {"kubeadm-config": ["+ etcd --initial-cluster-state=existing"]}
 
 
 def test_a_host_on_which_an_interrupted_run_was_done_is_left_alone() -> None:
     wanted = wanting(scheduler={"extraArgs": arguments(v="3")})
     done = replace(HOST, components={**HOST.components, "kube-scheduler": ["--leader-elect=true", "--v=3"]})
-    assert drift.host_changes(done, KEPT, wanted) == {}
-    assert drift.host_changes(HOST, KEPT, wanted) == {"kube-scheduler": ["+ --v=3"]}
+    assert drift.host_changes(done, STORED, wanted) == {}
+    assert drift.host_changes(HOST, STORED, wanted) == {"kube-scheduler": ["+ --v=3"]}
 
 
 def test_a_host_that_was_left_out_is_found_when_the_cluster_keeps_what_is_wanted_already() -> None:
@@ -112,14 +114,14 @@ def test_a_host_that_was_left_out_is_found_when_the_cluster_keeps_what_is_wanted
 
 def test_kubeadms_own_arguments_are_nobodys_to_remove() -> None:
     assert (
-        drift.host_changes(replace(HOST, components={"kube-apiserver": ["--a=b", "--profiling=false"]}), KEPT, KEPT)
+        drift.host_changes(replace(HOST, components={"kube-apiserver": ["--a=b", "--profiling=false"]}), STORED, STORED)
         == {}
     )
 
 
 def test_names_of_the_certificate_come_and_go_in_any_form() -> None:
-    wanted = wanting(apiServer={**KEPT.cluster["apiServer"], "certSANs": ["CP1", "fd00:0::1", "10.96.0.1"]})
-    assert drift.host_changes(HOST, KEPT, wanted) == {"apiserver.crt": ["- api.example.com", "+ fd00::1"]}
+    wanted = wanting(apiServer={**STORED.cluster["apiServer"], "certSANs": ["CP1", "fd00:0::1", "10.96.0.1"]})
+    assert drift.host_changes(HOST, STORED, wanted) == {"apiserver.crt": ["- api.example.com", "+ fd00::1"]}
 
 
 def test_a_worker_has_nothing_but_its_kubelet() -> None:
@@ -145,8 +147,8 @@ def test_a_worker_has_nothing_but_its_kubelet() -> None:
 )
 def test_settings_of_the_kubelet_are_compared_by_what_they_mean(kubelet: Json, changes: list[str]) -> None:
     expected = {"kubelet": changes} if changes else {}
-    assert drift.host_changes(HOST, KEPT, wanting(kubelet)) == expected
-    assert drift.stored_changes(KEPT, wanting(kubelet)) == ({"kubelet-config": changes} if changes else {})
+    assert drift.host_changes(HOST, STORED, wanting(kubelet)) == expected
+    assert drift.stored_changes(STORED, wanting(kubelet)) == ({"kubelet-config": changes} if changes else {})
 
 
 def test_what_kubeadm_writes_by_itself_is_as_it_is_wanted() -> None:
@@ -175,29 +177,29 @@ def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
     ],
 )
 def test_a_setting_of_the_kubelet_that_is_no_longer_asked_for_goes_back_to_the_default(
-    kept: Json, changes: list[str]
+    stored: Json, changes: list[str]
 ) -> None:
-    before = replace(KEPT, kubelet={**KEPT.kubelet, **kept})
+    before = replace(STORED, kubelet={**STORED.kubelet, **stored})
     expected = {"kubelet": changes} if changes else {}
-    assert drift.host_changes(replace(HOST, kubelet=before.kubelet), before, KEPT) == expected
-    assert drift.stored_changes(before, KEPT) == ({"kubelet-config": changes} if changes else {})
-    assert drift.to_store(before, KEPT).kubelet == KEPT.kubelet
+    assert drift.host_changes(replace(HOST, kubelet=before.kubelet), before, STORED) == expected
+    assert drift.stored_changes(before, STORED) == ({"kubelet-config": changes} if changes else {})
+    assert drift.to_store(before, STORED).kubelet == STORED.kubelet
 
 
 def test_a_setting_of_kube_proxy_that_is_no_longer_asked_for_goes_back_to_the_default() -> None:
-    kept = replace(KEPT, proxy={**KEPT.proxy, "ipvs": {"strictARP": True, "scheduler": "rr"}})
-    assert drift.stored_changes(kept, KEPT) == {"kube-proxy": ['- ipvs.scheduler: "rr"', "+ ipvs.strictARP: false"]}
-    assert drift.to_store(kept, KEPT).proxy == KEPT.proxy
-    assert drift.to_store(replace(kept, proxy={}), KEPT).proxy == {}
+    stored = replace(STORED, proxy={**STORED.proxy, "ipvs": {"strictARP": True, "scheduler": "rr"}})
+    assert drift.stored_changes(stored, STORED) == {"kube-proxy": ['- ipvs.scheduler: "rr"', "+ ipvs.strictARP: false"]}
+    assert drift.to_store(stored, STORED).proxy == STORED.proxy
+    assert drift.to_store(replace(stored, proxy={}), STORED).proxy == {}
 
 
 FLAGS_FILE = 'KUBELET_KUBEADM_ARGS="--hostname-override=cp1 --node-ip=10.0.0.11 --v=2"\n'
 
 
 def test_flags_of_the_kubelet_come_and_go_and_those_that_it_joined_with_stay() -> None:
-    wanted = replace(KEPT, kubelet_args=arguments(v="4", max_pods="50", register_with_taints="a:NoSchedule"))
+    wanted = replace(STORED, kubelet_args=arguments(v="4", max_pods="50", register_with_taints="a:NoSchedule"))
     host = replace(HOST, kubelet_flags=drift.kubelet_flags(FLAGS_FILE))
-    assert drift.host_changes(host, KEPT, wanted) == {"kubeadm-flags.env": ["- --v=2", "+ --v=4", "+ --max-pods=50"]}
+    assert drift.host_changes(host, STORED, wanted) == {"kubeadm-flags.env": ["- --v=2", "+ --v=4", "+ --max-pods=50"]}
     assert drift.flags_text(FLAGS_FILE, wanted.kubelet_args) == (
         'KUBELET_KUBEADM_ARGS="--hostname-override=cp1 --node-ip=10.0.0.11 --v=4 --max-pods=50"\n'
     )
@@ -220,9 +222,9 @@ def test_only_what_can_change_is_laid_on_what_the_cluster_keeps() -> None:
         {"maxPods": 50},
         DEFAULTS.proxy,
     )
-    assert drift.to_store(KEPT, wanted) == Configuration(
+    assert drift.to_store(STORED, wanted) == Configuration(
         {
-            **KEPT.cluster,
+            **STORED.cluster,
             "apiServer": {},
             "scheduler": {"extraArgs": arguments(v="3")},
             "etcd": {"local": {"dataDir": "/var/lib/etcd", "extraArgs": arguments(quota_backend_bytes="1")}},
@@ -230,16 +232,16 @@ def test_only_what_can_change_is_laid_on_what_the_cluster_keeps() -> None:
         {"maxPods": 50},
         DEFAULTS.proxy,
     )
-    assert KEPT.cluster["scheduler"] == {}
+    assert STORED.cluster["scheduler"] == {}
 
 
 def test_an_etcd_of_its_own_gets_no_local_one_beside_it() -> None:
-    kept = replace(KEPT, cluster=cluster(etcd={"external": {"endpoints": ["https://e:2379"]}}))
-    assert drift.to_store(kept, kept) == kept
+    stored = replace(STORED, cluster=cluster(etcd={"external": {"endpoints": ["https://e:2379"]}}))
+    assert drift.to_store(stored, stored) == stored
 
 
 def test_nothing_is_said_of_a_cluster_that_does_not_say_what_it_keeps() -> None:
-    assert drift.stored_changes(Configuration(), KEPT) == {}
+    assert drift.stored_changes(Configuration(), STORED) == {}
 
 
 def test_settings_of_a_pod_are_its_arguments_and_mounts() -> None:
@@ -254,6 +256,6 @@ def test_settings_of_a_pod_are_its_arguments_and_mounts() -> None:
 def test_a_mount_that_is_wanted_is_compared_with_that_of_the_pod() -> None:
     volume = {"name": "a", "hostPath": "/etc/a", "mountPath": "/a", "readOnly": True, "pathType": "File"}
     wanted = wanting(scheduler={"extraVolumes": [volume]})
-    assert drift.host_changes(HOST, KEPT, wanted) == {"kube-scheduler": ["+ mount /etc/a at /a read-only"]}
+    assert drift.host_changes(HOST, STORED, wanted) == {"kube-scheduler": ["+ mount /etc/a at /a read-only"]}
     there = {**HOST.components, "kube-scheduler": ["mount /etc/a at /a read-only"]}
-    assert drift.host_changes(replace(HOST, components=there), KEPT, wanted) == {}
+    assert drift.host_changes(replace(HOST, components=there), STORED, wanted) == {}

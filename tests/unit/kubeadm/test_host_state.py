@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A host is none, partial or complete: every way to be interrupted, and what must never be taken for one."""
+"""Classifying a host as none, partial or complete, for every point at which kubeadm can be interrupted."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How an init begins or goes on: nothing that cannot be made anew is ever removed."""
+"""Starting and resuming kubeadm init. Only files that can be regenerated are removed."""
 
 from __future__ import annotations
 

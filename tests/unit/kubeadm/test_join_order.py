@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A control plane waits until the members before it vote, but not for ever."""
+"""A control plane waits, with a timeout, until the earlier etcd members are voting members."""
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeCl
 
 
 class Etcd:
-    """Its first member answers from the fifth second on. Each other one is a learner for three seconds."""
+    """The first member responds after five seconds. Each other member is a learner for three seconds."""
 
     def __init__(self, promoted):
         self.clock, self._promoted = FakeClock(), {"10.0.0.1": 0, **promoted}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The previous content of a part survives an interruption, and comes back as it was."""
+"""The previous content of a part survives an interruption, and is restored unchanged."""
 
 from __future__ import annotations
 

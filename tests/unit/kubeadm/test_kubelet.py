@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Static pods run as the kubelet wants them when the UIDs of the containers are those that it has itself."""
+"""Static pods are up to date when their containers have the pod UIDs that the kubelet reports."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ OTHERS = {**OLD_ETCD, "labels": {**OLD_ETCD["labels"], "io.kubernetes.pod.name":
     ("wanted", "running", "lacking"),
     [
         (WANTED, [API, ETCD, OTHERS], []),
-        (WANTED, [OLD_API, ETCD], ["kubelet starts kube-apiserver again"]),
-        (WANTED, [API, OLD_API, ETCD], ["the old kube-apiserver still runs"]),  # and it has the port
-        (WANTED, [API], ["kubelet starts etcd again"]),
+        (WANTED, [OLD_API, ETCD], ["kubelet is restarting kube-apiserver"]),
+        (WANTED, [API, OLD_API, ETCD], ["the old kube-apiserver is still running"]),  # it holds the port
+        (WANTED, [API], ["kubelet is restarting etcd"]),
         (WANTED[:1], [API, OLD_ETCD], ["not read the manifest of etcd"]),
         ([], [OLD_API], ["manifest of kube-apiserver", "manifest of etcd"]),
     ],
@@ -81,7 +81,7 @@ class Answer(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_unused: object) -> None:
-        """Say nothing."""
+        """Suppress the request log."""
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,7 @@ Spec = Callable[..., dict[str, Any]]
 
 @pytest.fixture(scope="module")
 def spec(tmp_path_factory: pytest.TempPathFactory) -> Spec:
-    """Make what a kubelet asks for, with openssl; `more` are other extensions."""
+    """Build a kubelet's CSR with openssl; `more` has additional extensions."""
     key = tmp_path_factory.mktemp("key") / "key.pem"
     subprocess.run(["openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key], check=True)
 

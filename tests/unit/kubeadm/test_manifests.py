@@ -1,4 +1,4 @@
-"""A static pod gets its new manifest when the old pod is gone, and the host has a manifest that runs at any moment."""
+"""A static pod's manifest is replaced after the old pod has stopped, and is valid at every moment."""
 
 import json
 import stat
@@ -21,7 +21,7 @@ def manifest(name, *arguments):
 
 
 class Kubelet:
-    """Ends a pod whose manifest changed. The next one starts at once if the old one is gone, and else after a pause."""
+    """Stops a pod whose manifest changed. The new pod starts at once if the old one is gone, else after a delay."""
 
     def __init__(self, root, texts=None, ends_in=1.0):
         self.host, self.clock, self.events = Host(root), FakeClock(), []

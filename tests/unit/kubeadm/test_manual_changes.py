@@ -33,8 +33,8 @@ ENCRYPTION = [
 def edited(name: str, *added: str, without: str = "") -> Running:
     """The generated manifests, of which one has more settings, and none that contains `without`."""
     components = GENERATED["stacked"]["components"]
-    own = [one for one in components[name] if not without or without not in one]
-    return Running({**components, name: [*own, *added]})
+    generated_settings = [one for one in components[name] if not without or without not in one]
+    return Running({**components, name: [*generated_settings, *added]})
 
 
 @pytest.mark.parametrize("case", GENERATED)

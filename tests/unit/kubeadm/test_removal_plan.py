@@ -1,4 +1,4 @@
-"""Which hosts may leave, in which order, and what that takes."""
+"""Which hosts can be removed, in which order, and with which steps."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Json = dict[str, Any]
 
 
 class Cluster:
-    """Control planes cp1..cpN with an etcd member each, and workers w1, w2. `dead` ones answer nobody."""
+    """Control planes cp1..cpN with an etcd member each, and workers w1, w2. `dead` hosts are unreachable."""
 
     def __init__(self, control_planes: int = 3, dead: tuple[str, ...] = ()) -> None:
         names = [f"cp{number}" for number in range(1, control_planes + 1)]
@@ -99,7 +99,7 @@ def test_a_removal_that_was_interrupted_goes_on_with_what_is_left() -> None:
 
 
 def test_a_host_that_was_reset_a_moment_ago_is_not_drained() -> None:
-    """Its Node object says Ready until the control plane misses its kubelet."""
+    """Its Node stays Ready until the node lease expires."""
     cluster = Cluster()
     assert cluster.plan(Leaving("w1", "w1", installed=False)) == [
         removal_plan.Removal("w1", removal_plan.WORKER, False, False, False, True)

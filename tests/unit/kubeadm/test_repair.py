@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""kubeadm's deleted objects come back, and what still exists stays as it is."""
+"""kubeadm's deleted objects are restored, and existing ones are not changed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Static pods' containers are found by name and namespace, and stopped in the order that is asked for."""
+"""Static pod containers are found by name and namespace, and stopped in the requested order."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_they_are_stopped_in_order_and_gently() -> None:
 
 
 def ended(runner: FakeRunner) -> list[list[str]]:
-    """Seconds and container of each stop."""
+    """The grace period and container of each stop."""
     return [line.split()[-2:] for line in runner.lines() if " stop " in line]
 
 
@@ -54,9 +54,9 @@ def test_the_old_api_server_ends_sooner_than_the_kubelet_ends_it(changed: str, s
 
 
 def test_without_an_answer_of_the_runtime_it_is_left_to_the_kubelet() -> None:
-    silent = static_pods.Containers(FakeRunner().on("crictl ps", Result(1, "", "connection refused")))
-    silent.stop_api_server_for("etcd")
-    silent.drain_api_server()
+    unreachable = static_pods.Containers(FakeRunner().on("crictl ps", Result(1, "", "connection refused")))
+    unreachable.stop_api_server_for("etcd")
+    unreachable.drain_api_server()
 
 
 @pytest.mark.parametrize("text", ["", "{}", "[]", "no JSON"])

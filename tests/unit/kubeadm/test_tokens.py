@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Tokens have kubeadm's own form, and those of this collection are told from others."""
+"""Tokens have kubeadm's format, and this collection's tokens are recognized by their description."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What kubeadm wrote is nobody's setting, and what somebody wrote is named with its variable."""
+"""kubeadm's defaults are ignored, and custom settings are reported with their inventory variable."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What an upgrade still has to do is read from what runs, in the right order."""
+"""The remaining upgrade steps and their order are derived from the running versions."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""While kubeadm changes static pods, the old API server ends soon, and the kubelet asks the new one at once."""
+"""During kubeadm upgrade the old API server is stopped early, and the kubelet reconnects to the new one at once."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A crash loop is told from a component that only waits for another one."""
+"""A crash loop is distinguished from a component that is waiting for a dependency."""
 
 from __future__ import annotations
 

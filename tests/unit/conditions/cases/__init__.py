@@ -1,4 +1,4 @@
-"""What can happen to a cluster, and what a check then says first. Each subject has a file, as in the code."""
+"""Injected faults and their expected diagnoses, with one file per module in conditions/."""
 
 from __future__ import annotations
 

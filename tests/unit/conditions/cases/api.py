@@ -1,4 +1,4 @@
-"""Webhooks, the servers of other APIs, and controllers."""
+"""Faults of webhooks, aggregated APIs and controllers."""
 
 from __future__ import annotations
 
@@ -29,24 +29,24 @@ def unserved(world: World) -> None:
 
 
 def judge(world: World) -> None:
-    """A webhook for Ingresses is silent. Pods are taken."""
+    """An Ingress webhook is unreachable. Pods are still admitted."""
     hooks = [{"name": "validate.ingress.x", "said": "service ingress/x: refused"}]
     world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "webhooks": hooks})
 
 
 def confine(world: World) -> None:
-    """A firewall of w1 lets nobody ask its kubelet."""
+    """A firewall on w1 blocks the kubelet port."""
     world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "unheard": ["w1"]})
 
 
 def linger(world: World) -> None:
-    """Somebody deletes a namespace whose operator is gone."""
+    """A namespace is deleted after its operator was removed."""
     ends = [{"name": "shop", "said": "a.b/c in 1 resource instances"}]
     world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "ending": ends})
 
 
 def fail_metrics(world: World) -> None:
-    """The probe of metrics-server fails, so its API is away."""
+    """The readiness probe of metrics-server fails, so its API is unavailable."""
     unserved(world)
     view = world.facts["cp1"]["cluster"]["objects"]
     view["unserved"][0]["said"] = "endpoints for service/metrics-server have no addresses"

@@ -1,4 +1,4 @@
-"""Containers that end."""
+"""Faults of containers."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Ca
 
 
 def loop(world: World) -> None:
-    """CoreDNS sends its questions to itself."""
+    """CoreDNS forwards queries to itself."""
     said = 'plugin/loop: Loop (127.0.0.1:53 -> :53) detected for zone "."'
     world.facts["w1"]["containers"] = ended(container("coredns", "kube-system", 4, said))
     for host in ("cp1", "w1", "w2"):
@@ -18,13 +18,13 @@ def loop(world: World) -> None:
 
 
 def spoil_manifest(world: World) -> None:
-    """Somebody edits the manifest of a scheduler and makes a mistake."""
+    """The scheduler manifest has a syntax error."""
     world.facts["cp2"]["manifests"] = ["kube-scheduler.yaml: couldn't parse as pod"]
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
 
 
 def misname_image(world: World) -> None:
-    """The manifest of a scheduler names an image that does not exist. The API knows its pod too."""
+    """The scheduler manifest names an image that does not exist. The API reports its mirror pod too."""
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
     world.facts["cp2"]["cluster"]["static"] = {"kube-scheduler": {"said": "ErrImagePull: not found", "settings": []}}
     pod = {"pod": "kube-system/kube-scheduler-cp2", "owned": False, "node": "cp2", "said": "ErrImagePull: not found"}

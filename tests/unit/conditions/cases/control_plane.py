@@ -1,4 +1,4 @@
-"""What breaks etcd, the API servers, and the address of the API."""
+"""Faults of etcd, the API servers and the API endpoint."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
 
 
 def lose_quorum(world: World) -> None:
-    """Two control planes die. The third one has no leader, so its API server fails too."""
+    """Two control planes fail. The third has no etcd leader, so its API server fails too."""
     world.kill("cp2", "cp3").on_control_planes("api", "status 500: etcd failed")
     world.members("cp1")[0].update(error="no leader")
     world.facts["cp1"]["cluster"]["objects"] = None
@@ -30,7 +30,7 @@ def lose_quorum(world: World) -> None:
 
 
 def lose_one(world: World) -> None:
-    """One control plane dies, and the cluster has seen it."""
+    """One control plane fails, and its node is NotReady."""
     world.kill("cp2")
     for host in ("cp1", "cp3"):
         view = world.facts[host]["cluster"]["objects"]
@@ -48,7 +48,7 @@ def fill_etcd(world: World) -> None:
 
 
 def cut_off(world: World) -> None:
-    """A firewall parts cp2 from the others. Its member answers itself, and has no leader."""
+    """A firewall partitions cp2. Its etcd member responds only locally, and has no leader."""
     for host, others in {"cp1": [1], "cp2": [0, 2], "cp3": [1]}.items():
         for other in others:
             world.members(host)[other].update(error="timed out", version=None)
@@ -64,7 +64,7 @@ def forget(world: World) -> None:
 
 
 def save(last: float = 0.0, begun: float = 90 * DAY, wrong: str = "") -> Callable[[World], object]:
-    """Let the cluster be so old, and cp1 have a backup that is so old, or none."""
+    """Set the age of the cluster and of the backup on cp1, if it has one."""
 
     def happens(world: World) -> None:
         world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "begun": NOW - begun})
@@ -74,7 +74,7 @@ def save(last: float = 0.0, begun: float = 90 * DAY, wrong: str = "") -> Callabl
 
 
 def snapshots(world: World) -> None:
-    """Let only a timer save an old cluster."""
+    """An old cluster has scheduled snapshots but no backup."""
     save()(world)
     world.facts["cp2"]["saved"] = {"last": NOW - DAY, "wrong": ""}
 
@@ -130,7 +130,7 @@ CASES = (
         fact("cp1", "saved", {"last": NOW - 3 * DAY, "wrong": "no space"}),
         WARNING,
     ),
-    Case("EtcdIsSaved", "", "there is no backup, and the cluster is 90 days old", save(), WARNING),
+    Case("EtcdIsSaved", "", "no backup was found, and the cluster is 90 days old", save(), WARNING),
     Case("EtcdIsSaved", "", "the newest backup is 8 days old", save(8 * DAY), WARNING),
     Case("EtcdIsSaved", "", "PKI", snapshots, WARNING),
     Case("EtcdIsSaved", "cp1", "the backup /b/c.tar is corrupt: cut", save(DAY, DAY, "cut"), WARNING),

@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
 
 
 def fill_etcd(world: World) -> None:
-    """The disk below etcd fills up. The member ends, and its API server with it."""
+    """etcd's disk fills up, so the member and its API server crash."""
     world.facts["cp3"]["disk"]["/var/lib/etcd"] = space(300, 0)
     said = "write /var/lib/etcd/member/wal/0.tmp: no space left on device"
     world.facts["cp3"]["containers"] = ended(container("etcd", "kube-system", 3, said))
@@ -28,13 +28,13 @@ def fill_etcd(world: World) -> None:
 
 
 def expire(world: World) -> None:
-    """The certificate of an API server expires, so that nobody takes it for one."""
+    """An API server's certificate expires, so clients reject it."""
     world.facts["cp2"]["certificates"] = [{"name": "apiserver", "path": "a.crt", "not_after": NOW - 2 * DAY - 9}]
     world.facts["cp2"]["cluster"]["api"] = "certificate has expired"
 
 
 def disable(world: World) -> None:
-    """Somebody disables a kubelet that runs."""
+    """A running kubelet is disabled in systemd."""
     world.facts["w1"]["services"]["kubelet"] = service(enabled=False)
 
 
@@ -45,13 +45,13 @@ def late(world: World) -> None:
 
 
 def resign(world: World) -> None:
-    """Somebody has made a control plane with keys of its own."""
+    """A control plane has a different service account key."""
     for host, signer in {"cp1": "a", "cp2": "b", "cp3": "a"}.items():
         world.facts[host]["signer"] = signer
 
 
 def copy(world: World) -> None:
-    """Two workers are copies of one virtual machine."""
+    """Two workers are clones of one virtual machine."""
     for host in ("w1", "w2"):
         world.facts[host]["machine"]["machine_id"] = "4e51"
 
@@ -78,7 +78,7 @@ CASES = (
     Case("KeepalivedRuns", "lb2", "keepalived is not running", stop("lb2", "keepalived")),
     Case("SwapIsOff", "w2", "swap is on (/dev/sda2)", fact("w2", "machine", {"swap": ["/dev/sda2"]})),
     Case("MemoryIsLeft", "w2", "100 of 8000 MiB", fact("w2", "memory", {"total_mib": 8000, "available_mib": 100})),
-    Case("DisksMounted", "cp1", "nothing is mounted at /var/lib/etcd", fact("cp1", "unmounted", ["/var/lib/etcd"])),
+    Case("DisksMounted", "cp1", "/var/lib/etcd is not mounted", fact("cp1", "unmounted", ["/var/lib/etcd"])),
     Case(
         "DisksHaveRoom",
         "cp3",

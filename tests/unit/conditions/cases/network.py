@@ -1,4 +1,4 @@
-"""What connects pods: interfaces, routes, names, services."""
+"""Faults of the pod network, DNS and Services."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Ca
 
 
 def cut(*ways: tuple[str, str], fact: str = "unreached") -> Callable[[World], object]:
-    """Break ways in the pod network, each from one node to another."""
+    """Break pod traffic between these pairs of nodes."""
 
     def happens(world: World) -> None:
         for host, other in ways:
@@ -19,7 +19,7 @@ def cut(*ways: tuple[str, str], fact: str = "unreached") -> Callable[[World], ob
 
 
 def overlay(host: str, **changes: object) -> Callable[[World], object]:
-    """Let one node have something else, so that others do not reach it."""
+    """Override one node's flannel state, so that other nodes cannot reach it."""
 
     def happens(world: World) -> None:
         world.facts[host]["overlay"].update(changes)
@@ -29,13 +29,13 @@ def overlay(host: str, **changes: object) -> Callable[[World], object]:
 
 
 def service(**link: object) -> Callable[[World], object]:
-    """Let all control planes tell the same about the service that was asked for."""
+    """Set the diagnosis of the checked Service on all control planes."""
     found = {"name": "shop/web", "way": "", "fix": "mend it", "nodes": ["w1"], **link}
     return lambda world: world.on_control_planes("service", found)
 
 
 def dead_kubelet(world: World) -> None:
-    """The node of the only pod of a service has no kubelet."""
+    """The kubelet is down on the node that runs a Service's only pod."""
     service(wrong="none of its 1 pods is ready")(world)
     stop("w1", "kubelet")(world)
 
@@ -44,7 +44,7 @@ NAMES = {"pods": "server failure", "silent": [], "answered": 1}
 
 
 def policies(world: World) -> None:
-    """Somebody writes a NetworkPolicy in a cluster with flannel alone."""
+    """A NetworkPolicy is created in a cluster that has only flannel."""
     world.on_control_planes("unenforced", "shop/deny-all")
 
 
@@ -82,11 +82,11 @@ CASES = (
     Case(
         "PodsReachOthers",
         "w1",
-        "a new pod gets no network: no range",
+        "network setup fails for new pods: no range",
         fact("w1", "pod", {"wrong": "no range", "dns": "", "unreached": []}),
     ),
     Case("DnsAnswers", "w1", "DNS does not respond: no answer", fact("w1", "dns", "no answer")),
-    Case("NameServersAnswer", "", "but no external names", fact("w1", "outside", NAMES)),
+    Case("NameServersAnswer", "", "but not external names", fact("w1", "outside", NAMES)),
     Case(
         "NameServersAnswer",
         "w1",

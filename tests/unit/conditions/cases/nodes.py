@@ -1,4 +1,4 @@
-"""Nodes, pods that wait, and names, as the API server knows them."""
+"""Faults of nodes and pods."""
 
 from __future__ import annotations
 
@@ -9,47 +9,47 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NO
 
 
 def known(**changes: object) -> Callable[[World], object]:
-    """Let the API servers know w1 otherwise."""
+    """Override fields of the Node w1."""
     nodes = [{**node(name), **(changes if name == "w1" else {})} for name in NODES]
     return lambda world: world.on_control_planes("objects", {"nodes": nodes, "coredns": []})
 
 
 def waiting(pod: str, node_name: str = "w1", owned: bool = False, **more: object) -> Callable[[World], object]:
-    """Let a pod wait for its image."""
+    """Make a pod wait for its image."""
     pods = [{"pod": pod, "owned": owned, "node": node_name, "said": "ErrImagePull: not found", **more}]
     return lambda world: world.on_control_planes("waiting", pods)
 
 
 def state(**changes: object) -> Callable[[World], object]:
-    """Let kubeadm have left something else on w1."""
+    """Override the kubeadm state of w1."""
     return lambda world: world.facts["w1"]["kubeadm"].update(changes)
 
 
 def known_apis(world: World) -> None:
-    """Let one API server have clients of an API that will be gone."""
+    """One API server has clients of an API that the upgrade removes."""
     world.facts["cp2"]["cluster"]["objects"]["leaving"] = ["a/v1/b"]
 
 
 def homeless_dns(world: World) -> None:
-    """No node takes the pods of CoreDNS, so no node finds names."""
+    """The CoreDNS pods are unschedulable, so DNS fails on every node."""
     waiting("kube-system/coredns", "", owned=True)(world)
     for host in NODES:
         world.facts[host]["dns"] = "rejected"
 
 
 def scaled_away(world: World) -> None:
-    """Somebody scaled CoreDNS to no pod."""
+    """CoreDNS is scaled to zero."""
     world.on_control_planes("objects", {"nodes": [], "nowhere": ["Deployment coredns has 0 desired pods"]})
     world.facts["w1"]["dns"] = "rejected"
 
 
 def forget(world: World) -> None:
-    """Somebody deletes the node w1."""
+    """The Node w1 is deleted."""
     world.on_control_planes("objects", {"nodes": [node(name) for name in NODES if name != "w1"]})
 
 
 def copy(world: World) -> None:
-    """Somebody keeps the old manifest of a scheduler beside the new one."""
+    """A backup copy of the scheduler manifest is left in the manifest directory."""
     world.facts["cp2"]["kubeadm"]["unknown_manifests"] = ["kube-scheduler.yaml.bak"]
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
 

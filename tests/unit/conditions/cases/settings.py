@@ -1,4 +1,4 @@
-"""In what inventory and cluster differ."""
+"""Differences between the inventory and the cluster."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NO
 
 
 def configuration(pods: int = 110, version: str = "v1.37.1", **scheduler: Any) -> Configuration:
-    """A configuration with so many pods on a node, and these settings of the scheduler."""
+    """A configuration with this maxPods and these scheduler settings."""
     return Configuration({"kubernetesVersion": version, "scheduler": scheduler}, {"maxPods": pods})
 
 
 def want(wanted: Configuration, kept: Configuration | None = None) -> Callable[[World], object]:
-    """Let the inventory want this."""
+    """Set the desired configuration."""
 
     def happens(world: World) -> None:
         world.wanted, world.kept = wanted, kept or configuration()
@@ -28,7 +28,7 @@ def want(wanted: Configuration, kept: Configuration | None = None) -> Callable[[
 
 
 def join(world: World) -> None:
-    """Somebody adds a node by hand."""
+    """A node is joined manually."""
     world.on_control_planes("objects", {"nodes": [node(name) for name in (*NODES, "w9")]})
 
 

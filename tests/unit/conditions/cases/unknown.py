@@ -25,7 +25,7 @@ def refuse(*hosts: str) -> Callable[[World], None]:
 
 
 def delete_addons(world: World) -> None:
-    """Somebody deletes CoreDNS and kube-proxy. One node still gets a reply from a terminating pod."""
+    """CoreDNS and kube-proxy are deleted. One node still gets a reply from a terminating pod."""
     world.on_control_planes("missing", ADDONS)
     for host in CONTROL_PLANES:
         world.facts[host]["cluster"]["objects"]["coredns"] = ["there is no Deployment coredns"]
@@ -35,7 +35,7 @@ def delete_addons(world: World) -> None:
 
 
 def stop_haproxy(world: World) -> None:
-    """Its socket stays."""
+    """HAProxy stops, but its socket file remains."""
     world.facts["lb2"]["services"]["haproxy"]["ready"] = False
     world.facts["lb2"].update(balancer=None, failed={"balancer": "connection refused"})
 
