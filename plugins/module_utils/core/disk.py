@@ -86,9 +86,7 @@ class Disk:
     def mounted_below(self, path: str, prefix: str = "") -> list[str]:
         """Mount points below a directory, which may be a link. `prefix` selects the entries that start with it."""
         parents = {path.rstrip("/"), os.path.realpath(self.path(path))}
-        return [
-            point for point in self.mount_points() if any(point.startswith(f"{parent}/{prefix}") for parent in parents)
-        ]
+        return [point for point in self.mount_points() if any(point.startswith(f"{base}/{prefix}") for base in parents)]
 
     def is_mount_or_link(self, path: str) -> bool:
         """Whether a directory is a mount point or a link. Then its content may be removed, but not the directory."""

@@ -77,7 +77,7 @@ class SubprocessRunner:
         environment.update(env or {})
         try:
             # AnsibleModule.run_command has no timeout and cannot be replaced by a test.
-            process = subprocess.run(  # pylint: disable=ansible-bad-function
+            proc = subprocess.run(  # pylint: disable=ansible-bad-function
                 list(argv),
                 input=None if stdin is None else stdin.encode(),
                 stdin=subprocess.DEVNULL if stdin is None else None,
@@ -90,9 +90,7 @@ class SubprocessRunner:
             return Result(RC_TIMEOUT, "", f"{argv[0]} timed out after {timeout:g} s")
         except OSError as error:
             return Result(RC_NOT_FOUND, "", f"{argv[0]}: {error.strerror or error}")
-        return Result(
-            process.returncode, process.stdout.decode(errors="replace"), process.stderr.decode(errors="replace")
-        )
+        return Result(proc.returncode, proc.stdout.decode(errors="replace"), proc.stderr.decode(errors="replace"))
 
 
 def run_checked(

@@ -180,15 +180,12 @@ def with_patches(documents: Sequence[Json]) -> list[Json]:
     """Add the patches directory to the kubeadm configuration for init, join or upgrade."""
     patches = {"patches": {"directory": PATCHES}}
     patched = []
-    for document in documents:
-        if document.get("kind") in ("InitConfiguration", "JoinConfiguration"):
-            document = {**document, **patches}
-        elif document.get("kind") == "UpgradeConfiguration":
-            document = {
-                **document,
-                **{command: {**document.get(command, {}), **patches} for command in ("apply", "node")},
-            }
-        patched.append(document)
+    for doc in documents:
+        if doc.get("kind") in ("InitConfiguration", "JoinConfiguration"):
+            doc = {**doc, **patches}
+        elif doc.get("kind") == "UpgradeConfiguration":
+            doc = {**doc, **{command: {**doc.get(command, {}), **patches} for command in ("apply", "node")}}
+        patched.append(doc)
     return patched
 
 

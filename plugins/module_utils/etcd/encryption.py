@@ -24,12 +24,9 @@ _KIND = re.compile(rb"""kind["']?\s*:\s*["']?EncryptionConfig""")
 def host_path(pod: Json) -> str:
     """The host path of the file; "" without encryption. Raises QuorumError if it is not in a hostPath volume."""
     for container in pod["spec"]["containers"]:
-        arguments = [*(container.get("command") or ()), *(container.get("args") or ())]
+        args = [*(container.get("command") or ()), *(container.get("args") or ())]
         # The value may be the next argument. The last flag wins.
-        flags = [
-            f"{argument}={value}" if argument == f"--{FLAG}" else argument
-            for argument, value in zip(arguments, [*arguments[1:], ""])
-        ]
+        flags = [f"{arg}={value}" if arg == f"--{FLAG}" else arg for arg, value in zip(args, [*args[1:], ""])]
         values = [flag.partition("=")[2] for flag in flags if flag.startswith(f"--{FLAG}=")]
         if values and values[-1]:
             return _resolve_mount(normalize(values[-1]), container, pod["spec"].get("volumes") or [])

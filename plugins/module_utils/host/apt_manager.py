@@ -92,10 +92,8 @@ class Apt:
             text = host_files.read(path).content or ""
             # Without a managed sources file, the packages that are present were not installed by this collection.
             preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
-            sources = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
-            files = [
-                old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in sources
-            ]
+            lists = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
+            files = [old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in lists]
             self._host.write_files(files)
             self._host.write_files([DesiredFile(path, apt.sources(repository, preinstalled))])
 

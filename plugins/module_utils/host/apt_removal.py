@@ -134,12 +134,10 @@ class Removal:
             names = [name for name in names if name in installed]
 
     def _is_managed(self, package: Unwanted) -> bool:
-        marker = self._disk.read(package.proof)
-        if package.theirs and host_files.has_unmanaged_config(marker, package.theirs):
+        text = self._disk.read(package.proof)
+        if package.theirs and host_files.has_unmanaged_config(text, package.theirs):
             return False
-        return package.proof_line in map(str.strip, marker.splitlines()) and package.name not in apt.preinstalled(
-            marker
-        )
+        return package.proof_line in map(str.strip, text.splitlines()) and package.name not in apt.preinstalled(text)
 
     def _installed(self, names: Sequence[str]) -> dict[str, Installed]:
         """The packages that have not been purged."""

@@ -17,15 +17,11 @@ RECURSION_DESIRED = 0x0100
 RESPONSE_CODES = {1: "format error", 2: "server failure", 3: "no such name", 4: "not implemented", 5: "refused"}
 
 
-def query(name: str, query_id: int, record_type: int = IPV4) -> bytes:
+def query(name: str, query_id: int, qtype: int = IPV4) -> bytes:
     """The query packet for the A or AAAA record of a name."""
     labels = [label.encode("idna") for label in name.strip(".").split(".")]
     encoded = b"".join(bytes([len(label)]) + label for label in labels) + b"\0"
-    return (
-        struct.pack("!6H", query_id, RECURSION_DESIRED, 1, 0, 0, 0)
-        + encoded
-        + struct.pack("!2H", record_type, CLASS_IN)
-    )
+    return struct.pack("!6H", query_id, RECURSION_DESIRED, 1, 0, 0, 0) + encoded + struct.pack("!2H", qtype, CLASS_IN)
 
 
 def response_error(response: bytes, query_id: int) -> str:
@@ -47,8 +43,8 @@ def lookup_error(server: str, name: str, timeout: float = 2.0, tries: int = 2, p
             with socket.socket(family, socket.SOCK_DGRAM) as sock:
                 sock.settimeout(timeout)
                 sock.connect((server, port))
-                for record_type in (IPV4, IPV6):
-                    sock.send(query(name, query_id, record_type))
+                for qtype in (IPV4, IPV6):
+                    sock.send(query(name, query_id, qtype))
                     problem = response_error(sock.recv(4096), query_id)
                     if problem != NO_ADDRESS:
                         break

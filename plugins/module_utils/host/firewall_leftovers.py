@@ -58,11 +58,9 @@ def own_nft_tables(output: str) -> list[tuple[str, str]]:
 
 def own_ipvs_services(dump: str, addresses: Iterable[str]) -> list[list[str]]:
     """Arguments of ``ipvsadm`` that delete the services of ``ipvsadm --save --numeric`` on kube-ipvs0's addresses."""
-    kube_ips = set(addresses)
+    vips = set(addresses)
     services = [match.groups() for match in map(_IPVS_SERVICE.match, dump.splitlines()) if match]
-    return [
-        ["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in kube_ips
-    ]
+    return [["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in vips]
 
 
 def _tables(dump: str) -> dict[str, list[str]]:

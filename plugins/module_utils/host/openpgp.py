@@ -169,11 +169,9 @@ def expiry(key: bytes) -> float:
     The newest self-signature decides (RFC 9580, section 5.2.3.13): the owner renews a key by adding one. Signatures are
     not verified here, because apt does that.
     """
-    primary, *other_packets = packets(dearmor(key))
+    primary, *rest = packets(dearmor(key))
     key_id = bytes.fromhex(fingerprint(primary.body))[-8:]
-    signatures = [
-        _subpackets(sig.body) for sig in other_packets if sig.tag == SIGNATURE and sig.body[:2] in _CERTIFYING
-    ]
+    signatures = [_subpackets(sig.body) for sig in rest if sig.tag == SIGNATURE and sig.body[:2] in _CERTIFYING]
     # The key may also carry third-party signatures.
     self_signed = [sig for sig in signatures if sig.get(_ISSUER, sig.get(_ISSUER_FINGERPRINT, b""))[-8:] == key_id]
     newest = max(self_signed, key=lambda sig: sig.get(_CREATED, b""), default={})

@@ -25,7 +25,7 @@ NAME = "quorum-check"
 CONFIG_DIRECTORY, PLUGIN_DIRECTORY = "/etc/cni/net.d", "/opt/cni/bin"
 SECONDS = 8
 #: Plugins that treat all pods alike. Others look the pod up in the API, where this one does not exist.
-SUPPORTED_PLUGINS = ("flannel", "bridge", "ptp")
+GENERIC_CNIS = ("flannel", "bridge", "ptp")
 _CLONE_NEWNET = 0x40000000
 
 
@@ -54,9 +54,7 @@ def configuration(disk: Disk) -> Network:
 
 def is_supported(disk: Disk) -> bool:
     """Whether this node's CNI accepts a pod that does not exist in the API."""
-    return bool(
-        {plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(SUPPORTED_PLUGINS)
-    )
+    return bool({plugin.get("type") for plugin in configuration(disk).get("plugins", ())}.intersection(GENERIC_CNIS))
 
 
 @contextmanager

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A directory is empty afterwards, or it is said why it is not."""
+"""Emptying and removing directories, including links and mount points."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 
 
-def test_a_directory_is_emptied_and_stays_and_what_links_lead_to_stays_too(tmp_path: Path) -> None:
+def test_empty_keeps_the_directory_and_link_targets(tmp_path: Path) -> None:
     kept = tmp_path / "kept"
     kept.mkdir()
     (kept / "file").write_text("")
@@ -26,7 +26,7 @@ def test_a_directory_is_emptied_and_stays_and_what_links_lead_to_stays_too(tmp_p
     assert (kept / "file").exists()
 
 
-def test_a_folder_goes_with_what_it_holds_and_a_link_without_what_it_leads_to(tmp_path: Path) -> None:
+def test_clear_removes_a_directory_but_not_a_link_target(tmp_path: Path) -> None:
     for name in ("kept", "member/wal"):
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "file").write_text("")
@@ -36,13 +36,13 @@ def test_a_folder_goes_with_what_it_holds_and_a_link_without_what_it_leads_to(tm
     assert [path.name for path in tmp_path.rglob("*")] == ["kept"]
 
 
-def test_what_cannot_be_listed_does_not_count_as_empty(tmp_path: Path) -> None:
+def test_unreadable_directory_is_not_treated_as_empty(tmp_path: Path) -> None:
     (tmp_path / "data").write_text("")
     with pytest.raises(QuorumError, match=r"E2117 .*/data cannot be emptied: Not a directory"):
         Disk(str(tmp_path)).empty("/data")
 
 
-def test_only_a_mount_in_what_is_to_go_is_in_the_way(tmp_path: Path) -> None:
+def test_only_a_mount_inside_the_removed_entries_blocks_removal(tmp_path: Path) -> None:
     for name in ("proc/self", "data/copy-1/disk", "data/member/wal"):
         (tmp_path / name).mkdir(parents=True)
     mounts = tmp_path / "proc/self/mounts"

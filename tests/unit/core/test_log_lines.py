@@ -1,4 +1,4 @@
-"""What a log says about the end of a program, without what must not be shown."""
+"""Extracting an exit reason from a log, and redacting secrets."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import log_
         (("flag provided but not defined: -x", "Usage:", "-v shows errors"), "flag provided but not defined: -x"),
     ],
 )
-def test_the_clearest_line_counts(lines: tuple[str, ...], told: str) -> None:
+def test_most_specific_error_line_is_chosen(lines: tuple[str, ...], told: str) -> None:
     assert log_lines.exit_reason(lines) == told
 
 
-def test_text_of_others_stays_text() -> None:
+def test_untrusted_text_is_sanitized() -> None:
     assert log_lines.sanitized("a\x1b[31m\n\u202e b\u200b{{ c }}<b>") == "a [31m b {{ c }}<b>"
     assert len(log_lines.sanitized("x" * 999)) == log_lines.MAX_LENGTH
 
@@ -53,5 +53,5 @@ def test_text_of_others_stays_text() -> None:
         ("https://10.0.0.1:6443/a@b answers", "https://10.0.0.1:6443/a@b answers"),
     ],
 )
-def test_secrets_are_hidden(text: str, shown: str) -> None:
+def test_secrets_are_redacted(text: str, shown: str) -> None:
     assert log_lines.sanitized(text) == shown

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Long commands: one at a time, found again, without secrets in argv, output or files that stay."""
+"""Long commands run one at a time, survive a killed module, and do not leak secrets."""
 
 from __future__ import annotations
 
@@ -63,14 +63,14 @@ class Systemd:
                 (self.directory / f"run-{os.getpid()}.result").write_text(self.result + "\n")
 
 
-def test_a_command_runs_to_its_end_and_leaves_nothing(tmp_path: Path) -> None:
+def test_command_completes_and_leaves_no_files(tmp_path: Path) -> None:
     host = Systemd(tmp_path / "quorum", output=f"joined with {TOKEN}\n")
     outcome = host.command.run("kubeadm join", ["kubeadm", "join"], 60, config=f'{{"token": "{TOKEN}"}}')
     assert outcome == Outcome("success", "joined with abcdef.<hidden>\n")
     assert list((tmp_path / "quorum").iterdir()) == []
 
 
-def test_something_else_is_done_until_it_ends(tmp_path: Path) -> None:
+def test_callback_runs_until_the_command_exits(tmp_path: Path) -> None:
     host, calls = Systemd(tmp_path / "quorum", polls=3), []
     host.command.run("kubeadm upgrade", ["kubeadm", "upgrade"], 60, meanwhile=lambda: calls.append(True))
     assert len(calls) > 1
@@ -85,7 +85,7 @@ def test_secrets_are_in_a_private_file_and_never_in_argv(tmp_path: Path) -> None
     assert TOKEN not in " ".join(host.runner.lines())
 
 
-def test_the_unit_has_one_name_a_limit_and_removes_the_configuration_whatever_ends_it(tmp_path: Path) -> None:
+def test_unit_has_a_fixed_name_a_timeout_and_a_cleanup_script(tmp_path: Path) -> None:
     host = Systemd(tmp_path)
     host.command.run("kubeadm init", ["kubeadm", "init"], 300)
     argv = next(call.argv for call in host.runner.calls if call.argv[0] == "systemd-run")
@@ -111,7 +111,7 @@ def test_a_failure_keeps_the_output_without_secrets(tmp_path: Path) -> None:
     )
 
 
-def test_a_host_that_loses_the_unit_is_noticed_without_a_result_file(tmp_path: Path) -> None:
+def test_lost_unit_is_detected_without_a_result_file(tmp_path: Path) -> None:
     host = Systemd(tmp_path, result="")
     assert host.command.run("kubeadm init", ["kubeadm", "init"], 60).result == "lost"
 
@@ -134,7 +134,7 @@ def test_a_sequence_of_another_process_is_awaited(tmp_path: Path) -> None:
     assert host.command.wait_for_running(5) is False
 
 
-def test_a_sequence_that_ends_lets_the_next_begin_which_knows_that_it_waited(tmp_path: Path) -> None:
+def test_next_sequence_starts_after_the_previous_and_reports_waiting(tmp_path: Path) -> None:
     other = Systemd(tmp_path).command.sequence(0)
     other.__enter__()
     clock = FakeClock()
@@ -150,7 +150,7 @@ def test_a_sequence_that_ends_lets_the_next_begin_which_knows_that_it_waited(tmp
     assert 3 < clock.now - 1000 < 4
 
 
-def test_a_sequence_begins_when_the_command_of_a_killed_run_has_ended(tmp_path: Path) -> None:
+def test_sequence_waits_for_the_command_of_a_killed_run(tmp_path: Path) -> None:
     host = Systemd(tmp_path, polls=30)
     host.state = "active"
     with host.command.sequence(60) as waited:
@@ -158,13 +158,13 @@ def test_a_sequence_begins_when_the_command_of_a_killed_run_has_ended(tmp_path: 
         assert not host.command.running()
 
 
-def test_a_host_on_which_nothing_ever_ran_gets_no_directory(tmp_path: Path) -> None:
+def test_waiting_does_not_create_the_run_directory(tmp_path: Path) -> None:
     host = Systemd(tmp_path / "quorum")
     assert host.command.wait_for_running(5) is False
     assert not (tmp_path / "quorum").exists()
 
 
-def test_a_command_is_not_taken_for_ended_while_systemd_does_not_answer(tmp_path: Path) -> None:
+def test_systemctl_timeout_counts_as_still_running(tmp_path: Path) -> None:
     host = Systemd(tmp_path)
     silent = Result(RC_TIMEOUT, "", "systemctl did not answer within 30 s")
     host.runner.on("systemctl show quorum-kubeadm.service", silent, silent, Result(0, "inactive\n"))
@@ -172,14 +172,14 @@ def test_a_command_is_not_taken_for_ended_while_systemd_does_not_answer(tmp_path
     assert len(host.runner.calls) == 3
 
 
-def test_a_command_that_never_ends_is_reported_and_left_alone(tmp_path: Path) -> None:
+def test_hanging_command_is_reported_and_not_killed(tmp_path: Path) -> None:
     host = Systemd(tmp_path, polls=10**6)
     host.state = "active"
     with pytest.raises(QuorumError, match=r"E2102 quorum-kubeadm.service .* after 5 s"):
         host.command.wait_for_running(5)
 
 
-def test_what_a_killed_run_left_is_removed_by_the_next(tmp_path: Path) -> None:
+def test_files_of_a_killed_run_are_removed(tmp_path: Path) -> None:
     (tmp_path / "run-99999999.json").write_text(TOKEN)
     (tmp_path / "kubeadm.log").write_text("the last failure")
     host = Systemd(tmp_path)
@@ -233,13 +233,13 @@ To see the stack trace of this error execute with --v=5 or higher
         (Outcome("exit-code", ""), "it printed no output"),
     ],
 )
-def test_the_reason_is_kubeadms_own_in_one_line(outcome: Outcome, line: str) -> None:
+def test_reason_is_the_kubeadm_error_in_one_line(outcome: Outcome, line: str) -> None:
     assert reason(outcome) == line
 
 
-def test_a_long_reason_is_cut() -> None:
+def test_long_reason_is_truncated() -> None:
     assert len(reason(Outcome("exit-code", "error: " + "x" * 5000))) == 600
 
 
-def test_the_pin_of_a_ca_is_no_secret() -> None:
+def test_ca_cert_hash_is_not_masked() -> None:
     assert masked(f"sha256:{KEY} {KEY}") == f"sha256:{KEY} <hidden>"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A module ends with its result, or with one line that says what is wrong."""
+"""A module exits with its result or with a one-line error."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ class Module:
         self.ended = dict(result, failed=True)
 
 
-def test_a_result_ends_the_module() -> None:
+def test_result_is_passed_to_exit_json() -> None:
     module = Module()
     finish(module, lambda: {"changed": True})
     assert module.ended == {"changed": True, "failed": False}
 
 
-def test_an_error_fails_it_with_one_line_and_the_code() -> None:
+def test_error_is_passed_to_fail_json_with_its_code() -> None:
     def work() -> dict[str, object]:
         raise QuorumError("E9", "broken")
 
@@ -57,7 +57,7 @@ def test_an_error_fails_it_with_one_line_and_the_code() -> None:
         ),
     ],
 )
-def test_what_a_state_needs_is_asked_for_before_anything_is_done(run, params, missing) -> None:
+def test_required_options_are_checked_first(run, params, missing) -> None:
     nobody = [None] * (run.__code__.co_argcount - 1 - len(run.__defaults__ or ()))
     with pytest.raises(QuorumError, match=f"E2014 missing required arguments: {missing}"):
         run(params, *nobody)

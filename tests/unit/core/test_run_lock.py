@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Of two runs one has the lock."""
+"""Only one run can hold the lock."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import run_
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 
 
-def test_of_two_that_see_it_free_one_succeeds(tmp_path: Path) -> None:
+def test_only_one_of_two_concurrent_runs_takes_the_lock(tmp_path: Path) -> None:
     first, second = run_lock.LockFile(str(tmp_path)), run_lock.LockFile(str(tmp_path))
     free = first.held()
     first.take(run_lock.Lock("r1", "a", 0, 9), free)
@@ -20,6 +20,6 @@ def test_of_two_that_see_it_free_one_succeeds(tmp_path: Path) -> None:
         second.take(run_lock.Lock("r2", "b", 0, 9), free)
 
 
-def test_a_damaged_lock_protects_nothing(tmp_path: Path) -> None:
+def test_corrupt_lock_file_is_ignored(tmp_path: Path) -> None:
     (tmp_path / "lock.json").write_text("{")
     assert run_lock.LockFile(str(tmp_path)).held() is None

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whatever a program does is a result, and the reason of a failure is its most telling line."""
+"""Every outcome of a command is a Result, and its reason is the last output line."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def test_input_environment_and_status() -> None:
     assert result == Result(3, "in m\n", "e\n")
 
 
-def test_a_proxy_of_the_host_does_not_come_between_kubernetes_and_its_programs(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_host_proxy_is_bypassed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("NO_PROXY", "localhost")
     monkeypatch.setenv("no_proxy", "localhost")
     assert REAL.run(["sh", "-c", 'echo "$NO_PROXY" "$no_proxy"']).stdout == "* localhost\n"
@@ -34,17 +34,17 @@ def test_without_input_standard_input_is_empty() -> None:
     assert REAL.run(["cat"]) == Result(0)
 
 
-def test_a_missing_program_is_a_result() -> None:
+def test_missing_binary_returns_a_result() -> None:
     result = REAL.run(["/nonexistent/program"])
     assert result.rc == RC_NOT_FOUND
     assert "/nonexistent/program" in result.reason()
 
 
-def test_a_slow_program_is_a_result() -> None:
+def test_timeout_returns_a_result() -> None:
     assert REAL.run(["sleep", "5"], timeout=0.05).rc == RC_TIMEOUT
 
 
-def test_the_reason_is_the_last_line_that_says_something() -> None:
+def test_reason_is_the_last_nonempty_line() -> None:
     assert Result(1, "out", "first\n  last \n\n").reason() == "last"
     assert Result(1, "out\n", " \n").reason() == "out"
     assert Result(7).reason() == "exit status 7"

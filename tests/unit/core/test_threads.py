@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""No question keeps the others from being answered."""
+"""A failing or hanging probe does not block the others."""
 
 import time
 
@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.threads import parallel
 
 
-def test_a_probe_that_raises_or_hangs_has_its_reason() -> None:
+def test_failures_and_timeouts_are_reported() -> None:
     jobs = {"a": lambda: 1 / 0, "b": lambda: time.sleep(5), "c": lambda: 3, "d": lambda: None}
     results, failed, late = parallel(jobs, 1)
     assert results == {"a": None, "b": None, "c": 3, "d": None}
@@ -17,7 +17,7 @@ def test_a_probe_that_raises_or_hangs_has_its_reason() -> None:
     assert late == ["b"]
 
 
-def test_a_reason_has_no_secret() -> None:
+def test_secrets_are_redacted_in_reasons() -> None:
     def refused() -> None:
         raise QuorumError("E2012", "https://me:hunter2@proxy refused", "a fix")
 

@@ -1,4 +1,4 @@
-"""The tables of versions, cell by cell, and every pair of versions that a rule decides about."""
+"""The version tables, and the compatibility rules for every pair of versions."""
 
 from __future__ import annotations
 
@@ -33,18 +33,18 @@ def v(text: str) -> Version:
         ("1.38.0", "3.7.3-0", "v1.15.0", "3.10.2"),
     ],
 )
-def test_what_kubeadm_deploys(kubernetes: str, etcd: str, coredns: str, pause: str) -> None:
+def test_kubeadm_component_versions(kubernetes: str, etcd: str, coredns: str, pause: str) -> None:
     parts = versions.components(v(kubernetes))
     assert parts is not None
     assert (parts.etcd, parts.coredns, parts.pause) == (etcd, coredns, pause)
 
 
-def test_what_is_not_in_the_table_is_not_guessed() -> None:
+def test_unknown_minor_has_no_components() -> None:
     assert versions.components(v("1.99.0")) is None
     assert versions.components(v("1.20.0")) is None
 
 
-def test_the_newest_known_kubeadm_speaks_for_unknown_ones() -> None:
+def test_unknown_minor_falls_back_to_the_newest_kubeadm() -> None:
     newest = versions.RELEASES[versions.SUPPORTED[-1]].components[-1]
     assert versions.components_or_newest(v("1.99.0")) == versions.components_or_newest(None) == newest
     assert versions.components_or_newest(v("1.36.4")).etcd == "3.6.8-0"
@@ -61,11 +61,11 @@ def test_the_newest_known_kubeadm_speaks_for_unknown_ones() -> None:
         ("1.38", date(2028, 2, 28)),
     ],
 )
-def test_ends_of_life(line: str, ends: date) -> None:
+def test_end_of_life_dates(line: str, ends: date) -> None:
     assert versions.RELEASES[line].end_of_life == ends
 
 
-def test_what_is_supported_has_not_ended_when_it_was_read() -> None:
+def test_supported_releases_were_maintained_when_last_verified() -> None:
     assert versions.SUPPORTED == ("1.35", "1.36", "1.37", "1.38")
     assert all(versions.RELEASES[line].end_of_life > versions.READ for line in versions.SUPPORTED)
 
@@ -80,7 +80,7 @@ def test_what_is_supported_has_not_ended_when_it_was_read() -> None:
         ("1.38.0", ["2.2.0", "2.3.0", "2.3.7", "2.4.0"], ["1.7.34", "2.0.11", "2.1.9", "1.6.20"]),
     ],
 )
-def test_containerd_beside_kubernetes(kubernetes: str, accepted: list[str], refused: list[str]) -> None:
+def test_containerd_support_matrix(kubernetes: str, accepted: list[str], refused: list[str]) -> None:
     assert all(versions.containerd_accepted(v(kubernetes), v(one)) for one in accepted)
     assert not any(versions.containerd_accepted(v(kubernetes), v(one)) for one in refused)
 
@@ -98,7 +98,7 @@ def test_every_pair_of_cluster_and_target() -> None:
                 assert problem == f"upgrade one minor version at a time; go to 1.{current.minor + 1}.x first"
 
 
-def test_another_major_version_is_no_step() -> None:
+def test_major_version_upgrade_is_rejected() -> None:
     assert versions.upgrade_problem(v("1.99.0"), v("2.0.0")) is not None
 
 
@@ -126,11 +126,11 @@ def test_every_pair_of_api_server_and_kubelet() -> None:
         ("3.7.0", "3.6.14", "etcd cannot be downgraded to an older minor version by replacing the binary"),
     ],
 )
-def test_steps_of_etcd(current: str, target: str, problem: str | None) -> None:
+def test_etcd_upgrade_steps(current: str, target: str, problem: str | None) -> None:
     assert versions.etcd_upgrade_problem(v(current), v(target)) == problem
 
 
-def test_floors_of_etcd() -> None:
+def test_etcd_minimum_versions() -> None:
     assert {line: str(floor) for line, floor in versions.ETCD_UPGRADE_FLOORS.items()} == {
         "3.6": "3.5.32",
         "3.7": "3.6.11",
@@ -147,7 +147,7 @@ def test_floors_of_etcd() -> None:
 
 
 @pytest.mark.parametrize("text", ["1.x", "1.37", "1.37.1.2", "", "1.37.01", "1.37.-1", "1.37.1 ", "one", "1,37,1"])
-def test_what_is_no_version(text: str) -> None:
+def test_invalid_versions(text: str) -> None:
     assert versions.parse(text) is None
 
 
@@ -161,7 +161,7 @@ def test_what_is_no_version(text: str) -> None:
         ("1.6.20~ds1-1+deb12u1", "1.6.20"),
     ],
 )
-def test_versions_of_packages(package: str, version: str) -> None:
+def test_package_versions(package: str, version: str) -> None:
     assert str(versions.parse_package(package)) == version
 
 
@@ -169,5 +169,5 @@ def test_a_package_without_a_version() -> None:
     assert versions.parse_package("unknown") is None
 
 
-def test_the_tag_of_an_etcd_image() -> None:
+def test_etcd_image_tag() -> None:
     assert versions.etcd_version("3.6.8-0") == v("3.6.8")

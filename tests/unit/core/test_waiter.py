@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Waiting ends when nothing is missing, or with the names of what is."""
+"""Polling returns when all conditions are met, or times out and lists the unmet ones."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.waiter impo
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
 
-def test_it_returns_what_was_seen_when_nothing_is_missing() -> None:
+def test_returns_the_state_once_conditions_are_met() -> None:
     clock, seen = FakeClock(), iter([["a"], ["a"], []])
     assert wait_until(lambda: next(seen), list, 10, "E1", interval=2, clock=clock, sleep=clock.sleep) == []
     assert clock.slept == [2, 2]
 
 
-def test_the_timeout_names_what_is_missing_now() -> None:
+def test_timeout_lists_the_unmet_conditions() -> None:
     clock = FakeClock()
     with pytest.raises(QuorumError, match=r"^E1 timed out after 3 s: w2 is NotReady; DNS is away\. Fix: look$"):
         wait_until(
@@ -33,8 +33,8 @@ def test_the_timeout_names_what_is_missing_now() -> None:
     assert sum(clock.slept) == 3
 
 
-def test_without_time_it_looks_once() -> None:
-    looks: list[int] = []
+def test_zero_timeout_polls_once() -> None:
+    polls: list[int] = []
     with pytest.raises(QuorumError):
-        wait_until(lambda: looks.append(1), lambda _seen: ["x"], 0, "E1", sleep=lambda _seconds: None)
-    assert len(looks) == 1
+        wait_until(lambda: polls.append(1), lambda _seen: ["x"], 0, "E1", sleep=lambda _seconds: None)
+    assert len(polls) == 1

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What is in a backup, and which of them are outdated."""
+"""The content of a backup, and which backups are pruned."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ def test_older_backups_of_this_cluster_are_outdated() -> None:
     assert backups.outdated(names, "k8s", 9) == []
 
 
-def test_snapshots_and_backups_of_a_cluster_do_not_push_each_other_out() -> None:
+def test_snapshots_and_backups_are_pruned_separately() -> None:
     saved = [backups.snapshot_name("k8s", f"2026112{day}T000000Z", f"etcd{day}") for day in range(3)]
     names = [*saved, "k8s-20261120T000000Z.tar", backups.snapshot_name("other", "20261120T000000Z", "etcd1")]
     assert backups.outdated(names, "k8s", 1, backups.SNAPSHOT_NAME) == saved[:2]
     assert backups.outdated(names, "k8s", 1) == []
 
 
-def test_keys_that_encrypt_secrets_are_part_of_a_backup() -> None:
+def test_backup_includes_the_encryption_config() -> None:
     pki = ["/etc/kubernetes/pki", "/etc/etcd/pki"]
     assert backups.secret_paths("/etc/kubernetes/enc/config.yaml") == [*pki, "/etc/kubernetes/enc/config.yaml"]
     assert backups.secret_paths("/etc/kubernetes/pki/config.yaml") == backups.secret_paths("") == pki

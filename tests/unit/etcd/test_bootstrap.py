@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How a member without data starts: never as a second cluster, never under the identity of one that lost its data."""
+"""A member without data never bootstraps a second cluster or reuses its old member ID."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def decide(etcd: FakeEtcd) -> Start:
     return etcd_bootstrap.decide("c", C, False, query_cluster(etcd, etcd.endpoints))
 
 
-def test_a_cluster_is_formed_only_while_nobody_has_data() -> None:
+def test_new_cluster_only_if_no_member_has_data() -> None:
     assert etcd_bootstrap.decide("c", C, True, ClusterView(())) == Start("form")
     with pytest.raises(QuorumError, match="E2331"):
         etcd_bootstrap.decide("c", C, False, ClusterView(()))
@@ -29,19 +29,19 @@ def test_a_member_that_is_not_listed_joins() -> None:
     assert decide(FakeEtcd("a", "b")) == Start("join")
 
 
-def test_a_member_that_had_data_leaves_before_it_joins() -> None:
+def test_member_that_lost_its_data_is_removed_before_it_rejoins() -> None:
     etcd = FakeEtcd("a", "b", "c")
     etcd.member("c").up = False
     assert decide(etcd) == Start("join", lost=True)
 
 
-def test_a_learner_that_a_killed_run_added_goes_on_joining() -> None:
+def test_learner_from_a_killed_run_resumes_joining() -> None:
     etcd = FakeEtcd("a", "b")
     etcd.members.append(FakeMember(3, "", learner=True))
     assert decide(etcd) == Start("join")
 
 
-def test_a_cluster_that_is_being_formed_is_finished_while_it_has_no_leader() -> None:
+def test_bootstrap_resumes_while_there_is_no_leader() -> None:
     etcd = FakeEtcd("a", "", "")
     for member in etcd.members[1:]:
         member.up = False
@@ -50,7 +50,7 @@ def test_a_cluster_that_is_being_formed_is_finished_while_it_has_no_leader() -> 
     assert decide(formed) == Start("join")
 
 
-def test_a_new_address_under_an_old_name_replaces_only_a_dead_member() -> None:
+def test_same_name_at_a_new_address_replaces_only_a_dead_member() -> None:
     etcd = FakeEtcd("a", "b", "d", "c")
     etcd.members.pop(2)
     etcd.member("c").up = False

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the client makes of endpoints and answers. The calls themselves are tested on real etcd (tests/etcd)."""
+"""Parsing of endpoints and responses. The requests are tested against real etcd in tests/etcd."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_an_endpoint_is_split(endpoint: str, expected: tuple[str, int]) -> None:
 
 
 @pytest.mark.parametrize("endpoint", ["", "10.0.0.1:2379", "http://10.0.0.1:2379", "https://:2379", "https://h:x"])
-def test_what_is_no_tls_endpoint_is_refused(endpoint: str) -> None:
+def test_invalid_endpoint_is_rejected(endpoint: str) -> None:
     with pytest.raises(QuorumError, match=r"E2304 .* is not an etcd endpoint"):
         split_endpoint(endpoint)
 
@@ -55,16 +55,16 @@ def test_what_is_no_tls_endpoint_is_refused(endpoint: str) -> None:
         (b"", "no reason given"),
     ],
 )
-def test_a_refusal_is_told_in_etcds_own_words(body: bytes, said: str) -> None:
+def test_error_message_is_taken_from_the_response(body: bytes, said: str) -> None:
     assert error_message(body) == said
 
 
-def test_a_piece_of_a_snapshot_is_decoded() -> None:
+def test_snapshot_chunk_is_decoded() -> None:
     line = json.dumps({"result": {"remaining_bytes": "0", "blob": base64.b64encode(b"\0data").decode()}}).encode()
     assert decode_chunk(line, "https://h:2379") == b"\0data"
 
 
-def test_a_stream_that_breaks_off_is_an_error() -> None:
+def test_aborted_stream_is_an_error() -> None:
     with pytest.raises(QuorumError, match=r"E2302 .*aborted the snapshot: closing down"):
         decode_chunk(b'{"error":{"message":"closing down"}}', "https://h:2379")
 
@@ -79,7 +79,7 @@ def test_a_missing_client_certificate_is_named(tmp_path: Path) -> None:
     assert "client.crt" in answer["reasons"][0]
 
 
-def test_a_member_that_reads_all_of_its_data_is_given_time(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_requests_get_a_longer_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     waited: list[float] = []
 
     def silence(connection: http.client.HTTPSConnection, *_request: object) -> None:
@@ -110,7 +110,7 @@ spec:
 """
 
 
-def test_the_way_to_etcd_is_read_from_the_api_servers_manifest() -> None:
+def test_connection_is_read_from_the_api_server_manifest() -> None:
     pki = "/etc/kubernetes/pki"
     client = f"{pki}/apiserver-etcd-client"
     expected = Credentials(f"{pki}/etcd/ca.crt", f"{client}.crt", f"{client}.key")
@@ -118,5 +118,5 @@ def test_the_way_to_etcd_is_read_from_the_api_servers_manifest() -> None:
 
 
 @pytest.mark.parametrize("manifest", ["", "spec: {}", MANIFEST.replace("--etcd-certfile", "--other")])
-def test_a_manifest_without_a_complete_way_to_etcd_says_nothing(manifest: str) -> None:
+def test_manifest_without_all_etcd_flags_gives_no_connection(manifest: str) -> None:
     assert api_server_connection(manifest) is None

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which directory etcd may have to itself, and what in it is etcd's."""
+"""Which directories etcd may use, and which entries in them are managed."""
 
 from __future__ import annotations
 
@@ -28,17 +28,17 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
         ("/data2/member", ""),
     ],
 )
-def test_what_etcd_and_this_collection_make_is_told_from_what_others_have(path: str, part: str) -> None:
+def test_managed_entries_are_distinguished_from_unmanaged_ones(path: str, part: str) -> None:
     assert data_directory.managed_entry_of(path, "/data/") == part
 
 
-def test_a_link_counts_as_the_directory_that_it_leads_to(tmp_path: Path) -> None:
+def test_symlink_is_checked_as_its_target(tmp_path: Path) -> None:
     (tmp_path / "link").symlink_to("/etc")
     with pytest.raises(QuorumError, match=r"E2317 .*/link \(resolves to /etc\) is a system directory"):
         data_directory.require_dedicated(str(tmp_path / "link"))
 
 
-def test_a_place_for_disks_is_etcds_when_a_disk_is_mounted_there(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_shared_directory_is_allowed_if_it_is_a_mount_point(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "listdir", lambda _path: ["lost+found"])
     with pytest.raises(QuorumError, match="E2317 /srv is a system directory"):
         data_directory.require_dedicated("/srv")
@@ -46,7 +46,7 @@ def test_a_place_for_disks_is_etcds_when_a_disk_is_mounted_there(monkeypatch: py
     data_directory.require_dedicated("/srv")
 
 
-def test_files_of_others_are_named_but_not_all_of_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_error_lists_only_the_first_unmanaged_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(data_directory, "is_system_directory", lambda _path: False)  # as temporary directories are
     for name in ("member", "lost+found", "d", "c", "b"):
         (tmp_path / name).mkdir()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A member of etcd that kubeadm runs does not start without its data."""
+"""A stacked etcd member does not start without its data."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ JOIN = ["--initial-cluster=cp1=https://10.0.0.11:2380,cp2=https://10.0.0.12:2380
 CHANGED = [*INIT, "--initial-cluster-state=existing"]
 
 
-def test_an_empty_folder_is_no_data(tmp_path: Path) -> None:
+def test_empty_directory_is_not_data(tmp_path: Path) -> None:
     host = Host(tmp_path)
     data_guard.prepare(host.disk)
     assert host.disk.exists(WAL) and not data_guard.has_data(host.disk)
@@ -35,7 +35,7 @@ def test_an_empty_folder_is_no_data(tmp_path: Path) -> None:
     ("flags", "folder"),
     [("--data-dir=/data/etcd", "/data/etcd/member/wal"), ("--data-dir=/data/etcd\n    - --wal-dir=/fast", "/fast")],
 )
-def test_data_are_looked_for_where_the_member_has_them(tmp_path: Path, flags: str, folder: str) -> None:
+def test_data_directory_is_read_from_the_manifest(tmp_path: Path, flags: str, folder: str) -> None:
     host = Host(tmp_path).write(f"{folder}/0.wal").write(data_guard.MANIFEST, f"    - {flags}\n")
     assert data_guard.has_data(host.disk, host.disk.read(data_guard.MANIFEST))
     assert not data_guard.has_data(host.disk)
@@ -82,13 +82,13 @@ def test_the_data_directory_is_found_through_its_volume(tmp_path: Path, manifest
     assert data_guard.data_problem(Host(tmp_path).write("/srv/restored/member/wal/0.wal").disk, manifest) == ""
 
 
-def test_only_its_owner_reads_the_folder_of_a_new_member(tmp_path: Path) -> None:
+def test_new_data_directory_is_private(tmp_path: Path) -> None:
     data_guard.prepare(Host(tmp_path).disk)
     for folder in (paths.ETCD_DATA, f"{paths.ETCD_DATA}/member", WAL):
         assert stat.S_IMODE(os.stat(tmp_path / folder.lstrip("/")).st_mode) == 0o700
 
 
-def test_protecting_a_living_member_makes_no_folder_that_would_pass_for_its_data(tmp_path: Path) -> None:
+def test_protecting_an_existing_member_creates_no_wal_directory(tmp_path: Path) -> None:
     host = Host(tmp_path)
     data_guard.protect(host.disk)
     assert not host.disk.exists(paths.ETCD_DATA)
@@ -96,7 +96,7 @@ def test_protecting_a_living_member_makes_no_folder_that_would_pass_for_its_data
 
 
 @pytest.mark.parametrize("name", ["backup.tar", "member/snap/db", "member/wal/notes"])
-def test_a_new_member_does_not_move_in_with_files_of_somebody_else(tmp_path: Path, name: str) -> None:
+def test_new_member_rejects_a_directory_with_other_files(tmp_path: Path, name: str) -> None:
     host = Host(tmp_path).write(f"{paths.ETCD_DATA}/{name}")
     with pytest.raises(QuorumError, match=rf"^E2122 .*/var/lib/etcd .*: {name.rpartition('/')[0]}"):
         data_guard.refuse_other_files(host.disk, [])
@@ -104,7 +104,7 @@ def test_a_new_member_does_not_move_in_with_files_of_somebody_else(tmp_path: Pat
     data_guard.refuse_other_files(host.disk, ["all"])
 
 
-def test_a_disk_of_its_own_is_empty_though_it_has_lost_and_found(tmp_path: Path) -> None:
+def test_lost_and_found_is_allowed(tmp_path: Path) -> None:
     host = Host(tmp_path)
     (tmp_path / "var/lib/etcd/lost+found").mkdir(parents=True)
     data_guard.refuse_other_files(host.disk, [])
@@ -113,17 +113,17 @@ def test_a_disk_of_its_own_is_empty_though_it_has_lost_and_found(tmp_path: Path)
 @pytest.mark.parametrize(
     ("checks", "passed"), [(["ALL", "Swap"], ["ALL"]), (["Swap"], ["Swap", data_guard.PREFLIGHT_CHECK])]
 )
-def test_kubeadm_takes_no_check_beside_all_of_them(checks: list[str], passed: list[str]) -> None:
+def test_ignoring_all_preflight_checks_is_passed_alone(checks: list[str], passed: list[str]) -> None:
     assert data_guard.ignored_preflight_checks(checks, [data_guard.PREFLIGHT_CHECK]) == passed
 
 
-def test_the_kubelet_waits_for_the_disk_that_is_to_be_mounted(tmp_path: Path) -> None:
+def test_kubelet_waits_for_the_data_mount(tmp_path: Path) -> None:
     host = Host(tmp_path).write(data_guard.MANIFEST, "    - --data-dir=/data/etcd\n")
     data_guard.protect(host.disk)
     assert host.disk.read(data_guard.KUBELET_DROP_IN) == "[Unit]\nRequiresMountsFor=/data/etcd/member/wal\n"
 
 
-def test_the_patch_mounts_the_log_in_the_words_that_a_manifest_is_compared_by(tmp_path: Path) -> None:
+def test_patch_mounts_the_wal_as_drift_detection_expects(tmp_path: Path) -> None:
     host = Host(tmp_path)
     data_guard.protect(host.disk)
     patch = json.loads(host.disk.read(data_guard.PATCH))
@@ -131,14 +131,14 @@ def test_the_patch_mounts_the_log_in_the_words_that_a_manifest_is_compared_by(tm
     assert patch["spec"]["volumes"][0]["hostPath"]["type"] == "Directory"
 
 
-def test_members_that_could_start_without_data_are_told_from_others() -> None:
+def test_unprotected_members_are_detected() -> None:
     assert not data_guard.is_protected(INIT)
     assert not data_guard.is_protected(JOIN)
     assert data_guard.is_protected(CHANGED)
     assert data_guard.is_protected([*INIT, data_guard.MOUNT])
 
 
-def test_what_the_cluster_keeps_lets_no_member_form_another() -> None:
+def test_stored_configuration_prevents_a_new_bootstrap() -> None:
     kept = [{"kind": "ClusterConfiguration", "etcd": {"local": {"extraArgs": [{"name": "a", "value": "b"}]}}}]
     once = data_guard.for_existing_cluster(kept)
     assert once[0]["etcd"]["local"]["extraArgs"] == [{"name": "a", "value": "b"}, data_guard.EXISTING]
@@ -148,13 +148,13 @@ def test_what_the_cluster_keeps_lets_no_member_form_another() -> None:
 
 
 @pytest.mark.parametrize("kind", ["InitConfiguration", "JoinConfiguration"])
-def test_kubeadm_is_told_where_the_patches_are(kind: str) -> None:
+def test_patches_directory_is_added_to_the_configuration(kind: str) -> None:
     kubelet = {"kind": "KubeletConfiguration"}
     patched, other = data_guard.with_patches([{"kind": kind}, kubelet])
     assert patched["patches"] == {"directory": data_guard.PATCHES} and other == kubelet
 
 
-def test_both_commands_of_an_upgrade_are_told_too() -> None:
+def test_patches_directory_is_added_to_both_upgrade_commands() -> None:
     (patched,) = data_guard.with_patches([{"kind": "UpgradeConfiguration", "node": {"imagePullPolicy": "Never"}}])
     assert patched["apply"]["patches"] == patched["node"]["patches"] == {"directory": data_guard.PATCHES}
     assert patched["node"]["imagePullPolicy"] == "Never"
@@ -179,7 +179,7 @@ PANIC = "2026-12-18T10:00:00Z stderr F panic: tocommit(26) is out of range [last
     ],
     ids=["well", "ended", "begun again", "mended since"],
 )
-def test_a_member_whose_data_are_older_than_its_word_is_known_by_how_it_ends(
+def test_stale_data_is_detected_from_the_crash_log(
     tmp_path: Path, logs: list[tuple[int, str, float]], outdated: bool
 ) -> None:
     host = Host(tmp_path).write(f"{WAL}/0.wal")
@@ -188,11 +188,11 @@ def test_a_member_whose_data_are_older_than_its_word_is_known_by_how_it_ends(
     assert data_guard.data_problem(host.disk, "x") == (data_guard.STALE_DATA if outdated else "")
 
 
-def test_a_member_without_data_is_told_where_they_should_be(tmp_path: Path) -> None:
+def test_missing_data_is_reported_with_its_path(tmp_path: Path) -> None:
     assert data_guard.data_problem(Host(tmp_path).disk, "x") == "has no data in /var/lib/etcd/member/wal"
 
 
-def test_who_changes_the_documents_of_one_cluster_changes_no_other() -> None:
+def test_results_share_no_mutable_state() -> None:
     (first,) = data_guard.for_existing_cluster([{"kind": "ClusterConfiguration"}])
     first["etcd"]["local"]["extraArgs"][0]["name"] = "changed"
     (second,) = data_guard.for_existing_cluster([{"kind": "ClusterConfiguration"}])

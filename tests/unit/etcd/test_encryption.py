@@ -38,11 +38,11 @@ def pod(flags: list[str], *mounts: tuple[str, ...]) -> dict[str, Any]:
         ([f"{FLAG}="], [], ""),
     ],
 )
-def test_the_flag_is_followed_to_the_host(flags: list[str], mounts: list[tuple[str, ...]], path: str) -> None:
+def test_flag_is_resolved_to_a_host_path(flags: list[str], mounts: list[tuple[str, ...]], path: str) -> None:
     assert encryption.host_path(pod(flags, *mounts)) == path
 
 
 @pytest.mark.parametrize("mounts", [[], [("/srv", "/en")], [("/srv", "/"), ("", "/enc")]])
-def test_a_file_that_is_not_the_hosts_is_an_error(mounts: list[tuple[str, ...]]) -> None:
+def test_file_outside_a_host_path_volume_is_an_error(mounts: list[tuple[str, ...]]) -> None:
     with pytest.raises(QuorumError, match="E2366"):
         encryption.host_path(pod([f"{FLAG}=/enc/k.yaml"], *mounts))

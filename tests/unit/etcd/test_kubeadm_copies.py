@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""kubeadm's copies of etcd's data go from both places where it leaves them, and make room for the next one."""
+"""kubeadm's copies of the etcd data are removed from both locations and count as free space."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ COPY = f"{kubeadm_copies.PREFIX}2026-11-29-01-30-00"
 def host(tmp_path: Path) -> Host:
     """A member of 1 MiB, with a copy in each place."""
     host = Host(tmp_path).write(f"{paths.KUBERNETES}/tmp/kubeadm-upgraded-manifests/etcd.yaml")
-    for folder in (f"{paths.KUBEADM_SCRATCH}/{COPY}/etcd", f"{paths.ETCD_DATA}/{COPY}", paths.ETCD_DATA):
-        host.write(f"{folder}/member/snap/db", "x" * MIB)
+    for directory in (f"{paths.KUBEADM_SCRATCH}/{COPY}/etcd", f"{paths.ETCD_DATA}/{COPY}", paths.ETCD_DATA):
+        host.write(f"{directory}/member/snap/db", "x" * MIB)
     return host
 
 
-def test_a_disk_for_the_log_of_etcd_stays_where_it_is_mounted(host: Host) -> None:
+def test_mounted_wal_disk_is_not_touched(host: Host) -> None:
     host.write("/proc/self/mounts", f"disk {paths.ETCD_DATA}/member/wal ext4 rw 0 0\n")
     kubeadm_copies.remove(host.disk)
     assert host.files() == {
@@ -37,7 +37,7 @@ def test_a_disk_for_the_log_of_etcd_stays_where_it_is_mounted(host: Host) -> Non
     }
 
 
-def test_the_copy_that_goes_before_counts_as_room(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_old_copy_counts_as_free_space(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     usage = shutil.disk_usage(host.root)
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: usage._replace(free=128 * MIB))
     kubeadm_copies.refuse_full_disk(host.disk)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The members' own views side by side: identifiers, alarms, agreement and what is said against it."""
+"""Merging the status of all members: IDs, alarms and disagreements."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def seen(etcd: FakeEtcd) -> ClusterView:
 
 
 # The numbers are those of a real etcd 3.7.0: the gateway prints decimal, etcdctl hexadecimal.
-def test_identifiers_are_the_hexadecimal_ones_of_etcdctl() -> None:
+def test_ids_are_hexadecimal_as_in_etcdctl() -> None:
     assert hex_id("12893002267655281966") == "b2ed25409be61d2e"
     assert decimal_id("b2ed25409be61d2e") == "12893002267655281966"
     assert (hex_id(None), hex_id("0")) == ("", "")
@@ -52,7 +52,7 @@ def test_three_healthy_members_agree(etcd: FakeEtcd) -> None:
     ]
 
 
-def test_a_silent_member_is_listed_with_the_reason(etcd: FakeEtcd) -> None:
+def test_unreachable_member_is_listed_with_its_error(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     result = seen(etcd).as_dict()
     reason = "cp2 is unhealthy: etcd at https://10.0.0.2:2379 does not answer: Connection refused."
@@ -61,7 +61,7 @@ def test_a_silent_member_is_listed_with_the_reason(etcd: FakeEtcd) -> None:
     assert result["members"][1]["revision"] is None
 
 
-def test_members_without_a_quorum_answer_but_are_not_healthy(etcd: FakeEtcd) -> None:
+def test_members_without_quorum_respond_but_are_unhealthy(etcd: FakeEtcd) -> None:
     etcd.member("cp1").up = etcd.member("cp2").up = False
     result = seen(etcd).as_dict()
     assert "there is no leader" in result["reasons"]
@@ -95,45 +95,45 @@ def test_learners_and_members_that_never_started_are_named(etcd: FakeEtcd) -> No
         ("raftAppliedIndex", str(5000 - MAX_LAG - 1), f"cp3 is {MAX_LAG + 1} Raft entries behind"),
     ],
 )
-def test_every_disagreement_is_said(etcd: FakeEtcd, field: str, value: str, reason: str) -> None:
+def test_every_disagreement_is_reported(etcd: FakeEtcd, field: str, value: str, reason: str) -> None:
     status = etcd.call("https://10.0.0.3:2379", STATUS, {})
     etcd.overrides["cp3", STATUS] = {**status, field: value}
     assert reason in disagreements(seen(etcd))
 
 
-def test_another_cluster_is_noticed(etcd: FakeEtcd) -> None:
+def test_different_cluster_id_is_detected(etcd: FakeEtcd) -> None:
     status = etcd.call("https://10.0.0.3:2379", STATUS, {})
     etcd.overrides["cp3", STATUS] = {**status, "header": {**status["header"], "cluster_id": "16"}}
     assert disagreements(seen(etcd)) == ["the members do not agree on the cluster ID: 10, ff"]
 
 
-def test_an_older_member_list_is_noticed(etcd: FakeEtcd) -> None:
+def test_outdated_member_list_is_detected(etcd: FakeEtcd) -> None:
     etcd.overrides["cp3", MEMBER_LIST] = {"members": [member.entry() for member in etcd.members[1:]]}
     assert disagreements(seen(etcd)) == ["the members do not have the same member list"]
 
 
-def test_a_client_url_that_leads_to_another_member_is_noticed(etcd: FakeEtcd) -> None:
+def test_client_url_served_by_another_member_is_detected(etcd: FakeEtcd) -> None:
     etcd.overrides["cp3", STATUS] = etcd.call("https://10.0.0.1:2379", STATUS, {})
     assert disagreements(seen(etcd)) == ["cp3 is unhealthy: its client URL is served by member 1"]
 
 
-def test_the_first_endpoint_that_answers_is_enough(etcd: FakeEtcd) -> None:
+def test_first_responding_endpoint_is_enough(etcd: FakeEtcd) -> None:
     view = query_cluster(etcd, ["https://10.9.9.9:2379", "https://10.0.0.2:2379"])
     assert [member.name for member in view.members] == ["cp1", "cp2", "cp3"]
 
 
-def test_silence_of_all_is_an_answer_with_the_reason(etcd: FakeEtcd) -> None:
+def test_unreachable_cluster_is_reported_with_the_error(etcd: FakeEtcd) -> None:
     view = query_cluster(etcd, ["https://10.9.9.9:2379"])
     assert view.as_dict()["reasons"] == ["etcd at https://10.9.9.9:2379 does not answer: Connection refused"]
     assert query_cluster(etcd, []).as_dict()["reasons"] == ["no etcd endpoint was given"]
 
 
-def test_members_that_are_missing_are_named(etcd: FakeEtcd) -> None:
+def test_missing_members_are_listed(etcd: FakeEtcd) -> None:
     assert missing_members(seen(etcd), []) == []
     assert missing_members(seen(etcd), ["cp1", "cp2", "cp4"]) == ["cp4 is not a member"]
 
 
-def test_leadership_goes_to_the_healthy_voter_that_has_applied_most(etcd: FakeEtcd) -> None:
+def test_transferee_is_the_healthy_voter_with_the_highest_applied_index(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True, applied=9000))
     etcd.member("cp3").applied = 5001
     successor = best_transferee(seen(etcd), "1")
@@ -144,9 +144,7 @@ def test_leadership_goes_to_the_healthy_voter_that_has_applied_most(etcd: FakeEt
 
 
 @pytest.mark.parametrize(("applied", "expected"), [(5000, True), (5000 - MAX_LAG, True), (4999 - MAX_LAG, False)])
-def test_a_learner_is_in_step_when_it_has_applied_what_the_leader_has(
-    etcd: FakeEtcd, applied: int, expected: bool
-) -> None:
+def test_learner_has_caught_up_at_the_applied_index_of_the_leader(etcd: FakeEtcd, applied: int, expected: bool) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True, applied=applied))
     view = seen(etcd)
     learner = view.find("cp4")

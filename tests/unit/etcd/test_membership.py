@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Members change one step at a time, only as the quorum rule allows, and only once."""
+"""Membership changes are made one at a time, obey the quorum rule, and are idempotent."""
 
 from __future__ import annotations
 
@@ -33,26 +33,26 @@ def test_a_member_is_added_as_a_learner_once(etcd: FakeEtcd) -> None:
     assert [action for _, action in etcd.changes()] == ["add"]
 
 
-def test_an_addition_waits_while_etcd_is_not_settled(etcd: FakeEtcd) -> None:
+def test_add_retries_while_the_cluster_is_unhealthy(etcd: FakeEtcd) -> None:
     etcd.refusals = ["etcdserver: unhealthy cluster"] * 3
     membership(etcd).add_learner(*CP4)
     assert len(etcd.members) == 4
 
 
-def test_a_refusal_that_does_not_pass_ends_at_once(etcd: FakeEtcd) -> None:
+def test_permanent_error_is_not_retried(etcd: FakeEtcd) -> None:
     etcd.refusals = ["etcdserver: permission denied"]
     with pytest.raises(QuorumError, match=r"E2302 .*permission denied"):
         membership(etcd).add_learner(*CP4)
 
 
-def test_a_refusal_that_lasts_ends_after_the_timeout(etcd: FakeEtcd) -> None:
+def test_transient_error_is_retried_until_the_timeout(etcd: FakeEtcd) -> None:
     etcd.refusals = ["etcdserver: unhealthy cluster"] * 100
     with pytest.raises(QuorumError, match=r"E2305 timed out after 10 s: .*unhealthy cluster"):
         membership(etcd).add_learner(*CP4)
 
 
 @pytest.mark.parametrize("keys", [CP4, CP4[1:], ("4",)])
-def test_a_learner_is_promoted_when_it_is_in_step(etcd: FakeEtcd, keys: tuple[str, ...]) -> None:
+def test_learner_is_promoted_once_it_has_caught_up(etcd: FakeEtcd, keys: tuple[str, ...]) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True))
     etcd.refusals = ["etcdserver: can only promote a learner member which is in sync with leader"]
     assert membership(etcd).promote(*keys).steps == ("promote cp4",)
@@ -60,7 +60,7 @@ def test_a_learner_is_promoted_when_it_is_in_step(etcd: FakeEtcd, keys: tuple[st
     assert membership(etcd).promote(*keys).steps == ()
 
 
-def test_a_learner_that_stays_behind_is_not_promoted(etcd: FakeEtcd) -> None:
+def test_lagging_learner_is_not_promoted(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True, applied=10))
     with pytest.raises(
         QuorumError, match="E2305 timed out after 10 s: cp4 has not caught up with the leader: it is behind"
@@ -69,7 +69,7 @@ def test_a_learner_that_stays_behind_is_not_promoted(etcd: FakeEtcd) -> None:
     assert etcd.changes() == []
 
 
-def test_promoting_nobody_is_an_error(etcd: FakeEtcd) -> None:
+def test_promoting_an_unknown_member_is_an_error(etcd: FakeEtcd) -> None:
     with pytest.raises(QuorumError, match="E2308 etcd has no member cp4"):
         membership(etcd).promote(*CP4)
 
@@ -81,13 +81,13 @@ def test_a_follower_is_removed_through_another_member(etcd: FakeEtcd) -> None:
     assert membership(etcd).remove("cp3").steps == ()
 
 
-def test_the_leader_hands_over_before_it_is_removed(etcd: FakeEtcd) -> None:
+def test_leadership_is_transferred_before_the_leader_is_removed(etcd: FakeEtcd) -> None:
     assert membership(etcd).remove("cp1").steps == ("move leadership from cp1 to cp3", "remove cp1")
     assert [action for _, action in etcd.changes()] == ["transfer-leadership", "remove"]
     assert etcd.changes()[0][0] == "https://10.0.0.1:2379"
 
 
-def test_what_a_broken_join_left_is_removed_whole(etcd: FakeEtcd) -> None:
+def test_member_from_a_failed_join_is_removed(etcd: FakeEtcd) -> None:
     etcd.members += [FakeMember(4, "", learner=True)]
     assert membership(etcd).remove(*CP4).steps == ("remove (unstarted, https://10.0.0.4:2380)",)
     assert etcd.names() == ["cp1", "cp2", "cp3"]
@@ -101,7 +101,7 @@ def test_an_old_entry_and_a_new_learner_of_one_host_are_both_removed_the_learner
     assert etcd.names() == ["cp1", "cp2"]
 
 
-def test_a_removal_that_endangers_quorum_is_refused_and_nothing_is_touched(etcd: FakeEtcd) -> None:
+def test_removal_that_risks_quorum_is_refused_without_changes(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     with pytest.raises(QuorumError, match="E2307 removing cp3 would risk etcd's quorum"):
         membership(etcd).remove("cp3")
@@ -115,7 +115,7 @@ def test_a_removal_that_leaves_no_healthy_control_plane_is_refused(etcd: FakeEtc
     assert etcd.changes() == []
 
 
-def test_a_dry_run_says_what_would_be_done_and_does_nothing(etcd: FakeEtcd) -> None:
+def test_dry_run_reports_the_steps_without_applying_them(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(5, "cp5", learner=True))
     assert membership(etcd, dry_run=True).promote("cp5").steps == ("promote cp5",)
     etcd.members.pop()
@@ -128,12 +128,12 @@ def test_a_dry_run_says_what_would_be_done_and_does_nothing(etcd: FakeEtcd) -> N
     assert etcd.changes() == []
 
 
-def test_leadership_moves_away_once(etcd: FakeEtcd) -> None:
+def test_leadership_transfer_is_idempotent(etcd: FakeEtcd) -> None:
     assert membership(etcd).follow("cp1").steps == ("move leadership from cp1 to cp3",)
     assert membership(etcd).follow("cp1").steps == ()
 
 
-def test_the_only_member_that_votes_goes_on_leading() -> None:
+def test_only_voting_member_stays_leader() -> None:
     etcd = FakeEtcd("cp1")
     etcd.members.append(FakeMember(4, "cp4", learner=True))
     assert membership(etcd).follow("cp1").steps == ()
@@ -148,7 +148,7 @@ def test_leadership_cannot_move_without_a_successor() -> None:
 
 
 @pytest.mark.parametrize("done", [True, False], ids=["done all the same", "given up"])
-def test_a_change_that_etcd_does_not_answer_in_time_is_asked_for_until_it_is_so(etcd: FakeEtcd, done: bool) -> None:
+def test_timed_out_change_is_retried_until_applied(etcd: FakeEtcd, done: bool) -> None:
     etcd.unanswered = [done]
     assert membership(etcd).follow("cp1").steps == ("move leadership from cp1 to cp3",)
     assert etcd.leader == 3
@@ -163,9 +163,7 @@ def test_a_change_that_etcd_does_not_answer_in_time_is_asked_for_until_it_is_so(
     assert len(etcd.changes()) == (4 if done else 8)
 
 
-def test_leadership_goes_to_another_member_when_the_first_dies_before_it_takes_it(
-    etcd: FakeEtcd, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_another_transferee_is_chosen_if_the_first_fails(etcd: FakeEtcd, monkeypatch: pytest.MonkeyPatch) -> None:
     answer = etcd.call
 
     def call(endpoint: str, path: str, body: dict[str, str]) -> dict[str, object]:
@@ -178,7 +176,7 @@ def test_leadership_goes_to_another_member_when_the_first_dies_before_it_takes_i
     assert membership(etcd).follow("cp1").steps == ("move leadership from cp1 to cp2",)
 
 
-def test_silence_of_all_members_is_an_error(etcd: FakeEtcd) -> None:
+def test_unreachable_cluster_is_an_error(etcd: FakeEtcd) -> None:
     for member in etcd.members:
         member.up = False
     with pytest.raises(QuorumError, match=r"E2301 .*Connection refused"):

@@ -1,4 +1,4 @@
-"""Whether etcd is saved, and how long its writes take."""
+"""The status of snapshots and backups, and etcd's fsync latency."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ def host(folder: Path) -> Host:
     return made
 
 
-def test_the_newest_snapshot_counts(tmp_path: Path) -> None:
+def test_newest_snapshot_is_reported(tmp_path: Path) -> None:
     good = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active")
     assert monitoring.snapshot_status(good, host(tmp_path).disk) == {"last": 2000, "wrong": ""}
     stopped = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active", Result(3))
     assert monitoring.snapshot_status(stopped, host(tmp_path).disk)["wrong"] == f"{monitoring.UNIT}.timer is not active"
 
 
-def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
+def test_failed_snapshot_is_reported_with_its_log_line(tmp_path: Path) -> None:
     runner = (
         FakeRunner().on("systemctl is-failed").on("journalctl", Result(0, "begin\nE2340 the disk is full: failed\n"))
     )
@@ -49,11 +49,11 @@ def test_a_failed_run_has_its_last_words(tmp_path: Path) -> None:
     )
 
 
-def test_nobody_expects_snapshots_without_a_timer(tmp_path: Path) -> None:
+def test_no_snapshot_status_without_a_timer(tmp_path: Path) -> None:
     assert monitoring.snapshot_status(FakeRunner(), Host(tmp_path).disk) == {}
 
 
-def test_etcd_is_asked_for_its_measurements(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_metrics_are_read_from_etcd(monkeypatch: pytest.MonkeyPatch) -> None:
     class Etcd(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200 if self.path == "/metrics" else 404)
@@ -69,7 +69,7 @@ def test_etcd_is_asked_for_its_measurements(monkeypatch: pytest.MonkeyPatch) -> 
         assert round(monitoring.slow_fsyncs(), 3) == 0.1
 
 
-def test_the_part_of_writes_that_took_too_long() -> None:
+def test_slow_fsync_ratio() -> None:
     assert round(monitoring.slow_fsync_ratio(METRICS), 3) == 0.1
     assert monitoring.slow_fsync_ratio("") == 0.0
 
@@ -84,7 +84,7 @@ def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.
     return path
 
 
-def test_the_newest_backup_counts_and_has_to_be_whole(tmp_path: Path) -> None:
+def test_newest_backup_is_reported_and_checked_for_completeness(tmp_path: Path) -> None:
     disk = Host(tmp_path).disk
     assert monitoring.newest_backup(disk, "/") == {}
     backup(tmp_path, "prod-20261201T000000Z.tar", 1000, ("manifest.json",))

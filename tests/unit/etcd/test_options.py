@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""etcd is where the API server of this host has it, or else where the options say."""
+"""The etcd endpoints come from the API server manifest, or else from the options."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ def endpoints(manifest: str) -> list[str]:
     return etcd_options.connection_of(given)[0]
 
 
-def test_a_control_plane_asks_the_etcd_that_its_api_server_uses(tmp_path: Path) -> None:
+def test_control_plane_uses_the_endpoints_of_its_api_server(tmp_path: Path) -> None:
     (tmp_path / "kube-apiserver.yaml").write_text(MANIFEST)
     assert endpoints(str(tmp_path / "kube-apiserver.yaml")) == ["https://10.0.0.1:2379", "https://10.0.0.2:2379"]
 
 
 @pytest.mark.parametrize("manifest", ["", "/nowhere"])
-def test_without_an_api_server_the_options_count(manifest: str) -> None:
+def test_options_are_used_without_an_api_server(manifest: str) -> None:
     assert endpoints(manifest) == ["https://127.0.0.1:2379"]

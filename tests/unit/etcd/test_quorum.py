@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The quorum rule against an oracle that knows no formula: it looks for a majority among all subsets of voters."""
+"""The quorum rule, compared with a brute-force oracle that searches all subsets of voters for a majority."""
 
 from __future__ import annotations
 
@@ -154,11 +154,11 @@ def test_the_oracle_finds_a_broken_rule(broken: Callable[[list[MemberView], Step
         ([], Step("add", "m0"), "the etcd member list is not available."),
     ],
 )
-def test_the_sentence_says_why(kinds: list[str], step: Step, why: str) -> None:
+def test_decision_messages(kinds: list[str], step: Step, why: str) -> None:
     assert decide(build(kinds), step).why == why
 
 
-def test_every_refusal_says_what_to_do() -> None:
+def test_every_refusal_has_a_fix() -> None:
     silent = [
         (kinds, action)
         for size in range(1, 5)
@@ -182,7 +182,7 @@ def test_a_member_is_found_by_id_name_or_peer_url(wanted: str) -> None:
     assert decide(build(["voter", "voter", "voter"]), Step("remove", wanted)).why.startswith("removing m2 is safe")
 
 
-def test_a_member_that_never_started_is_called_by_its_peer_url() -> None:
+def test_unstarted_member_is_labelled_with_its_peer_url() -> None:
     members = [*build(["voter", "voter", "voter"]), MemberView("id9", "", ("https://10.0.0.9:2380",), True, False)]
     decision = decide(members, Step("add", "cp5"))
     assert decision.why == (
@@ -203,7 +203,7 @@ def test_a_member_that_never_started_is_called_by_its_peer_url() -> None:
         ((True, False, False), "add", True),
     ],
 )
-def test_a_fully_healthy_control_plane_stays(healthy: tuple[bool, ...], action: Action, allowed: bool) -> None:
+def test_one_healthy_control_plane_must_remain(healthy: tuple[bool, ...], action: Action, allowed: bool) -> None:
     hosts = [ControlPlane(f"m{i}", state) for i, state in enumerate(healthy)]
     step = Step("add", "new") if action == "add" else Step(action, "m0")
     decision = decide(build(["voter"] * 3), step, hosts)
@@ -212,7 +212,7 @@ def test_a_fully_healthy_control_plane_stays(healthy: tuple[bool, ...], action: 
         assert "control plane" in decision.why
 
 
-def test_control_planes_beside_external_etcd_are_not_taken_by_a_step_on_a_member() -> None:
+def test_step_on_external_etcd_does_not_affect_control_planes() -> None:
     hosts = [ControlPlane("cp1", True), ControlPlane("cp2", False)]
     assert decide(build(["voter"] * 3), Step("remove", "m0"), hosts).allowed
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which etcd is the default, what its archive must be, and how its programs say their version."""
+"""The default etcd version, archive checksums, and version parsing."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
         ("not found", ""),
     ],
 )
-def test_the_version_is_read_from_what_the_programs_print(output: str, version: str) -> None:
+def test_version_is_parsed_from_the_output(output: str, version: str) -> None:
     assert release.installed_version(FakeRunner().on("version", Result(0, output)), "etcdutl") == version
 
 
@@ -37,7 +37,7 @@ def test_the_digest_is_the_given_one_or_a_known_one() -> None:
         release.expected_digest("md5:1", "3.7.1", "amd64")
 
 
-def test_the_architecture_is_etcds_name_of_it() -> None:
+def test_machine_type_is_mapped_to_the_release_architecture() -> None:
     assert (release.architecture("x86_64"), release.architecture("aarch64")) == ("amd64", "arm64")
     with pytest.raises(QuorumError, match="E2310 etcd has no release for the architecture i686"):
         release.architecture("i686")
@@ -47,7 +47,7 @@ def test_the_architecture_is_etcds_name_of_it() -> None:
     ("kubernetes", "etcd"),
     [("1.38.0", "3.7.3"), ("1.37.1", "3.7.1"), ("1.36.3", "3.6.14"), ("1.35.9", "3.6.14"), ("9.9.9", ""), ("", "")],
 )
-def test_the_default_release_is_of_kubeadms_line_without_known_holes(kubernetes: str, etcd: str) -> None:
+def test_default_release_is_a_secure_patch_of_the_kubeadm_minor(kubernetes: str, etcd: str) -> None:
     assert release.default_version(kubernetes) == etcd
 
 

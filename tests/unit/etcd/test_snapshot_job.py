@@ -1,9 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a timer saves is complete or not there, and comes from a member that is well.
-
-etcd and etcdutl are real in tests/etcd.
-"""
+"""Scheduled snapshots are written atomically, from healthy members only. tests/etcd uses real etcd."""
 
 from __future__ import annotations
 
@@ -42,7 +39,7 @@ def save(job: Job, etcd: SavedEtcd, restored_hash: int = 5) -> str:
     return path
 
 
-def test_the_own_member_is_saved_into_one_file(job: Job, etcd: SavedEtcd) -> None:
+def test_local_member_is_saved_to_one_file(job: Job, etcd: SavedEtcd) -> None:
     path = save(job, etcd)
     assert [os.path.join(job.directory, name) for name in os.listdir(job.directory)] == [path]
     assert path.endswith("Z-b.snapshot.tar")
@@ -58,9 +55,7 @@ def test_the_own_member_is_saved_into_one_file(job: Job, etcd: SavedEtcd) -> Non
     assert "KEY" not in json.dumps(manifest)
 
 
-def test_a_revision_that_etcd_has_compacted_since_the_download_is_proved_without_its_hash(
-    job: Job, etcd: SavedEtcd
-) -> None:
+def test_compacted_revision_is_verified_without_its_hash(job: Job, etcd: SavedEtcd) -> None:
     etcd.compacted = True
     with tarfile.open(save(job, etcd, restored_hash=7)) as archive:
         file = archive.extractfile(backups.MANIFEST)
@@ -68,7 +63,7 @@ def test_a_revision_that_etcd_has_compacted_since_the_download_is_proved_without
         assert json.load(file)["snapshot"]["hash"] == 7
 
 
-def test_only_the_newest_are_kept_and_backups_are_left_alone(job: Job, etcd: SavedEtcd) -> None:
+def test_old_snapshots_are_pruned_but_backups_are_not(job: Job, etcd: SavedEtcd) -> None:
     os.makedirs(job.directory)
     older = [backups.snapshot_name("k8s", f"2020010{day}T000000Z", "b") for day in (1, 2, 3)]
     for name in (*older, "k8s-20200101T000000Z.tar", "other-20200101T000000Z-b.snapshot.tar"):
@@ -79,7 +74,7 @@ def test_only_the_newest_are_kept_and_backups_are_left_alone(job: Job, etcd: Sav
     assert set(os.listdir(job.directory)) == kept
 
 
-def test_a_member_that_is_not_well_is_not_saved(job: Job, etcd: SavedEtcd) -> None:
+def test_unhealthy_member_is_not_saved(job: Job, etcd: SavedEtcd) -> None:
     etcd.member("b").alarm = "CORRUPT"
     with pytest.raises(QuorumError, match=r"E2340 b is not healthy, .* CORRUPT"):
         save(job, etcd)
@@ -95,7 +90,7 @@ def test_a_member_that_is_not_well_is_not_saved(job: Job, etcd: SavedEtcd) -> No
     assert os.listdir(job.directory) == []
 
 
-def test_what_cannot_be_proved_leaves_nothing_and_neither_does_a_killed_run(job: Job, etcd: SavedEtcd) -> None:
+def test_failed_verification_and_killed_runs_leave_no_files(job: Job, etcd: SavedEtcd) -> None:
     for name in (f"{snapshot_job.SCRATCH}killed", ".snapshot-a1_b2c3d"):  # the second is of the first release
         left = Path(job.directory, name)
         left.mkdir(parents=True)
@@ -112,7 +107,7 @@ def test_what_cannot_be_proved_leaves_nothing_and_neither_does_a_killed_run(job:
         ("/dev/null/saved", "[Errno 20] Not a directory: '/dev/null/saved'"),
     ],
 )
-def test_what_is_wrong_is_one_line(tmp_path: Path, folder: str, said: str) -> None:
+def test_errors_are_one_line(tmp_path: Path, folder: str, said: str) -> None:
     path = tmp_path / "program.pyz"
     snapshot_program.put(str(path), snapshot_program.build())
     given = {"cluster": "k8s", "directory": str(tmp_path / folder), "endpoint": "https://127.0.0.1:1", "keep": "2"}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The program that saves etcd at set times is whole, and the same each time."""
+"""The snapshot program is self-contained and reproducible."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import snap
 LIST_MODULES = "import sys; sys.path.insert(0, sys.argv[1]); import {package}.etcd.snapshot_job; print(*sys.modules)"
 
 
-def test_the_program_is_whole_and_the_same_each_time(tmp_path: Path) -> None:
+def test_program_is_self_contained_and_reproducible(tmp_path: Path) -> None:
     path = tmp_path / "program.pyz"
     snapshot_program.put(str(path), snapshot_program.build())
     assert snapshot_program.read(str(path)) == snapshot_program.build()

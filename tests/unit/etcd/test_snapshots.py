@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What is decided about snapshots, without etcd: whom to take them from, room, digests, versions, proofs."""
+"""Snapshot logic without etcd: member choice, free space, digests, versions and test restores."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ HASH = '{"hash":3768002405,"hashRevision":22,"compactRevision":-1}'
 LIVE = {"hash": 3768002405, "compact_revision": "-1", "hash_revision": "22"}
 
 
-def test_a_healthy_follower_is_asked_rather_than_the_leader() -> None:
+def test_healthy_follower_is_preferred_to_the_leader() -> None:
     etcd = FakeEtcd("a", "b", "c")
     etcd.members.append(FakeMember(4, "d", learner=True))
     etcd.member("c").alarm = "NOSPACE"
@@ -36,19 +36,19 @@ def test_a_healthy_follower_is_asked_rather_than_the_leader() -> None:
         snapshots.choose_member(query_cluster(etcd, etcd.endpoints))
 
 
-def test_etcds_answers_are_read() -> None:
+def test_responses_are_parsed() -> None:
     assert EtcdUtl(FakeRunner().on("snapshot status", Result(0, STATUS)), "etcdutl").status("db") == Status(
         22, 6, 20480, "3.7.0"
     )
     assert snapshots.parse_hash(json.loads(HASH)) == snapshots.parse_hash(LIVE) == Hash(3768002405, 22, -1)
 
 
-def test_room_is_for_the_snapshot_and_its_proof() -> None:
+def test_space_is_needed_for_the_snapshot_and_its_test_restore() -> None:
     assert snapshots.space_needed(100 * snapshots.MIB) == 328 * snapshots.MIB
 
 
 @pytest.mark.parametrize("directory", ["not/there", "{}/not/there"])
-def test_the_disk_of_a_directory_that_is_not_there_is_that_of_the_next_above(
+def test_missing_directory_uses_the_free_space_of_its_parent(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -57,7 +57,7 @@ def test_the_disk_of_a_directory_that_is_not_there_is_that_of_the_next_above(
     snapshots.require_free_space("nothing", directory.format(tmp_path), 0)
 
 
-def test_the_digest_at_the_end_is_compared(tmp_path: Path) -> None:
+def test_trailing_digest_is_verified(tmp_path: Path) -> None:
     path, content = tmp_path / "snapshot.db", b"database" * 64 * 5000
     path.write_bytes(content + hashlib.sha256(content).digest())
     assert snapshots.verify_digest(str(path)) == hashlib.sha256(path.read_bytes()).hexdigest()
@@ -82,7 +82,7 @@ def test_the_digest_at_the_end_is_compared(tmp_path: Path) -> None:
         ("", "", "3.7.1", False),
     ],
 )
-def test_the_line_of_etcd_must_fit(storage: str, taken_from: str, program: str, refused: bool) -> None:
+def test_etcd_minor_version_must_be_compatible(storage: str, taken_from: str, program: str, refused: bool) -> None:
     if not refused:
         snapshots.require_compatible_version(storage, taken_from, program)
         return
@@ -97,13 +97,13 @@ def restored(hashed: str = HASH, status: str = STATUS) -> EtcdUtl:
     return EtcdUtl(runner, "etcdutl")
 
 
-def test_a_snapshot_is_proved_by_what_is_restored_from_it(tmp_path: Path) -> None:
+def test_snapshot_is_verified_by_a_test_restore(tmp_path: Path) -> None:
     path = str(tmp_path / "snapshot.db")
     assert snapshots.trial_restore(restored(), path, snapshots.parse_hash(LIVE))[0].keys == 6
     assert list(tmp_path.iterdir()) == []
 
 
-def test_data_that_this_etcdutl_cannot_hash_is_proved_by_revision_and_keys(tmp_path: Path) -> None:
+def test_unhashable_data_is_verified_by_revision_and_keys(tmp_path: Path) -> None:
     panic = Result(2, "", "panic: no lessor to attach lease\n\ngoroutine 1 [running]:\nmain.go:23 +0x13")
     live, path = snapshots.parse_hash(LIVE), str(tmp_path / "snapshot.db")
     for status, wrong in (
@@ -116,7 +116,7 @@ def test_data_that_this_etcdutl_cannot_hash_is_proved_by_revision_and_keys(tmp_p
             assert snapshots.trial_restore(utl, path, live)[1] is None
 
 
-def test_the_copy_of_a_proof_that_was_killed_goes(tmp_path: Path) -> None:
+def test_leftovers_of_a_killed_test_restore_are_removed(tmp_path: Path) -> None:
     left = tmp_path / f"{snapshots.TEST_RESTORE_PREFIX}killed" / "data" / "member"
     left.mkdir(parents=True)
     snapshots.trial_restore(restored(), str(tmp_path / "snapshot.db"), None)
@@ -131,7 +131,7 @@ def test_the_copy_of_a_proof_that_was_killed_goes(tmp_path: Path) -> None:
         (restored(HASH.replace("3768002405", "1")), "hash 1 instead of 3768002405"),
     ],
 )
-def test_any_difference_fails_the_proof(tmp_path: Path, utl: EtcdUtl, what: str) -> None:
+def test_any_difference_fails_verification(tmp_path: Path, utl: EtcdUtl, what: str) -> None:
     with pytest.raises(QuorumError, match=f"E2345 .*{what}"):
         snapshots.trial_restore(utl, str(tmp_path / "snapshot.db"), snapshots.parse_hash(LIVE))
     assert list(tmp_path.iterdir()) == []
@@ -142,7 +142,7 @@ def test_hashes_are_not_compared_across_a_compaction(tmp_path: Path) -> None:
     assert snapshots.trial_restore(restored(), str(tmp_path / "snapshot.db"), live)[0].revision == 22
 
 
-def test_etcdutls_own_words_are_told() -> None:
+def test_etcdutl_error_is_reported() -> None:
     log = '{"level":"info"}\nError: snapshot missing hash but --skip-hash-check=false\n'
     utl = EtcdUtl(FakeRunner().on("snapshot status", Result(1, "", log)), "etcdutl")
     with pytest.raises(QuorumError, match="E2344 etcdutl snapshot status failed: snapshot missing hash"):
@@ -150,7 +150,7 @@ def test_etcdutls_own_words_are_told() -> None:
 
 
 @pytest.mark.parametrize("later", [9_000, 5_000, 0])
-def test_what_is_restored_later_begins_later_whatever_the_snapshot(later: int) -> None:
+def test_later_restore_starts_at_a_higher_revision(later: int) -> None:
     """The second time a cluster is rolled back further, after it has gone on for ten minutes."""
     first = 9_000 + snapshots.bump(9_000, now=1_796_000_000.5)
     written = 600 * 5_000
@@ -159,11 +159,11 @@ def test_what_is_restored_later_begins_later_whatever_the_snapshot(later: int) -
     assert first > 9_000 + snapshots.BUMP_REVISION
 
 
-def test_a_clock_that_is_wrong_takes_no_revision_back() -> None:
+def test_wrong_clock_never_lowers_the_revision() -> None:
     assert snapshots.bump(2_000_000_000, now=0) == snapshots.BUMP_REVISION
 
 
-def test_revisions_are_moved_on_and_marked_unless_told_otherwise() -> None:
+def test_revisions_are_bumped_and_marked_compacted_by_default() -> None:
     options = snapshots.restore_options("a", "a=https://h:2380", "https://h:2380", "t", 5)
     assert options[-3:] == ["--bump-revision", "5", "--mark-compacted"]
     assert "--bump-revision" not in snapshots.restore_options("a", "a=https://h:2380", "https://h:2380", "t", 0)

@@ -29,14 +29,16 @@ def written_by_the_role(value: int) -> dict[str, str]:
 
 
 @pytest.mark.parametrize(("value", "state"), [(None, ""), ("0\n", ""), ("1\n", "restricted")])
-def test_the_sysctl_is_a_fact(tmp_path: Path, value: str | None, state: str) -> None:
+def test_restriction_state_is_read_from_the_sysctl(tmp_path: Path, value: str | None, state: str) -> None:
     assert system.machine(disk(tmp_path, {SYSCTL: value} if value else {}))["apparmor"] == state
 
 
 @pytest.mark.parametrize(
     ("value", "written", "state"), [("0", 0, "disabled"), ("1", 0, "disabled"), ("1", 1, "restricted")]
 )
-def test_the_roles_file_shows_that_a_run_disabled_it(tmp_path: Path, value: str, written: int, state: str) -> None:
+def test_managed_sysctl_file_marks_the_restriction_as_disabled(
+    tmp_path: Path, value: str, written: int, state: str
+) -> None:
     assert apparmor.state(disk(tmp_path, {SYSCTL: value, **written_by_the_role(written)})) == state
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What dpkg says decides what is installed, repaired and held."""
+"""Parsing the output of dpkg and apt, and writing sources files."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_a_version_is_passed_to_apt_as_a_pattern() -> None:
     assert [apt.argument(KUBEADM), apt.argument(Package("haproxy"))] == ["kubeadm=1.37.1-*", "haproxy"]
 
 
-def test_what_is_not_held_or_not_there_is_named() -> None:
+def test_unheld_includes_packages_that_are_not_installed() -> None:
     installed = {"kubeadm": Installed("hi ", "1"), "kubelet": Installed("ii ", "1")}
     assert apt.unheld(["kubeadm", "kubelet", "kubectl"], installed) == ["kubelet", "kubectl"]
 
@@ -76,14 +76,14 @@ def test_a_repository_with_components_in_deb822_form() -> None:
         ("W: Failed to fetch https://a/InRelease Certificate verification failed: NOT trusted.", "ca-certificates"),
     ],
 )
-def test_a_failure_says_what_to_do(output: str, advice: str) -> None:
+def test_failure_has_a_fix(output: str, advice: str) -> None:
     error = apt.apt_error("apt-get install", Result(100, "", output))
     assert error.code == "E2416"
     assert one_line(output) in error.problem
     assert advice in error.fix
 
 
-def test_a_version_that_is_missing_because_of_the_network_is_not_called_wrong() -> None:
+def test_network_failure_is_not_reported_as_a_wrong_version() -> None:
     update = Result(
         0,
         "Err:1 https://example.com  InRelease\n",
@@ -115,6 +115,6 @@ def test_a_version_that_is_missing_because_of_the_network_is_not_called_wrong() 
         ("E: Unable to locate package kubeadm", False),
     ],
 )
-def test_a_lock_that_another_program_holds_is_told_from_other_failures(line: str, is_held: bool) -> None:
+def test_lock_errors_are_distinguished_from_other_failures(line: str, is_held: bool) -> None:
     assert apt.locks_held(Result(100, "Reading package lists...\n", f"{line}\n")) == ([line] if is_held else [])
     assert apt.locks_held(Result(0, "", line)) == []

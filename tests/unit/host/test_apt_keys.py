@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A repository's key is the one with the known fingerprint, and a later copy of it is fetched before it ends."""
+"""Signing keys are pinned by fingerprint and renewed before they expire."""
 
 from __future__ import annotations
 
@@ -42,18 +42,16 @@ def test_only_the_key_with_the_fingerprint_is_trusted(monkeypatch: pytest.Monkey
     assert (list(openpgp.keys(text)), warnings) == ([FIRST], [])
 
 
-def test_a_key_that_ends_later_is_not_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_key_far_from_expiry_is_not_downloaded(monkeypatch: pytest.MonkeyPatch) -> None:
     assert renewed(monkeypatch, ENDS_IN_2027, b"", OCTOBER) == (ENDS_IN_2027, [])
 
 
 @pytest.mark.parametrize(("now", "said"), [(DECEMBER, "expires on 2027-01-01"), (FEBRUARY, "expired on 2027-01-01")])
-def test_a_repository_that_still_has_the_old_key_is_warned_of(
-    monkeypatch: pytest.MonkeyPatch, now: float, said: str
-) -> None:
+def test_warning_if_no_renewed_key_is_available(monkeypatch: pytest.MonkeyPatch, now: float, said: str) -> None:
     text, (warning,) = renewed(monkeypatch, ENDS_IN_2027, ENDS_IN_2027, now)
     assert openpgp.expiry(text) == openpgp.expiry(ENDS_IN_2027)
     assert said in warning and "https://example.com/key has no renewed key" in warning
 
 
-def test_a_mirror_with_an_older_copy_does_not_take_the_later_one_away(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_older_key_from_a_mirror_does_not_replace_a_newer_one(monkeypatch: pytest.MonkeyPatch) -> None:
     assert renewed(monkeypatch, ENDS_IN_2029, ENDS_IN_2027, is_needed=True) == (ENDS_IN_2029, [])

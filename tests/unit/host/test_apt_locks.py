@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whoever holds a lock of apt or dpkg is waited for, and named."""
+"""Waiting for the locks of apt and dpkg, and reporting their holders."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_locks
 
 
-def test_every_lock_of_apt_and_dpkg_is_looked_at() -> None:
+def test_all_apt_and_dpkg_locks_are_checked() -> None:
     names = {
         "/var/lib/dpkg/lock-frontend",
         "/var/lib/dpkg/lock",
@@ -56,7 +56,7 @@ def test_the_holder_of_a_lock_is_named(tmp_path: Path) -> None:
     assert apt_locks.lock_holder(path) == ""
 
 
-def test_a_lock_that_is_not_given_back_in_time_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lock_timeout_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = str(tmp_path / "lock")
     monkeypatch.setattr(apt_locks, "LOCKS", (str(tmp_path / "free"), path))
     with held(path) as pid, pytest.raises(QuorumError, match=rf"E2415 after 0 s: \S+ \(pid {pid}\) holds {path}\. Fix"):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Packages come from repositories with the known key, in one transaction, and only when something is missing."""
+"""Only missing packages are installed, in one transaction, from repositories with the pinned key."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def _commands(runner: FakeRunner) -> list[str]:
     return [line for line in runner.lines() if not line.startswith(("dpkg-query", "dpkg --audit"))]
 
 
-def test_repository_packages_and_hold_of_a_bare_host(disk: Disk) -> None:
+def test_new_host_gets_repository_packages_and_holds(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", Result(1), Result(1), Result(1), NEW).on("dpkg --audit").on("apt")
     runner.on("apt-get").on("apt-mark")
     host = _apt(runner)
@@ -101,7 +101,7 @@ def test_nothing_is_downloaded_when_everything_is_there(disk: Disk, monkeypatch:
     assert (host.changes, _commands(runner)) == ([], [])
 
 
-def test_what_is_there_before_the_repository_is_written_down_once(disk: Disk) -> None:
+def test_preinstalled_packages_are_recorded_once(disk: Disk) -> None:
     # cri-tools was removed, and left its configuration.
     found = Result(1, "kubectl\tii \t1.36.3-1.1\nkubeadm\tii \t1.37.1-1.1\ncri-tools\trc \t1.36.0-1.1\n")
     wanted = [KUBEADM, Package("kubectl"), Package("cri-tools"), Package("kubelet")]
@@ -115,7 +115,7 @@ def test_what_is_there_before_the_repository_is_written_down_once(disk: Disk) ->
     assert (host.changes, disk.files[apt.sources_path(REPOSITORY.name)]) == ([], first)
 
 
-def test_what_is_only_downloaded_may_have_been_there_before_the_repository_too(disk: Disk) -> None:
+def test_fetched_packages_can_be_preinstalled_too(disk: Disk) -> None:
     """A cluster that somebody else built is upgraded: kubeadm is installed, the other packages are fetched."""
     older = Result(0, "containerd.io\tii \t2.2.0-1\n")
     runner = FakeRunner().on("dpkg-query kubeadm", NEW).on("dpkg-query containerd.io", older).on("apt-get")
@@ -123,26 +123,24 @@ def test_what_is_only_downloaded_may_have_been_there_before_the_repository_too(d
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["containerd.io", "kubeadm"])
 
 
-def test_what_came_from_the_repository_was_not_there_before_it(disk: Disk) -> None:
+def test_packages_from_the_repository_are_not_preinstalled(disk: Disk) -> None:
     disk.files = {apt.sources_path(REPOSITORY.name): apt.sources(REPOSITORY).replace("example.com", "example.org")}
     _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY)
 
 
-def test_apt_does_not_read_somebody_elses_entry_of_the_same_repository(
-    disk: Disk, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    theirs = "/etc/apt/sources.list.d/k8s.list"
-    monkeypatch.setattr(apt_sources, "files", lambda _disk: [theirs, apt.sources_path(REPOSITORY.name)])
-    disk.files = {theirs: "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://example.com /\n"}
-    for expected in (f"write {theirs}", "write /etc/apt/sources.list.d/kubernetes.sources"), ():
+def test_unmanaged_entry_for_the_same_repository_is_disabled(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
+    unmanaged = "/etc/apt/sources.list.d/k8s.list"
+    monkeypatch.setattr(apt_sources, "files", lambda _disk: [unmanaged, apt.sources_path(REPOSITORY.name)])
+    disk.files = {unmanaged: "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://example.com /\n"}
+    for expected in (f"write {unmanaged}", "write /etc/apt/sources.list.d/kubernetes.sources"), ():
         host = _apt(FakeRunner().on("dpkg-query", HELD))
         host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
         assert tuple(host.changes[-2:]) == expected
-    assert disk.files[theirs].startswith(apt_sources.DISABLED)
+    assert disk.files[unmanaged].startswith(apt_sources.DISABLED)
 
 
-def test_a_repository_of_somebody_elses_is_no_sign_of_where_a_package_came_from(disk: Disk) -> None:
+def test_unmanaged_sources_file_does_not_mark_packages_as_managed(disk: Disk) -> None:
     disk.files = {apt.sources_path(REPOSITORY.name): "Types: deb\nURIs: https://example.org/\nSuites: /\n"}
     _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["kubeadm"])
@@ -161,7 +159,7 @@ def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
 
 
 @pytest.mark.parametrize("now", [DECEMBER, FEBRUARY], ids=["ends soon", "has ended"])
-def test_a_key_that_ends_is_renewed_though_nothing_is_installed(
+def test_expiring_key_is_renewed_without_an_installation(
     disk: Disk, monkeypatch: pytest.MonkeyPatch, now: float
 ) -> None:
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: test_openpgp.ENDS_IN_2029)
@@ -174,9 +172,7 @@ def test_a_key_that_ends_is_renewed_though_nothing_is_installed(
     assert (host.warnings, again.changes, again.warnings) == ([], [], [])
 
 
-def test_a_key_that_cannot_be_asked_for_is_no_error_while_nothing_needs_it(
-    disk: Disk, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_failed_key_download_is_not_an_error_unless_required(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(url: str, patient: bool) -> bytes:
         waited_for.append(patient)
         raise QuorumError("E2413", f"{url} cannot be downloaded: connection refused")
@@ -198,7 +194,7 @@ def test_a_wrong_key_stops_before_anything_is_installed(disk: Disk, monkeypatch:
     assert (_commands(runner), disk.files) == ([], {})
 
 
-def test_check_mode_says_the_same_without_download_or_command(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", OLD)
     host = _apt(runner, check_mode=True)
@@ -222,14 +218,14 @@ def test_half_installed_packages_are_configured_first(disk: Disk) -> None:
     assert [line.split()[0] for line in _commands(runner)] == ["dpkg", "apt-get", "apt-get"]
 
 
-def test_what_an_earlier_run_is_still_installing_is_not_installed_again(disk: Disk) -> None:
+def test_installation_in_progress_is_not_repeated(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", OLD, NEW)
     host = _apt(runner)
     host.settle([], [KUBEADM], [])
     assert (host.changes, _commands(runner)) == ([], [])
 
 
-def test_what_is_for_later_is_downloaded_and_not_installed(disk: Disk) -> None:
+def test_fetched_packages_are_not_installed(disk: Disk) -> None:
     runner = (
         FakeRunner()
         .on("dpkg-query", NEW)
@@ -254,14 +250,14 @@ def test_nothing_is_fetched_in_check_mode_or_twice(disk: Disk) -> None:
     assert _commands(runner) == []
 
 
-def test_a_failed_transaction_says_why(disk: Disk) -> None:
+def test_failed_transaction_reports_the_cause(disk: Disk) -> None:
     failed = Result(100, "", "E: Version '1.37.1-*' for 'kubeadm' was not found")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update").on("apt-get install", failed)
     with pytest.raises(QuorumError, match=r"apt-get install failed: E: Version.*apt-cache madison"):
         _apt(runner).settle([], [KUBEADM], [])
 
 
-def test_a_network_that_is_down_is_named_where_the_installation_fails(disk: Disk) -> None:
+def test_network_failure_is_reported_when_the_installation_fails(disk: Disk) -> None:
     update = Result(
         0, "", "W: Failed to fetch https://example.com/InRelease  Temporary failure resolving 'example.com'"
     )
@@ -272,7 +268,7 @@ def test_a_network_that_is_down_is_named_where_the_installation_fails(disk: Disk
         _apt(runner).settle([], [KUBEADM], [])
 
 
-def test_a_lock_that_is_taken_between_two_steps_is_waited_for(disk: Disk) -> None:
+def test_lock_taken_between_two_steps_is_awaited(disk: Disk) -> None:
     """apt-daily.service comes some minutes after boot, as cluster.yml does."""
     lists = Result(100, "", "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)")
     archives = Result(100, "", "E: Could not get lock /var/cache/apt/archives/lock. It is held by process 7 (apt-get)")
@@ -284,7 +280,7 @@ def test_a_lock_that_is_taken_between_two_steps_is_waited_for(disk: Disk) -> Non
     assert [line.split()[0] for line in _commands(runner)] == ["apt-get"] * 4 + ["apt-mark"] * 2
 
 
-def test_a_lock_that_is_never_given_back_is_named(disk: Disk) -> None:
+def test_lock_timeout_names_the_holder(disk: Disk) -> None:
     held = Result(100, "", "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", held)
     with pytest.raises(QuorumError, match=r"E2415 .*held by process 7 \(apt-get\)"):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What came with Kubernetes goes, and nothing of anybody else's."""
+"""Only the packages that this collection installed are removed."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ def _purged(runner: FakeRunner) -> bool:
     return any(" purge --no-auto-remove" in line for line in runner.lines())
 
 
-def test_who_needs_a_package_is_read() -> None:
+def test_dependency_problems_are_parsed() -> None:
     assert dependants(NEEDED) == [
         "docker-ce depends on containerd.io (>= 1.7.27)",
         "docker.io depends on nosuch | containerd",
@@ -105,11 +105,11 @@ def test_who_needs_a_package_is_read() -> None:
     assert dependants("Would remove or purge kubeadm (1.37.1-1.1) ...\n") == []
 
 
-def test_what_a_simulation_takes_away_is_read() -> None:
+def test_simulated_removals_are_parsed() -> None:
     assert simulated_removals(SIMULATED) == ["containerd.io", "libseccomp2", "old-kernel"]
 
 
-def test_packages_go_with_what_they_alone_needed_and_all_that_they_leave(prepared: Path) -> None:
+def test_packages_are_purged_with_orphaned_dependencies_and_leftovers(prepared: Path) -> None:
     runner = packages()
     apt_get, removal = host(runner, prepared)
     apt_get.remove(removal, [CONTAINERD], ["containerd"])
@@ -133,7 +133,7 @@ def test_packages_go_with_what_they_alone_needed_and_all_that_they_leave(prepare
     assert list((prepared / "var/lib/containerd").iterdir()) == []
 
 
-def test_a_second_run_finds_nothing(prepared: Path) -> None:
+def test_removal_is_idempotent(prepared: Path) -> None:
     apt_get, removal = host(packages(), prepared)
     apt_get.remove(removal, [CONTAINERD], ["containerd"])
     runner = packages()
@@ -142,13 +142,13 @@ def test_a_second_run_finds_nothing(prepared: Path) -> None:
     assert (again.changes, runner.lines()) == ([], [])
 
 
-def test_what_a_killed_run_left_goes_although_its_package_is_gone(prepared: Path) -> None:
+def test_leftovers_of_a_killed_run_are_removed_after_the_package(prepared: Path) -> None:
     apt_get, removal = host(packages(Result(1)), prepared)
     apt_get.remove(removal, [CONTAINERD], ["containerd"])
     assert apt_get.changes[:2] == ["remove /etc/containerd", "remove /var/lib/containerd"]
 
 
-def test_check_mode_says_the_same_and_removes_nothing(prepared: Path) -> None:
+def test_check_mode_reports_the_same_and_removes_nothing(prepared: Path) -> None:
     runner = packages()
     apt_get, removal = host(runner, prepared, check_mode=True)
     apt_get.remove(removal, [CONTAINERD], ["containerd"])
@@ -160,7 +160,7 @@ def test_check_mode_says_the_same_and_removes_nothing(prepared: Path) -> None:
 
 
 @pytest.mark.parametrize("check_mode", [True, False])
-def test_a_package_that_others_need_is_refused_before_anything_is_changed(prepared: Path, check_mode: bool) -> None:
+def test_package_with_dependants_is_refused_before_any_change(prepared: Path, check_mode: bool) -> None:
     runner = packages().on("dpkg --no-act --purge", Result(1, "", NEEDED))
     apt_get, removal = host(runner, prepared, check_mode)
     with pytest.raises(QuorumError, match=r"E2417 .*docker-ce depends on containerd\.io"):
@@ -170,7 +170,7 @@ def test_a_package_that_others_need_is_refused_before_anything_is_changed(prepar
 
 
 @pytest.mark.parametrize("text", ["", "listen web\n", "backend kube_api\nfrontend ingress\n"])
-def test_what_did_not_come_with_kubernetes_stays_and_so_does_what_serves_others_too(tmp_path: Path, text: str) -> None:
+def test_unmanaged_and_shared_packages_are_kept(tmp_path: Path, text: str) -> None:
     for path in (SOURCES, HAPROXY.proof):
         file(tmp_path, path, text)
     file(tmp_path, "/var/lib/containerd/blob")
@@ -181,7 +181,7 @@ def test_what_did_not_come_with_kubernetes_stays_and_so_does_what_serves_others_
     assert (tmp_path / "var/lib/containerd/blob").exists()
 
 
-def test_a_package_that_was_there_before_its_repository_stays_with_all_that_is_its(prepared: Path) -> None:
+def test_preinstalled_package_is_kept_with_its_files(prepared: Path) -> None:
     sources = apt.sources(Repository("containerd", ("https://example.com/",), ("/",), (), "", ""), ["containerd.io"])
     file(prepared, SOURCES, sources)
     runner = packages()
@@ -189,7 +189,7 @@ def test_a_package_that_was_there_before_its_repository_stays_with_all_that_is_i
     assert runner.lines() == []
 
 
-def test_the_entry_that_the_host_had_before_is_read_again(prepared: Path) -> None:
+def test_original_sources_entry_is_restored(prepared: Path) -> None:
     entry = "deb https://example.com/ /\n"
     there = file(prepared, "/etc/apt/sources.list.d/docker.list", f"{apt_sources.DISABLED}{entry}")
     apt_get, removal = host(packages(), prepared)
@@ -198,13 +198,13 @@ def test_the_entry_that_the_host_had_before_is_read_again(prepared: Path) -> Non
     assert there.read_text() == entry
 
 
-def test_a_load_balancer_of_the_collection_is_known_by_its_backend(tmp_path: Path) -> None:
+def test_managed_load_balancer_is_recognized_by_its_backend(tmp_path: Path) -> None:
     file(tmp_path, HAPROXY.proof, "#\n# Ansible managed\n#\nfrontend kube_api\nbackend kube_api\n    mode tcp\n")
     plan = host(packages(Result(0, "haproxy\tii \t2.6.12-1\n")), tmp_path)[1].plan([HAPROXY], [])
     assert (plan.packages[0], plan.services) == ("haproxy", ("haproxy",))
 
 
-def test_what_still_runs_in_containerd_keeps_its_files(prepared: Path) -> None:
+def test_files_of_running_containers_are_kept(prepared: Path) -> None:
     with (prepared / "proc/self/mounts").open("a") as mounts:
         mounts.write("overlay /var/lib/containerd/tmp\\040mounts/1 overlay rw 0 0\n")
     runner = packages()
@@ -224,22 +224,22 @@ def test_a_unit_that_does_not_stop_keeps_its_package(prepared: Path) -> None:
     assert not any(line.startswith("apt-get") and " purge --yes" in line for line in runner.lines())
 
 
-def test_what_apt_only_removed_is_purged_as_well(prepared: Path) -> None:
+def test_removed_package_is_also_purged(prepared: Path) -> None:
     # dpkg names no architecture: of runc:i386 this is no reason to purge the runc of the host.
     removed = Result(0, "containerd.io\trc \t2.3.7-1\nrunc\trc \t1.1.5\n")
     runner = FakeRunner().on("dpkg-query", removed, Result(1))
-    asked: list[list[str]] = []
+    requests: list[list[str]] = []
 
     def apt_get(arguments: list[str]) -> Result:
-        asked.append(arguments)
+        requests.append(arguments)
         return Result(0)
 
     Removal(runner, Disk(str(prepared))).apply(Plan(packages=("containerd.io", "runc:i386")), apt_get)
-    named = [[name for name in arguments[1:] if not name.startswith("--")] for arguments in asked]
+    named = [[name for name in arguments[1:] if not name.startswith("--")] for arguments in requests]
     assert named == [["containerd.io", "runc:i386"], ["containerd.io"]]
 
 
-def test_the_proof_goes_last(prepared: Path) -> None:
+def test_marker_file_is_removed_last(prepared: Path) -> None:
     runner = packages().on("apt-get purge --yes", Result(100, "", "E: Sub-process returned an error code"))
     apt_get, removal = host(runner, prepared)
     with pytest.raises(QuorumError, match="E2416"):
@@ -251,13 +251,13 @@ def test_the_proof_goes_last(prepared: Path) -> None:
 
 # Where the removal mends what is half installed, apt can tell of it, and not of what was nobody's before it.
 @pytest.mark.parametrize(("removable", "orphans"), [(UNABLE, ORPHANS), (REMOVABLE, UNABLE)])
-def test_dependencies_stay_where_apt_cannot_tell(prepared: Path, removable: Result, orphans: Result) -> None:
+def test_dependencies_are_kept_if_the_simulation_fails(prepared: Path, removable: Result, orphans: Result) -> None:
     runner = packages(removable=removable, orphans=orphans)
     assert host(runner, prepared)[1].plan([CONTAINERD], []).packages == ("containerd.io",)
 
 
 @pytest.mark.parametrize("found", [Result(1), Result(0, "containerd.io\trc \t2.3.7-1\n")])
-def test_a_service_that_came_back_with_another_package_keeps_its_files(prepared: Path, found: Result) -> None:
+def test_service_provided_by_another_package_keeps_its_files(prepared: Path, found: Result) -> None:
     unit = file(prepared, "/usr/lib/systemd/system/containerd.service", "[Service]\n")
     plan = host(packages(found), prepared)[1].plan([CONTAINERD], ["containerd"])
     assert plan == Plan(files=(KEY, SOURCES))
@@ -267,7 +267,7 @@ def test_a_service_that_came_back_with_another_package_keeps_its_files(prepared:
     assert host(packages(found), prepared)[1].plan([CONTAINERD], []).leaves == CONTAINERD.leaves
 
 
-def test_a_folder_that_is_a_link_to_a_disk_is_emptied_and_stays(prepared: Path) -> None:
+def test_symlinked_directory_is_emptied_but_kept(prepared: Path) -> None:
     link, disk = prepared / "etc/containerd", prepared / "disk"
     (prepared / "etc/containerd").rename(disk)
     link.symlink_to(disk)
@@ -280,7 +280,7 @@ def test_a_folder_that_is_a_link_to_a_disk_is_emptied_and_stays(prepared: Path) 
     assert again.changes == []
 
 
-def test_what_runs_on_a_disk_behind_a_link_keeps_its_files(prepared: Path) -> None:
+def test_mount_below_a_symlinked_directory_blocks_removal(prepared: Path) -> None:
     (prepared / "etc/containerd").rename(prepared / "disk")
     (prepared / "etc/containerd").symlink_to(prepared / "disk")
     with (prepared / "proc/self/mounts").open("a") as mounts:
@@ -290,7 +290,7 @@ def test_what_runs_on_a_disk_behind_a_link_keeps_its_files(prepared: Path) -> No
         apt_get.remove(removal, [CONTAINERD], [])
 
 
-def test_a_folder_that_cannot_be_removed_is_named(prepared: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unremovable_directory_is_reported(prepared: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def busy(path: str) -> None:
         raise OSError(errno.EBUSY, os.strerror(errno.EBUSY))
 

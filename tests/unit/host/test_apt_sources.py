@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Entries that others wrote for our repositories go, and nothing else does."""
+"""Unmanaged entries for the collection's repositories are disabled. Other entries are not touched."""
 
 from __future__ import annotations
 
@@ -40,9 +40,7 @@ DEBIAN = "Types: deb deb-src\nURIs: http://deb.debian.org/debian\nSuites: bookwo
         ("docker.sources", DOCKER, SUITE),
     ],
 )
-def test_an_entry_of_the_same_repository_becomes_a_comment_and_comes_back(
-    path: str, entry: str, repository: Repository
-) -> None:
+def test_duplicate_entry_is_commented_out_and_restored(path: str, entry: str, repository: Repository) -> None:
     other = f"\n{DEBIAN}" if path.endswith(".sources") else "deb http://deb.debian.org/debian bookworm main\n"
     off = disable_entries(path, entry + other, repository)
     assert off == "".join(f"{DISABLED}{line}" for line in entry.splitlines(keepends=True)) + other
@@ -62,7 +60,7 @@ def test_an_entry_of_the_same_repository_becomes_a_comment_and_comes_back(
         (apt.sources_path("containerd"), DOCKER),
     ],
 )
-def test_what_apt_does_not_read_twice_stays(path: str, text: str) -> None:
+def test_entries_that_are_not_duplicates_are_kept(path: str, text: str) -> None:
     assert [disable_entries(path, text, repository) for repository in (FLAT, SUITE)] == [text, text]
 
 
@@ -78,7 +76,7 @@ def test_what_apt_does_not_read_twice_stays(path: str, text: str) -> None:
         ("a.list", "deb https://docker.example.com/linux/debian bookworm stable nightly\n", "bookworm nightly'"),
     ],
 )
-def test_an_entry_that_has_something_else_too_is_named(path: str, text: str, more: str) -> None:
+def test_entry_with_additional_sources_is_an_error(path: str, text: str, more: str) -> None:
     with pytest.raises(QuorumError, match=f"{path} lists https://docker.example.com/linux/debian together") as error:
         disable_entries(path, text, SUITE)
     assert more in str(error.value)

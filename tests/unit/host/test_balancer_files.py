@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What the role load_balancer wrote is read back, and what others wrote is not."""
+"""Only the configuration that the load_balancer role wrote is parsed."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import ren
 BEFORE = {"binds": ["*:7443"], "addresses": ["10.0.0.9/24 dev eth0"]}
 
 
-def test_what_the_role_wrote_is_read_back(tmp_path: Path) -> None:
+def test_managed_configuration_is_parsed(tmp_path: Path) -> None:
     given: dict[str, Any] = {
         "load_balancer_backends": [{"name": "cp1", "address": "fd00::1", "port": 6443}],
         "load_balancer_vip": "10.0.0.10",
@@ -33,7 +33,7 @@ def test_what_the_role_wrote_is_read_back(tmp_path: Path) -> None:
     }
 
 
-def test_what_others_wrote_is_nobody_s_endpoint(tmp_path: Path) -> None:
+def test_unmanaged_configuration_is_ignored(tmp_path: Path) -> None:
     host = Host(tmp_path).write(balancer_files.HAPROXY, "frontend web\n    bind *:443\n")
     host.write(balancer_files.KEEPALIVED, "vrrp_instance web {\n    virtual_ipaddress {\n        10.0.0.9\n    }\n}\n")
     assert balancer_files.read(host.disk) == {"binds": [], "addresses": []}

@@ -1,4 +1,4 @@
-"""A checkpoint brings back files, sysctls and package versions, also in another process."""
+"""A checkpoint restores files, sysctls and package versions, even in a later process."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def test_a_package_is_downgraded_and_the_service_restarts_even_if_that_fails(tmp
     assert runner.lines()[-1] == "systemctl start containerd"
 
 
-def test_a_damaged_checkpoint_is_not_taken_for_none(tmp_path):
+def test_corrupt_checkpoint_is_an_error(tmp_path):
     disk = Disk(str(tmp_path))
     checkpoint.save(disk, checkpoint.Checkpoint())
     (tmp_path / HOST_CHECKPOINT.lstrip("/")).write_text("{")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What pod networks leave in the kernel is told from what others have there."""
+"""The leftovers of CNI plugins are distinguished from those of other software."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ TO_PROXY = "9:\tfrom all fwmark 0x200/0xf00 lookup 2004\n"
     ],
     ids=["untouched", "rules of others", "Cilium"],
 )
-def test_a_host_gets_its_first_rule_of_routing_back(shown: str, expected: list[str]) -> None:
+def test_local_routing_rule_is_restored(shown: str, expected: list[str]) -> None:
     runner = FakeRunner().on("ip -4 rule show", Result(0, shown))
     assert [" ".join(command) for command in cni_leftovers.removals(runner)] == [
         f"ip -4 rule {one}" for one in expected
     ]
 
 
-def test_names_that_only_look_alike_are_of_others() -> None:
+def test_similar_names_do_not_match() -> None:
     names = ["lxcbr0", "lxc0123456789ab", "calico-docs", "cali0123456789a", "weave", "cilium_net", "veth1"]
     assert cni_leftovers.matching(names, "interfaces") == [names[1], names[3], "weave", "cilium_net"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A host is brought to its configuration where it differs, and left alone the second time."""
+"""Host configuration changes only what differs, and is idempotent."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_a_wrong_mode_is_set_without_writing_the_file(tmp_path: Path) -> None:
     assert "mode 0640" in host.diff[0]["after"]
 
 
-def test_no_file_is_put_in_place_when_one_is_not_valid(tmp_path: Path) -> None:
+def test_no_file_is_written_if_one_fails_validation(tmp_path: Path) -> None:
     good, bad = tmp_path / "good", tmp_path / "bad"
     runner = FakeRunner().on("checker", Result(1, "", "line 1: nonsense"))
     with pytest.raises(QuorumError, match=r"bad .*: line 1: nonsense"):
@@ -68,24 +68,24 @@ def test_no_file_is_put_in_place_when_one_is_not_valid(tmp_path: Path) -> None:
     assert runner.calls[0].argv[2].endswith("/bad")
 
 
-def test_the_kernel_is_told(tmp_path: Path) -> None:
+def test_modules_are_loaded_and_sysctls_are_set(tmp_path: Path) -> None:
     Host(tmp_path).write("/proc/sys/net/ipv4/ip_forward", "0\n")
     runner = FakeRunner().on("modprobe br_netfilter")
-    wanted = config(tmp_path, runner)
-    wanted.load_modules(["br_netfilter"])
-    wanted.set_sysctls({"net.ipv4.ip_forward": "1"})
+    desired = config(tmp_path, runner)
+    desired.load_modules(["br_netfilter"])
+    desired.set_sysctls({"net.ipv4.ip_forward": "1"})
     assert runner.lines() == ["modprobe br_netfilter"]
     assert (tmp_path / "proc/sys/net/ipv4/ip_forward").read_text() == "1\n"
 
 
 def swap_turned_off(host: Host, runner: FakeRunner) -> list[str]:
     """What changes when swap is turned off."""
-    wanted = config(host.root, runner)
-    wanted.turn_swap_off()
-    return [change.replace(str(host.root), "") for change in wanted.changes]
+    desired = config(host.root, runner)
+    desired.turn_swap_off()
+    return [change.replace(str(host.root), "") for change in desired.changes]
 
 
-def test_swap_is_off_now_and_at_each_start_of_the_kubelet_and_comes_back_in_the_end(tmp_path: Path) -> None:
+def test_swap_is_turned_off_persistently_and_can_be_restored(tmp_path: Path) -> None:
     fstab = "/dev/sda1 / ext4 defaults 0 1\n/dev/dm-1 none swap sw 0 0\n"
     host = Host(tmp_path).write("/etc/fstab", fstab).write("/proc/swaps", "Filename Type\n/dev/zram0 partition\n")
     runner = FakeRunner().on("swapoff -a").on("systemctl")
@@ -101,14 +101,14 @@ def test_swap_is_off_now_and_at_each_start_of_the_kubelet_and_comes_back_in_the_
     assert runner.lines()[1:] == ["systemctl daemon-reload", "systemctl start swap.target"]
 
 
-def test_swap_that_is_off_for_now_may_come_back_on_a_new_node_and_a_living_one_without_swap_is_left_alone(
+def test_swap_drop_in_is_written_on_new_nodes_but_not_existing_ones_without_swap(
     tmp_path: Path,
 ) -> None:
-    new, living = Host(tmp_path / "new"), Host(tmp_path / "living").write("/var/lib/kubelet/config.yaml")
+    new, existing = Host(tmp_path / "new"), Host(tmp_path / "living").write("/var/lib/kubelet/config.yaml")
     assert swap_turned_off(new, FakeRunner()) == [f"write {NO_SWAP}"]
-    assert swap_turned_off(living, FakeRunner()) == []
-    living.write("/proc/swaps", "Filename Type\n/dev/sda3 partition\n")
-    after_a_boot = swap_turned_off(living, FakeRunner().on("swapoff -a"))
+    assert swap_turned_off(existing, FakeRunner()) == []
+    existing.write("/proc/swaps", "Filename Type\n/dev/sda3 partition\n")
+    after_a_boot = swap_turned_off(existing, FakeRunner().on("swapoff -a"))
     assert after_a_boot == [f"write {NO_SWAP}", "turn off swap on /dev/sda3"]
 
 
@@ -119,7 +119,7 @@ def test_a_module_that_is_built_in_is_not_loaded(tmp_path: Path) -> None:
     assert host.changes == []
 
 
-def test_a_sysctl_the_kernel_does_not_have_is_an_error(tmp_path: Path) -> None:
+def test_unknown_sysctl_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2405 .* net\.nonsense = 1"):
         config(tmp_path).set_sysctls({"net.nonsense": "1"})
 
@@ -132,7 +132,7 @@ def settled(root: Path, runner: FakeRunner, *files: DesiredFile, **service: Any)
     return host
 
 
-def test_a_service_rests_until_one_of_its_files_changes(tmp_path: Path) -> None:
+def test_service_restarts_only_when_its_files_change(tmp_path: Path) -> None:
     target = tmp_path / "x.conf"
     runner = FakeRunner().on("systemctl show", Result(0, IDLE)).on("systemctl restart x", Result(0))
     assert settled(tmp_path, runner, mine(target, "a"), restart_on=(str(target),)).services == {"x": ["restart"]}
@@ -140,14 +140,14 @@ def test_a_service_rests_until_one_of_its_files_changes(tmp_path: Path) -> None:
     assert runner.lines().count("systemctl restart x") == 1
 
 
-def test_a_changed_unit_file_is_read_before_its_service_is_touched(tmp_path: Path) -> None:
+def test_changed_unit_file_triggers_daemon_reload_first(tmp_path: Path) -> None:
     stopped = "LoadState=loaded\nActiveState=inactive\nUnitFileState=enabled\nNeedDaemonReload=yes\n"
     runner = FakeRunner().on("systemctl show", Result(0, stopped)).on("systemctl", Result(0))
     settled(tmp_path, runner)
     assert runner.lines()[1:] == ["systemctl daemon-reload", "systemctl start x"]
 
 
-def test_a_service_that_does_not_start_is_named_with_where_to_look(tmp_path: Path) -> None:
+def test_failed_service_start_points_to_its_log(tmp_path: Path) -> None:
     stopped = "LoadState=loaded\nActiveState=failed\nUnitFileState=enabled\n"
     runner = FakeRunner().on("systemctl show", Result(0, stopped)).on("systemctl start", Result(1, "", "Job failed"))
     with pytest.raises(QuorumError, match=r"Job failed.*journalctl -u x"):

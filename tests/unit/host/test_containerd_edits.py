@@ -38,7 +38,7 @@ def written(config):
     return template.render({f"__container_runtime_{name}": value for name, value in values.items()})
 
 
-def test_manual_settings_are_read_as_toml_means_them():
+def test_manual_settings_match_tomllib():
     assert edits.manual(NVIDIA) == tomllib.loads(NVIDIA)
     assert edits.names(edits.manual(NVIDIA)) == ["imports", "default_runtime_name", "runtimes.nvidia"]
 
@@ -57,18 +57,18 @@ def test_version_2_of_the_format_is_translated():
         (f'[{RUNTIMES}.kata]\nruntime_type = "kata"\noptions = {{ ConfigPath = "/a", N = 1 }}', "runtimes.kata"),
     ],
 )
-def test_what_workloads_depend_on_is_manual(text, name):
+def test_settings_that_affect_workloads_are_manual(text, name):
     found = edits.manual(text)
     assert (found, edits.names(found)) == (tomllib.loads(text), [name])
 
 
-def test_defaults_are_not():
+def test_defaults_are_ignored():
     text = f'root = "/var/lib/containerd"\noom_score = 0\n[{RUNTIMES}.runc.options]\nBinaryName = ""\nIoUid = 0'
     assert edits.manual(text) == {}
 
 
 @pytest.mark.parametrize("config", [{}, tomllib.loads(NVIDIA)])
-def test_nothing_that_the_role_wrote_is_manual_but_an_addition_is(config):
+def test_only_additions_to_the_managed_file_are_manual(config):
     assert edits.manual(written(config)) == {}
     edited = edits.manual(f'{written(config)}\n[{RUNTIMES}.kata]\nruntime_type = "kata"')
     assert edits.names(edits.dropped(edited, config)) == ["runtimes.kata"]
@@ -79,13 +79,13 @@ def test_the_proposed_inventory_keeps_everything():
     assert (edits.dropped(found, {}), edits.dropped(found, found)) == (found, {})
 
 
-def test_a_registry_is_named_and_its_credentials_are_never_a_fact():
+def test_registry_is_reported_with_masked_credentials():
     auth = '[plugins."io.containerd.cri.v1.images".registry.configs."r.example.com".auth]\npassword = "hunter2"\n'
     assert edits.names(edits.manual(auth)) == ["registry.configs.r.example.com"]
     assert "hunter2" not in str(edits.manual(auth))
 
 
-def test_the_checksum_does_not_help_to_guess_a_password():
+def test_checksum_does_not_cover_credentials():
     def login(password):
         registry = {"configs": {"r.example.com": {"auth": {"password": password}}}}
         return written({"plugins": {"io.containerd.cri.v1.images": {"registry": registry}}})

@@ -1,4 +1,4 @@
-"""A name server is asked as a pod would ask it."""
+"""DNS queries to one specific server."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host import dns
 NAME = "kubernetes.default.svc.cluster.local"
 
 
-def test_the_question_is_that_of_the_standard() -> None:
-    asked = dns.query("a.bc.", 0x1234)
-    assert asked == b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00" + b"\x01a\x02bc\x00" + b"\x00\x01\x00\x01"
+def test_query_packet_follows_rfc_1035() -> None:
+    requests = dns.query("a.bc.", 0x1234)
+    assert requests == b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00" + b"\x01a\x02bc\x00" + b"\x00\x01\x00\x01"
 
 
 def answering(reply: Callable[[bytes], bytes], tries: int = 1) -> str:
@@ -47,18 +47,18 @@ def head(flags: int, answers: int) -> bytes:
     ("flags", "answers", "wrong"),
     [(0x8180, 1, ""), (0x8180, 0, "no address"), (0x8183, 0, "no such name"), (0x8182, 0, "server failure")],
 )
-def test_an_address_is_an_answer(flags: int, answers: int, wrong: str) -> None:
+def test_response_codes(flags: int, answers: int, wrong: str) -> None:
     tries = 2 if wrong == "no address" else 1
     assert answering(lambda question: question[:2] + head(flags, answers) + question[12:], tries) == wrong
 
 
-def test_a_name_may_have_an_ipv6_address_alone() -> None:
+def test_name_with_only_an_ipv6_address_resolves() -> None:
     def reply(question: bytes) -> bytes:
         return question[:2] + head(0x8180, int(question.endswith(b"\0\x1c\0\1"))) + question[12:]
 
     assert answering(reply, tries=2) == ""
 
 
-def test_silence_and_strange_answers_are_none() -> None:
+def test_timeouts_and_malformed_responses_are_errors() -> None:
     assert answering(lambda _question: b"", tries=2) == "no response"
     assert answering(lambda _question: b"??") == "a response to another query"

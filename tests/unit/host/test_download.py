@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A download survives what passes by itself, and what arrives is whole."""
+"""Downloads are retried on temporary errors and checked for completeness."""
 
 from __future__ import annotations
 
@@ -58,38 +58,38 @@ def _status(code: int) -> urllib.error.HTTPError:
     ],
     ids=["no name", "unavailable", "too many requests", "broken", "ended early"],
 )
-def test_what_passes_by_itself_is_waited_for(monkeypatch: pytest.MonkeyPatch, passing: Answer | Exception) -> None:
+def test_temporary_errors_are_retried(monkeypatch: pytest.MonkeyPatch, passing: Answer | Exception) -> None:
     server = Server(monkeypatch, passing, Answer(b"a whole.", Content_Length="8"))
     assert (download.download(URL), server.slept) == (b"a whole.", [2.0])
 
 
-def test_what_never_comes_is_explained(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_persistent_failure_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     server = Server(monkeypatch, *[OSError("connection refused")] * 3)
     with pytest.raises(QuorumError, match=r"E2413 https://example\.com/key cannot be downloaded: connection refused"):
         download.download(URL)
     assert server.slept == [2.0, 8.0]
 
 
-def test_what_a_run_can_do_without_holds_it_up_for_seconds_only(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_optional_download_has_one_short_attempt(monkeypatch: pytest.MonkeyPatch) -> None:
     server = Server(monkeypatch, TimeoutError("timed out"))
     with pytest.raises(QuorumError, match=r"E2413 .*timed out"):
         download.download(URL, retry=False)
     assert (server.waited, server.slept) == ([5], [])
 
 
-def test_a_file_that_is_not_there_is_asked_for_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_file_is_not_retried(monkeypatch: pytest.MonkeyPatch) -> None:
     server = Server(monkeypatch, _status(404))
     with pytest.raises(QuorumError, match="404"):
         download.download(URL)
     assert server.slept == []
 
 
-def test_a_file_that_the_server_packed_has_another_length(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_content_length_is_ignored_for_compressed_responses(monkeypatch: pytest.MonkeyPatch) -> None:
     Server(monkeypatch, Answer(b"unpacked", Content_Encoding="gzip", Content_Length="5"))
     assert download.download(URL) == b"unpacked"
 
 
-def test_a_certificate_that_cannot_be_verified_is_not_blamed_on_the_network(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_untrusted_certificate_is_not_reported_as_a_network_error(monkeypatch: pytest.MonkeyPatch) -> None:
     Server(monkeypatch, OSError("[SSL: CERTIFICATE_VERIFY_FAILED] unable to get local issuer certificate"))
     with pytest.raises(QuorumError, match=r"E2413 .*ca-certificates"):
         download.download(URL, retry=False)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A file is put in place whole, and whatever is in its way is named."""
+"""Atomic file writes, their errors, and redacted diffs."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files impor
 UNKNOWN = "nobody-of-this-name"
 
 
-def test_others_may_enter_new_folders_on_a_hardened_host_too(tmp_path: Path) -> None:
+def test_new_directories_ignore_a_restrictive_umask(tmp_path: Path) -> None:
     """As etcd must, which runs as a user of its own."""
     umask = os.umask(0o077)
     try:
         host_files.make_directory(str(tmp_path / "etcd/pki"))
     finally:
         assert os.umask(umask) == 0o077
-    assert [(tmp_path / folder).stat().st_mode & 0o777 for folder in ("etcd", "etcd/pki")] == [0o755, 0o755]
+    assert [(tmp_path / directory).stat().st_mode & 0o777 for directory in ("etcd", "etcd/pki")] == [0o755, 0o755]
 
 
 @pytest.mark.parametrize("given", [{"owner": UNKNOWN}, {"group": UNKNOWN}], ids=lambda given: next(iter(given)))
@@ -34,12 +34,12 @@ def test_an_unknown_owner_is_named(tmp_path: Path, given: dict[str, str]) -> Non
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_folder_in_the_place_of_a_file_is_refused(tmp_path: Path) -> None:
+def test_directory_at_the_file_path_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2401 .* is not a regular file"):
         host_files.read(str(tmp_path))
 
 
-def test_the_old_content_stays_where_the_new_one_cannot_be_settled(tmp_path: Path) -> None:
+def test_old_content_is_kept_if_the_replacement_fails(tmp_path: Path) -> None:
     (tmp_path / "x").write_text("old")
 
     def refuse(_new: str) -> None:
@@ -59,7 +59,7 @@ def test_the_old_content_stays_where_the_new_one_cannot_be_settled(tmp_path: Pat
         ("", False),
     ],
 )
-def test_what_serves_others_is_known_by_how_a_line_begins(content: str, others: bool) -> None:
+def test_unmanaged_config_is_matched_at_the_start_of_a_line(content: str, others: bool) -> None:
     assert host_files.has_unmanaged_config(content, "frontend|backend (?!kube_api)") is others
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Firewall rules of Kubernetes go, those of others stay."""
+"""Only Kubernetes firewall rules are removed."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ COMMIT
 """
 
 
-def test_what_is_ours_is_removed_table_by_table_and_nothing_else() -> None:
+def test_only_kubernetes_rules_are_removed_per_table() -> None:
     assert firewall_leftovers.removal(SAVED) == (
         "*filter\n"
         ":FLANNEL-FWD - [0:0]\n"
@@ -61,7 +61,7 @@ def test_what_is_ours_is_removed_table_by_table_and_nothing_else() -> None:
     )
 
 
-def test_our_chains_are_listed_with_their_tables() -> None:
+def test_kubernetes_chains_are_listed_with_their_tables() -> None:
     assert firewall_leftovers.own_chains(SAVED) == [
         "filter/FLANNEL-FWD",
         "filter/KUBE-FIREWALL",
@@ -70,7 +70,7 @@ def test_our_chains_are_listed_with_their_tables() -> None:
     ]
 
 
-def test_a_host_without_rules_of_ours_is_left_alone() -> None:
+def test_host_without_kubernetes_rules_is_unchanged() -> None:
     others = "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -i lo -j ACCEPT\nCOMMIT\n"
     assert firewall_leftovers.removal(others) == ""
     assert firewall_leftovers.removal("") == ""
@@ -86,7 +86,7 @@ def test_nftables() -> None:
     ]
 
 
-def test_tables_of_the_cni_plugins_go_where_they_use_nftables() -> None:
+def test_nftables_tables_of_cni_plugins_are_removed() -> None:
     listed = "table ip cni_hostport\ntable ip6 cni_hostport\ntable inet cni_plugins_masquerade\ntable inet firewalld\n"
     assert firewall_leftovers.own_nft_tables(listed) == [
         ("ip", "cni_hostport"),
@@ -95,7 +95,7 @@ def test_tables_of_the_cni_plugins_go_where_they_use_nftables() -> None:
     ]
 
 
-def test_ipvs_services_of_others_stay() -> None:
+def test_unrelated_ipvs_services_are_kept() -> None:
     saved = (
         "-A -t 10.96.0.1:443 -s rr\n-a -t 10.96.0.1:443 -r 10.0.0.11:6443 -m -w 1\n"
         "-A -u 10.96.0.10:53 -s rr\n-A -t 192.0.2.1:80 -s wlc\n-A -t [fd00::a]:443 -s rr\n"

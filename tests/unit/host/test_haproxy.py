@@ -1,4 +1,4 @@
-"""A server of the load balancer leaves and comes back without a reload, and never the last one."""
+"""Backend servers are drained and re-enabled without a reload. The last one is never drained."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class FakeHaproxy:
         return haproxy.Server(self, "kube_api", name, self.clock, self.clock.sleep)
 
 
-def test_a_server_leaves_gently_and_comes_back() -> None:
+def test_server_is_drained_and_re_enabled() -> None:
     balancer = FakeHaproxy()
     assert balancer.server().drain(3.0) is True
     assert balancer.commands == [
@@ -56,14 +56,14 @@ def test_a_server_leaves_gently_and_comes_back() -> None:
     assert balancer.server().states()[0].serves is True
 
 
-def test_connections_may_be_left_to_a_server_that_ends() -> None:
+def test_drain_can_keep_open_connections() -> None:
     balancer = FakeHaproxy()
     assert balancer.server().drain(3.0, cut=False) is True
     assert balancer.commands == ["set server kube_api/cp1 state drain"]
     assert balancer.clock.slept == []
 
 
-def test_connections_end_too_that_a_reload_left_to_an_old_process() -> None:
+def test_drain_stops_old_workers() -> None:
     processes = "#<PID> <type>\n532 master\n# workers\n732 worker\n# old workers\n559 worker [was: 1]\n# programs\n\n"
     ended: list[int] = []
     server = replace(
@@ -73,30 +73,30 @@ def test_connections_end_too_that_a_reload_left_to_an_old_process() -> None:
     assert ended == [559]
 
 
-def test_the_last_server_stays() -> None:
+def test_last_server_is_not_drained() -> None:
     balancer = FakeHaproxy("cp2", "cp3")
     assert balancer.server().drain(0) is False
     assert balancer.commands == []
 
 
-def test_a_server_that_does_not_come_back_is_said() -> None:
+def test_server_that_stays_down_is_an_error() -> None:
     balancer = FakeHaproxy("cp1")
     with pytest.raises(QuorumError, match=r"E2532 .* cp1 .* 5 s"):
         balancer.server().ready(5)
 
 
-def test_nobody_has_to_wait_for_a_server_that_cannot_be_up_yet() -> None:
+def test_zero_timeout_does_not_wait_for_the_server() -> None:
     balancer = FakeHaproxy("cp1")
     assert balancer.server().ready(0) is False
     assert balancer.clock.slept == []
 
 
-def test_a_server_that_is_not_configured_is_said() -> None:
+def test_unknown_server_is_an_error() -> None:
     with pytest.raises(QuorumError, match="E2531 haproxy has no server cp9"):
         FakeHaproxy().server("cp9").drain(0)
 
 
-def test_a_refusal_is_told() -> None:
+def test_rejected_command_is_an_error() -> None:
     balancer = FakeHaproxy()
     server = balancer.server()
     server.send = lambda command: balancer(command) if command.startswith("show") else "Permission denied"
@@ -104,6 +104,6 @@ def test_a_refusal_is_told() -> None:
         server.drain(0)
 
 
-def test_a_socket_nobody_listens_on_is_said() -> None:
+def test_unreachable_socket_is_an_error() -> None:
     with pytest.raises(QuorumError, match="E2530"):
         haproxy.connect("/nonexistent/admin.sock")("show servers state")

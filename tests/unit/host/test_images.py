@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What crictl says about images is read, or refused."""
+"""Parsing image references and the output of crictl."""
 
 from __future__ import annotations
 
@@ -23,17 +23,17 @@ LISTING = json.dumps(
 )
 
 
-def test_missing_images_keep_their_order_and_come_once() -> None:
+def test_missing_images_are_ordered_and_unique() -> None:
     assert host_images.missing_images(["c", "a", "b", "a", "c"], ["b"]) == ["c", "a"]
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"images": [1]}', "not json"])
-def test_an_answer_that_cannot_be_read_is_an_error(text: str) -> None:
+def test_malformed_output_is_an_error(text: str) -> None:
     with pytest.raises(QuorumError, match="E2423"):
         host_images.parse_images(text)
 
 
-def test_no_images_at_all_is_an_answer() -> None:
+def test_empty_image_list_is_valid() -> None:
     assert host_images.parse_images('{"images": null}') == []
 
 
@@ -42,7 +42,7 @@ def test_tags_and_digests_count_as_present() -> None:
     assert present == ["registry.k8s.io/pause:3.10.2", "registry.k8s.io/pause@sha256:ab"]
 
 
-def test_a_runtime_that_does_not_answer_has_no_list() -> None:
+def test_unresponsive_runtime_gives_none() -> None:
     assert host_images.present(FakeRunner()) is None
 
 
@@ -57,10 +57,10 @@ def test_a_runtime_that_does_not_answer_has_no_list() -> None:
         ("localhost:5000/pause", "localhost:5000/pause:latest"),
     ],
 )
-def test_references_are_compared_in_containerds_form(wanted: str, listed: str) -> None:
+def test_references_are_normalized_as_in_containerd(wanted: str, listed: str) -> None:
     assert host_images.missing_images([wanted], [listed]) == []
     assert host_images.missing_images([wanted], [f"{listed}0"]) == [wanted]
 
 
-def test_the_same_tag_does_not_stand_in_for_a_digest() -> None:
+def test_tag_does_not_satisfy_a_digest() -> None:
     assert host_images.missing_images(["a.io/b:1@sha256:ab"], ["a.io/b:1"]) == ["a.io/b:1@sha256:ab"]

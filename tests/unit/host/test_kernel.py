@@ -55,7 +55,7 @@ def test_commenting_out_twice_changes_nothing() -> None:
         ("net/ipv6/conf/eth0.7/accept_ra", "net/ipv6/conf/eth0.7/accept_ra"),
     ],
 )
-def test_where_a_sysctl_is(name: str, path: str) -> None:
+def test_sysctl_paths(name: str, path: str) -> None:
     assert sysctl_path(name) == f"/proc/sys/{path}"
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a host says of its network, in any condition."""
+"""Gathering network facts."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_addresses_without_loopback_and_link_local() -> None:
     assert network.parse_addresses("ip: not found") == []
 
 
-def test_interfaces_on_which_the_kernel_listens_to_routers(tmp_path: Path) -> None:
+def test_interfaces_with_routes_from_router_advertisements(tmp_path: Path) -> None:
     none, anywhere = "0" * 32, f"{'0' * 32} 00 {'0' * 32} 00 fe80{'0' * 27}1"
     routes = (
         f"{anywhere} 00000400 00000001 00000000 00450003     eth0\n"  # learned by the kernel
@@ -48,7 +48,7 @@ def test_interfaces_on_which_the_kernel_listens_to_routers(tmp_path: Path) -> No
     assert network.router_interfaces(Host(tmp_path / "ipv4").disk) == []
 
 
-def test_interfaces_whose_router_is_silent_count_as_long_as_they_exist(tmp_path: Path) -> None:
+def test_configured_interfaces_count_without_router_advertisements(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/net/ipv6_route", f"{'0 ' * 8}00450003 eth0\n")
     kept = "".join(f"net/ipv6/conf/{name}/accept_ra = 2\n" for name in ("eth0", "eth1.7", "gone"))
     host.write("/etc/sysctl.d/90-kubernetes-routers.conf", f"# Ansible managed\n{kept}")
@@ -64,7 +64,7 @@ def test_resolvers_behind_systemd_resolved(tmp_path: Path) -> None:
     assert network.resolvers(host.disk) == ["10.0.0.1", "fd00::1"]
 
 
-def test_the_files_in_which_a_kubelet_may_find_name_servers(tmp_path: Path) -> None:
+def test_resolver_files_of_the_kubelet(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/etc/resolv.conf", "nameserver 127.0.0.1\n").write("/etc/pods.conf", "search x\n")
     assert network.resolver_files(host.disk, "") == {"/etc/resolv.conf": ["127.0.0.1"]}
     assert network.resolver_files(host.disk, "/etc/pods.conf")["/etc/pods.conf"] == []
@@ -80,7 +80,7 @@ def test_a_failure_of_ss_is_raised_only_if_strict(tmp_path: Path) -> None:
         network.listening(runner, disk, [22], strict=True)
 
 
-def test_who_listens(tmp_path: Path) -> None:
+def test_listeners(tmp_path: Path) -> None:
     text = (
         'LISTEN 0 4096 127.0.0.1:2379 0.0.0.0:* users:(("etcd",pid=7,fd=9))\n'
         'LISTEN 0 4096 10.0.0.11:2379 0.0.0.0:* users:(("etcd",pid=7,fd=8))\n'
@@ -98,7 +98,7 @@ def test_who_listens(tmp_path: Path) -> None:
     }
 
 
-def test_names() -> None:
+def test_name_resolution() -> None:
     assert "127.0.0.1" in network.resolve("localhost")
     assert network.resolve("no such name") == []
     assert network.resolve("a" * 300) == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A signing key is taken by its fingerprint, and nothing else from the same file comes with it."""
+"""Only the key with the expected fingerprint is extracted from a key file."""
 
 from __future__ import annotations
 
@@ -60,27 +60,27 @@ KO/j9yOuWdy1Wx0C
 """
 
 
-def test_the_fingerprints_are_those_that_gpg_prints() -> None:
+def test_fingerprints_match_gpg() -> None:
     assert list(openpgp.keys(TWO_KEYS)) == [FIRST, SECOND]
 
 
-def test_binary_and_armored_files_read_alike() -> None:
+def test_binary_and_armored_files_are_equivalent() -> None:
     assert openpgp.keys(openpgp.dearmor(TWO_KEYS)) == openpgp.keys(TWO_KEYS)
 
 
-def test_only_the_wanted_key_is_taken() -> None:
+def test_only_the_expected_key_is_extracted() -> None:
     key = openpgp.extract(TWO_KEYS, SECOND)
     assert list(openpgp.keys(key)) == [SECOND]
     assert b"quorum test two" in key
     assert b"quorum test one" not in key
 
 
-def test_what_is_armored_here_reads_back() -> None:
+def test_armor_round_trip() -> None:
     key = openpgp.extract(TWO_KEYS, FIRST)
     assert openpgp.dearmor(openpgp.armor(key).encode()) == key
 
 
-def test_a_fingerprint_is_accepted_as_people_copy_it() -> None:
+def test_fingerprint_format_is_normalized() -> None:
     spaced = "b3a3 7978 0f15 26e2 f62b  5833 c2e5 b4cb 3958 ed27"
     assert openpgp.extract(TWO_KEYS, spaced) == openpgp.extract(TWO_KEYS, FIRST)
 
@@ -92,7 +92,7 @@ def test_another_key_is_refused_and_named() -> None:
     assert FIRST in str(error.value)
 
 
-def test_the_checksum_of_the_text_hello_is_known() -> None:
+def test_crc24_of_a_known_text() -> None:
     # CRC-24 of RFC 9580 over "123456789" is 0x21CF02 (the catalogue of parametrised CRC algorithms).
     assert openpgp.crc24(b"123456789").hex() == "21cf02"
 
@@ -114,7 +114,7 @@ def _replace_first_letter(armored: bytes) -> bytes:
     ],
     ids=["checksum", "cut short", "web page", "signature", "no base64", "header only", "indeterminate length"],
 )
-def test_damaged_files_are_refused(data: bytes) -> None:
+def test_corrupt_files_are_rejected(data: bytes) -> None:
     with pytest.raises(QuorumError) as error:
         openpgp.extract(data, FIRST)
     assert error.value.code == "E2411"
@@ -150,18 +150,18 @@ def test_an_empty_file_has_no_key() -> None:
     ],
     ids=["first copy", "prolonged", "without an end"],
 )
-def test_a_key_ends_when_gpg_says(key: bytes, end: float) -> None:
+def test_expiry_matches_gpg(key: bytes, end: float) -> None:
     assert openpgp.expiry(key) == end
 
 
-def test_the_newest_signature_counts_wherever_it_stands() -> None:
+def test_newest_signature_counts_regardless_of_position() -> None:
     first, later = (list(openpgp.packets(openpgp.dearmor(key))) for key in (ENDS_IN_2027, ENDS_IN_2029))
     key, user_id, signature = first[:3]
     for signatures in ([signature, later[2]], [later[2], signature]):
         assert openpgp.expiry(b"".join(packet.octets for packet in [key, user_id, *signatures])) == 1861963200.0
 
 
-def test_a_damaged_signature_is_refused() -> None:
+def test_corrupt_signature_is_rejected() -> None:
     key, user_id, _signature, *_others = openpgp.packets(openpgp.dearmor(ENDS_IN_2027))
     with pytest.raises(QuorumError, match="E2411"):
         openpgp.expiry(key.octets + user_id.octets + b"\xc2\x04\x04\x13\x16\x08")

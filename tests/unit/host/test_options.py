@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The options of the modules that change a host are named as the classes that take them."""
+"""The argument specs match the classes that receive the options."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services im
         (options.CONFIGURATION["services"], DesiredService),
     ],
 )
-def test_options_have_the_names_of_what_takes_them(option, taken_by):
+def test_option_names_match_constructor_arguments(option, taken_by):
     assert set(option["options"]) == set(inspect.signature(taken_by).parameters)
 
 

@@ -1,4 +1,4 @@
-"""A node finds the others in the kernel's routes, and asks three of them."""
+"""A node finds its peers in the routing table and probes three of them."""
 
 from __future__ import annotations
 
@@ -20,21 +20,21 @@ flannel.1\t0001F40A\t0001F40A\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0
 """
 
 
-def test_the_routes_name_the_other_nodes(tmp_path: Path) -> None:
+def test_peers_are_read_from_the_routes(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/net/route", ROUTES)
     assert overlay.neighbours(host.disk) == ["10.244.1.0", "10.244.2.0"]
     assert overlay.neighbours(Host(tmp_path / "without").disk) == []
 
 
-def test_each_node_is_asked_by_others() -> None:
+def test_every_node_is_probed_by_a_peer() -> None:
     nodes = [f"10.244.{number}.0" for number in range(6)]
-    asked = [overlay.peers_to_probe([other for other in nodes if other != node], [node]) for node in nodes]
-    assert asked[0] == nodes[1:4]
-    assert asked[4] == [nodes[5], *nodes[:2]]
-    assert all(sum(node in found for found in asked) == overlay.MAX_PEERS for node in nodes)
+    requests = [overlay.peers_to_probe([other for other in nodes if other != node], [node]) for node in nodes]
+    assert requests[0] == nodes[1:4]
+    assert requests[4] == [nodes[5], *nodes[:2]]
+    assert all(sum(node in found for found in requests) == overlay.MAX_PEERS for node in nodes)
 
 
-def test_an_answer_of_any_kind_is_one() -> None:
+def test_any_tcp_response_means_reachable() -> None:
     silent = FakeRunner().on("ping", Result(1))
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
@@ -43,7 +43,7 @@ def test_an_answer_of_any_kind_is_one() -> None:
     assert silent.lines() == []
 
 
-def test_a_packet_that_is_lost_is_sent_in_another_way(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tcp_timeout_falls_back_to_ping(monkeypatch: pytest.MonkeyPatch) -> None:
     def lost(*_unused: object, **_more: object) -> None:
         raise TimeoutError
 
@@ -52,7 +52,7 @@ def test_a_packet_that_is_lost_is_sent_in_another_way(monkeypatch: pytest.Monkey
     assert overlay.reaches(FakeRunner().on("ping", Result(0)), "10.244.1.0")
 
 
-def test_a_node_knows_its_interfaces_and_routes(tmp_path: Path) -> None:
+def test_state_has_interfaces_and_routes(tmp_path: Path) -> None:
     addresses = [{"interface": "flannel.1", "mtu": 1450, "address": "10.244.0.0"}]
     host = Host(tmp_path).write("/proc/net/route", ROUTES)
     host.write("/sys/class/net/flannel.1/flags", "0x1043\n").write("/sys/class/net/cni0/flags", "0x1002\n")
@@ -62,7 +62,7 @@ def test_a_node_knows_its_interfaces_and_routes(tmp_path: Path) -> None:
     assert nothing == {"own": "", "mtu": 0, "down": [], "routes": []}
 
 
-def test_only_a_node_that_answers_small_packets_tells_that_large_ones_are_lost() -> None:
+def test_mtu_test_fails_only_if_small_packets_pass() -> None:
     small = FakeRunner().on("ping -s 1422", Result(1)).on("ping -s 0", Result(0))
     assert not overlay.passes_full_mtu(small, "10.244.1.0", 1450)
     assert overlay.passes_full_mtu(FakeRunner().on("ping", Result(1)), "10.244.1.0", 1450)

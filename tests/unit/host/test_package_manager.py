@@ -23,12 +23,10 @@ KUBEADM = Package("kubeadm", "1.37.1-*")
         (Installed("rc ", "1.37.1-1.1"), True),
     ],
 )
-def test_a_package_counts_only_when_it_is_whole_and_of_the_wanted_version(
-    seen: Installed | None, is_missing: bool
-) -> None:
+def test_package_must_be_fully_installed_in_the_desired_version(seen: Installed | None, is_missing: bool) -> None:
     installed = {"kubeadm": seen} if seen else {}
     assert missing([KUBEADM], installed) == ([KUBEADM] if is_missing else [])
 
 
-def test_without_a_version_any_will_do() -> None:
+def test_empty_version_matches_any() -> None:
     assert missing([Package("haproxy")], {"haproxy": Installed("ii ", "2.6.12-1")}) == []

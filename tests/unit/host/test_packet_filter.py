@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What firewalls of all kinds let through, as the kernel does."""
+"""Evaluating the rules of ufw, firewalld, iptables and nftables."""
 
 from __future__ import annotations
 
@@ -122,11 +122,11 @@ def to(port: int, source: str = "10.0.0.12", protocol: str = "tcp", interface: s
         (FIREWALLD, to(6443, interface="eth1"), ""),
     ],
 )
-def test_a_packet_comes_through_or_not(rules: str, packet: Packet, refused: str) -> None:
+def test_packet_verdicts(rules: str, packet: Packet, refused: str) -> None:
     assert packet_filter.refused_by(packet_filter.read(rules), packet) == refused
 
 
-def test_rules_are_gathered_of_all_tools_without_those_that_no_packet_meets() -> None:
+def test_only_reachable_chains_are_gathered_from_all_tools() -> None:
     runner = FakeRunner().on("nft list ruleset", Result(0, OWN)).on("iptables-save", Result(0, "*filter"))
     found: dict[str, Any] = packet_filter.chains(runner.on("iptables-restore-translate", Result(0, UFW)))
     assert {"inet filter input", "ip filter INPUT", "ip filter ufw-user-input"} < set(found)

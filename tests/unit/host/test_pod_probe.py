@@ -1,4 +1,4 @@
-"""The node's own CNI plugins make a pod's network, one after the other, and take it away."""
+"""The node's CNI plugins set up and tear down the probe's network namespace."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def test_each_plugin_gets_the_result_of_the_one_before(tmp_path: Path) -> None:
     assert calls == [*removed, ("flannel", "ADD"), ("portmap", "ADD"), *removed]
 
 
-def test_what_a_plugin_refuses_is_said_and_cleaned_up(tmp_path: Path) -> None:
+def test_plugin_error_is_reported_and_cleaned_up(tmp_path: Path) -> None:
     refused = Result(1, json.dumps({"code": 11, "msg": "no IP addresses available in range set"}))
     runner = FakeRunner().on("/opt/cni/bin/flannel", refused).on("/opt/cni/bin/portmap")
     with (
@@ -49,7 +49,7 @@ def test_what_a_plugin_refuses_is_said_and_cleaned_up(tmp_path: Path) -> None:
     assert [call.env["CNI_COMMAND"] for call in runner.calls[-3:]] == ["ADD", "DEL", "DEL"]
 
 
-def test_a_network_that_asks_who_a_pod_is_gets_none(tmp_path: Path) -> None:
+def test_cni_that_requires_a_real_pod_is_unsupported(tmp_path: Path) -> None:
     assert pod_probe.is_supported(node(tmp_path).disk)
     assert not pod_probe.is_supported(Host(tmp_path / "without").disk)
     cilium = Host(tmp_path / "c").write("/etc/cni/net.d/05-cilium.conflist", '{"plugins": [{"type": "cilium-cni"}]}')

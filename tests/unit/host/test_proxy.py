@@ -51,7 +51,7 @@ def server() -> Iterator[Server]:
 
 
 @pytest.mark.parametrize(("direct", "asked"), [("localhost,192.0.2.0/24", "{url}/key"), ("127.0.0.0/8", "/key")])
-def test_a_download_takes_the_proxy_unless_it_comes_from_near(
+def test_download_uses_the_proxy_unless_no_proxy_matches(
     server: Server, monkeypatch: pytest.MonkeyPatch, direct: str, asked: str
 ) -> None:
     url = f"{server.url}/key"
@@ -62,11 +62,11 @@ def test_a_download_takes_the_proxy_unless_it_comes_from_near(
     assert server.asked == [asked.format(url=server.url)]
 
 
-def test_without_a_proxy_the_hosts_own_settings_stay() -> None:
+def test_host_settings_are_kept_without_a_proxy() -> None:
     assert proxy.environment({}, ["http://192.0.2.1/"]) == {}
 
 
-def test_names_are_compared_by_the_programs_themselves() -> None:
+def test_host_names_in_no_proxy_are_passed_through() -> None:
     given = {"http_proxy": "http://p:1", "https_proxy": "http://p:1", "no_proxy": ".example.com,10.0.0.7/8,[x/y"}
     urls = ["https://a.example.com/x", "http://10.7.0.1:80/", "http://192.0.2.1/"]
     assert proxy.environment(given, urls)["no_proxy"] == ".example.com,10.0.0.7/8,[x/y,10.7.0.1"

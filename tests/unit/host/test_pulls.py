@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Images that are missing are pulled; those that are there are left alone."""
+"""Only missing images are pulled."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ def slept(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     return seconds
 
 
-def test_a_pull_is_tried_again_after_a_pause(slept: list[float]) -> None:
+def test_pull_is_retried_after_a_pause(slept: list[float]) -> None:
     runner = FakeRunner().on("crictl pull a", Result(1, "", "reset"), Result(0))
     _pull(runner, "a")
     assert (len(runner.calls), slept) == (2, [0.0, 5.0])
 
 
-def test_every_image_that_failed_is_named_and_each_cause_once(slept: list[float]) -> None:
+def test_failed_images_are_grouped_by_cause(slept: list[float]) -> None:
     line = (
         'time="2026-12-23T16:56:35Z" level=error msg="pulling image: failed to do request: '
         'Head \\"http://mirror/v2/{}\\": dial tcp: no such host"'
@@ -58,7 +58,7 @@ def test_only_what_is_missing_is_pulled():
     assert runner.lines()[-1].endswith("pull b")
 
 
-def test_a_silent_runtime_is_an_error_except_in_check_mode():
+def test_unresponsive_runtime_is_an_error_except_in_check_mode():
     assert pulls.pull_missing(FakeRunner(), TASK, check_mode=True) == ["a", "b"]
     with pytest.raises(QuorumError, match="E2421"):
         pulls.pull_missing(FakeRunner(), TASK, check_mode=False)

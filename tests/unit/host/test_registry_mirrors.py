@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""containerd asks mirrors in their order, and the registry itself after them."""
+"""containerd tries the mirrors in order, then the registry."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def test_mirrors_keep_their_order_and_come_before_the_registry() -> None:
 
 
 @pytest.mark.parametrize("registry", ["docker.io", "_default"])
-def test_the_registry_itself_is_left_to_containerd_which_knows_where_it_is(registry: str) -> None:
+def test_upstream_registry_is_not_configured(registry: str) -> None:
     (file,) = registry_mirrors.hosts_files({registry: ["https://mirror.example.com"]}, "/certs.d")
     assert "server" not in tomllib.loads(file["content"])
 
@@ -35,7 +35,7 @@ def test_the_registry_itself_is_left_to_containerd_which_knows_where_it_is(regis
         ("http://mirror.example.com:5000", False),
     ],
 )
-def test_a_mirror_that_is_a_part_of_a_registry_is_asked_at_its_own_path(url: str, is_whole: bool) -> None:
+def test_mirror_with_a_path_overrides_the_api_path(url: str, is_whole: bool) -> None:
     (file,) = registry_mirrors.hosts_files({"docker.io": [url]}, "/certs.d")
     assert tomllib.loads(file["content"])["host"][url].get("override_path", False) is is_whole
 
@@ -51,9 +51,7 @@ def test_a_mirror_that_is_a_part_of_a_registry_is_asked_at_its_own_path(url: str
         ("registry.k8s.io", "http://[fd00::5]:5000", "", ""),
     ],
 )
-def test_what_a_host_must_find_by_name_to_get_images(
-    tmp_path: Path, sandbox: str, mirror: str, proxy: str, name: str
-) -> None:
+def test_host_name_that_pulls_must_resolve(tmp_path: Path, sandbox: str, mirror: str, proxy: str, name: str) -> None:
     host = Host(tmp_path)
     host.write("/etc/containerd/config.toml", f'[plugins.x.pinned_images]\n  sandbox = "{sandbox}/pause:3.10"\n')
     for file in registry_mirrors.hosts_files({"_default": [mirror]} if mirror else {}, "/etc/containerd/certs.d"):
@@ -70,5 +68,5 @@ def test_what_a_host_must_find_by_name_to_get_images(
         ({"_default": ["https://m.example.com/v2/k8s"]}, "https://m.example.com/v2/k8s/a/b/manifests/1?ns=ghcr.io"),
     ],
 )
-def test_a_digest_is_asked_from_where_containerd_gets_the_image(mirrors: dict[str, list[str]], asked: str) -> None:
+def test_manifest_urls_follow_the_mirrors(mirrors: dict[str, list[str]], asked: str) -> None:
     assert registry_mirrors.manifests(mirrors, "ghcr.io", "a/b", "1") == [asked]

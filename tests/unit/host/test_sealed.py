@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What is sealed with a passphrase opens with it alone, also years later, and nothing but files comes out."""
+"""Encrypted archives need the passphrase, stay compatible across releases, and unpack safely."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ def memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "memory"
 
 
-def test_what_an_earlier_release_sealed_opens_and_nothing_is_left_in_the_clear(memory: Path) -> None:
+def test_archive_of_an_earlier_release_decrypts_without_leftovers(memory: Path) -> None:
     assert sealed.unseal(SubprocessRunner(), json.dumps(FIRST_FORMAT), PASSPHRASE) == b"the keys of a cluster"
     assert list(memory.iterdir()) == []
 
 
 @pytest.mark.parametrize("part", FIRST_FORMAT)
-def test_openssl_is_not_asked_to_open_what_was_changed(part: str) -> None:
+def test_modified_archive_is_rejected_before_decryption(part: str) -> None:
     changed = {**FIRST_FORMAT, part: FIRST_FORMAT[part].swapcase()}
     runner = FakeRunner()
     with pytest.raises(QuorumError, match="E2351"):
@@ -56,12 +56,12 @@ def test_openssl_is_not_asked_to_open_what_was_changed(part: str) -> None:
 
 
 @pytest.mark.parametrize("passphrase", ["", "short", "with\nline break in it"])
-def test_a_weak_passphrase_seals_nothing(passphrase: str) -> None:
+def test_weak_passphrase_is_rejected(passphrase: str) -> None:
     with pytest.raises(QuorumError, match="E2350"):
         sealed.seal(FakeRunner(), b"", passphrase)
 
 
-def test_what_a_killed_run_left_in_memory_is_removed(memory: Path) -> None:
+def test_tmpfs_leftovers_of_a_killed_run_are_removed(memory: Path) -> None:
     for name in ("sealed-old", "sealed-now", "lock"):
         (memory / name).mkdir(parents=True)
         (memory / name / "out").write_text(KEY)
@@ -71,21 +71,21 @@ def test_what_a_killed_run_left_in_memory_is_removed(memory: Path) -> None:
     assert sorted(path.name for path in memory.iterdir()) == ["lock", "sealed-now"]
 
 
-def test_links_are_sealed_as_what_they_lead_to(tmp_path: Path) -> None:
-    disk, folder = tmp_path / "disk", tmp_path / "pki"
+def test_symlinks_are_followed(tmp_path: Path) -> None:
+    disk, directory = tmp_path / "disk", tmp_path / "pki"
     disk.mkdir()
     (disk / "ca.key").write_text(KEY)
     os.link(disk / "ca.key", disk / "same.key")
     (disk / "sa.key").symlink_to("ca.key")
-    folder.symlink_to(disk)
-    restored = sealed.unpack(sealed.pack([str(folder)]), str(folder), str(tmp_path / "root"))
+    directory.symlink_to(disk)
+    restored = sealed.unpack(sealed.pack([str(directory)]), str(directory), str(tmp_path / "root"))
     assert {Path(path).name: Path(path).read_text() for path in restored} == dict.fromkeys(
         ("ca.key", "same.key", "sa.key"), KEY
     )
 
 
 @pytest.mark.parametrize(("name", "kind"), [("pki/link", tarfile.SYMTYPE), ("pki/../../shadow", tarfile.REGTYPE)])
-def test_an_archive_that_would_write_elsewhere_writes_nothing(tmp_path: Path, name: str, kind: bytes) -> None:
+def test_archive_with_an_unsafe_entry_extracts_nothing(tmp_path: Path, name: str, kind: bytes) -> None:
     buffer = io.BytesIO(sealed.pack([], {"pki/ca.key": KEY}))
     with tarfile.open(fileobj=buffer, mode="a") as archive:
         entry = tarfile.TarInfo(name)

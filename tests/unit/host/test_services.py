@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What has to be done with a service follows from what systemd shows and from the times of its files."""
+"""Service actions follow from systemd's status and the modification times of files."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ RESTARTED = DesiredService("x", "started", True, restart_on=("/etc/x",))
 RELOADED = DesiredService("x", "started", True, reload_on=("/etc/x",))
 
 
-def test_what_systemd_shows_is_read_with_times_since_the_epoch() -> None:
+def test_systemctl_show_is_parsed_with_unix_timestamps() -> None:
     seen = parse_show(SHOW, 1000.0)
     assert seen == ServiceStatus(True, True, True, False, 1050.0, 1070.5, ready=True)
 
 
-def test_a_unit_that_is_not_there() -> None:
+def test_missing_unit() -> None:
     seen = parse_show("LoadState=not-found\nActiveState=inactive\nActiveEnterTimestampMonotonic=0\n", 1000.0)
     assert seen == ServiceStatus()
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a host says of its system, in any condition."""
+"""Gathering system facts."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
-def test_disks_that_are_wanted_and_not_mounted(tmp_path: Path) -> None:
+def test_configured_but_unmounted_disks(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/self/mounts", "/dev/vda / ext4 rw 0 0\n/dev/vdb /data ext4 rw 0 0\n")
     lines = ("/dev/vda / ext4 defaults 0 1", "/dev/vdb /var/lib/etcd ext4", "/dev/vdc /spare ext4 noauto,ro")
     host.write("/etc/fstab", "\n".join((*lines, "#/dev/x /no ext4", "/dev/vdd /srv/data\\040one ext4 defaults")))
@@ -43,7 +43,7 @@ def test_memory_and_swap() -> None:
     assert kernel.swap_devices("") == []
 
 
-def test_a_binary_that_hangs_is_not_taken_for_a_missing_one() -> None:
+def test_hanging_binary_is_not_reported_as_missing() -> None:
     assert system.version(FakeRunner().on("kubelet --version", Result(127)), "kubelet", strict=True) == ""
     with pytest.raises(TimeoutError):
         system.version(FakeRunner().on("kubelet --version", Result(124)), "kubelet", strict=True)
@@ -56,7 +56,7 @@ def test_cgroup_version(tmp_path: Path) -> None:
     assert system.machine(host.disk)["cgroup_version"] == 2
 
 
-def test_space_of_a_directory_that_is_not_there_yet_is_its_parents(tmp_path: Path) -> None:
+def test_missing_directory_uses_the_space_of_its_parent(tmp_path: Path) -> None:
     space = system.disk_space(["/var/lib/etcd"], Host(tmp_path).disk)
     etcd = space["/var/lib/etcd"]
     assert 0 < etcd["available_mib"] <= etcd["free_mib"] <= etcd["total_mib"]

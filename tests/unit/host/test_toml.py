@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What is written as TOML reads back as the same data, in the same order."""
+"""Serialized TOML parses back to the same data, in the same order."""
 
 from __future__ import annotations
 
@@ -23,16 +23,16 @@ DOCUMENTS = st.recursive(
 
 
 @given(DOCUMENTS)
-def test_every_document_reads_back(document: dict[str, Any]) -> None:
+def test_round_trip(document: dict[str, Any]) -> None:
     assert tomllib.loads(toml.dump(document)) == document
 
 
-def test_values_come_before_tables_and_keys_are_quoted_where_they_must() -> None:
+def test_values_precede_tables_and_keys_are_quoted_if_needed() -> None:
     document = {"plugins": {"io.containerd.cri": {"on": True}}, "version": 3}
     assert toml.dump(document) == 'version = 3\n\n[plugins."io.containerd.cri"]\non = true\n'
 
 
 @pytest.mark.parametrize("value", [None, [{"a": 1}], b"x"])
-def test_what_has_no_form_is_refused_by_its_path(value: object) -> None:
+def test_unsupported_value_is_reported_with_its_path(value: object) -> None:
     with pytest.raises(ValueError, match=r"a\.b: "):
         toml.dump({"a": {"b": value}})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A living node flushes what it writes, portion by portion, and nothing else."""
+"""A running node flushes large writes in batches."""
 
 import threading
 import time
@@ -36,14 +36,14 @@ class Memory:
         pytest.param((500, 0, 5, 0), 1, id="the other disk has got it"),
     ],
 )
-def test_each_portion_is_flushed(waiting, flushes):
+def test_each_batch_is_flushed(waiting, flushes):
     runner, memory = FakeRunner(), Memory(*waiting)
     with writeback.batched_sync(runner, memory, "/usr", "/var"):
         assert memory.all_seen.wait(30)
     assert runner.lines() == ["sync --file-system /usr /var"] * flushes
 
 
-def test_a_host_that_writes_all_the_time_gets_a_pause_after_each_flush():
+def test_continuous_writes_get_a_pause_after_each_flush():
     runner, memory, start = FakeRunner(), Memory(0, 9, 0, 9, 0, 9, 0), time.monotonic()
     with writeback.batched_sync(runner, memory, "/usr"):
         assert memory.all_seen.wait(30)
@@ -57,7 +57,7 @@ def test_a_new_host_is_not_slowed_down():
         assert memory.waiting == [0, 100]
 
 
-def test_it_ends_with_work_that_fails():
+def test_flushing_stops_when_the_block_raises():
     before = set(threading.enumerate())
     with pytest.raises(OSError, match="full"), writeback.batched_sync(FakeRunner(), Memory(), "/usr"):
         raise OSError("full")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The pin of a CA against openssl's answers."""
+"""Certificate fields, compared with the output of openssl."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ PINS = {
 
 
 @pytest.mark.parametrize(("pem", "pin"), PINS.items(), ids=["rsa-2048", "ecdsa-p256", "ecdsa-p384"])
-def test_the_pin_is_the_one_that_openssl_computes(pem: str, pin: str) -> None:
+def test_ca_cert_hash_matches_openssl(pem: str, pin: str) -> None:
     assert ca_cert_hash(pem) == f"sha256:{pin}"
 
 
@@ -85,17 +85,17 @@ def test_the_first_certificate_of_a_bundle_counts() -> None:
     assert ca_cert_hash(RSA + EC) == ca_cert_hash(RSA)
 
 
-def test_text_round_the_certificate_and_windows_line_ends_do_no_harm() -> None:
+def test_surrounding_text_and_crlf_are_accepted() -> None:
     assert ca_cert_hash("subject=CN = kubernetes\n" + EC.replace("\n", "\r\n")) == ca_cert_hash(EC)
 
 
 @pytest.mark.parametrize("text", ["", "no certificate", EC.replace("MIIB", "M?IB")], ids=["empty", "other", "damaged"])
-def test_what_is_no_certificate_is_refused(text: str) -> None:
+def test_invalid_certificate_is_rejected(text: str) -> None:
     with pytest.raises(QuorumError, match=r"E2150"):
         ca_cert_hash(text)
 
 
-def test_a_certificate_cut_anywhere_is_refused_and_never_hashed() -> None:
+def test_truncated_certificate_is_rejected() -> None:
     der = certificate_der(EC)
     for length in range(len(der)):
         with pytest.raises(QuorumError, match=r"E2150"):
@@ -119,7 +119,7 @@ rAaxd+n8VmFnj8tA2BHCMHhO6XPnc05FZacMRT1htlo=
 """
 
 
-def test_the_names_of_a_certificate_are_those_that_openssl_was_asked_for() -> None:
+def test_sans_match_openssl() -> None:
     assert alternative_names(WITH_NAMES) == ["cp1", "kubernetes", "10.96.0.1", "fd00::1"]
     assert alternative_names(EC) == []
 
@@ -141,7 +141,7 @@ sLECIExHSWgzp6IKf+DbMEG1PAUqiWDWWnP9Mp/+VAcO58dp
 """
 
 
-def test_the_node_is_named_by_the_kubelets_certificate() -> None:
+def test_node_name_is_read_from_the_kubelet_certificate() -> None:
     assert node_name(NODE_CERTIFICATE) == "w-1.example.com"
     assert node_name(EC) == ""
 
@@ -164,5 +164,5 @@ LONG_ENDS = datetime(2126, 11, 5, 1, 29, 32, tzinfo=timezone.utc).timestamp()
 
 
 @pytest.mark.parametrize(("pem", "ends"), [(SHORT, SHORT_ENDS), (RSA, LONG_ENDS)], ids=["UTCTime", "GeneralizedTime"])
-def test_the_end_is_the_one_that_openssl_prints(pem: str, ends: float) -> None:
+def test_expiry_matches_openssl(pem: str, ends: float) -> None:
     assert not_after(pem) == ends
