@@ -145,7 +145,8 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
         _wait_ready(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
 
     timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
-    result = Transaction(kubectl, "addons", timeout, api_timeout, verify).settle(text, check_mode) if recorded else {}
+    transaction = Transaction(kubectl, "addons", timeout, api_timeout, verify, verify_traffic=False)
+    result = transaction.settle(text, check_mode) if recorded else {}
     if not check_mode:
         delete(kubectl, superseded)
         if recorded != desired:

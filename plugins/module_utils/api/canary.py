@@ -61,26 +61,32 @@ class Canary:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
 
-    def run(self, change: Callable[[], object]) -> None:
+    def run(self, change: Callable[[], object]) -> list[str]:
         """Call `change`, which writes the new template with HOLD, and replace one pod. Raises QuorumError if it fails.
 
-        The pod network is only required to work if it did before, so that a broken CNI can be repaired.
+        The pod network is only required to work if it did before, so that a broken CNI can be repaired. Otherwise
+        this returns a warning.
         """
         state = self._observe()
         pods = self._candidates(state)
-        if not pods:
-            change()
-            return
-        # A broken pod goes first, then the canary of an interrupted run. Neither shows whether the network worked.
-        node = min(pods, key=lambda pod: (pod.ready, not pod.updated)).node
-        untouched = min(pods, key=lambda pod: (not pod.ready, pod.updated)).node
         # Only a pod in the host's network can break the node's.
-        probes = self.verify_traffic and state.workload["spec"]["template"]["spec"].get("hostNetwork")
-        had_network = probes and not self._network_failure(untouched)
+        probes = bool(pods and self.verify_traffic and state.workload["spec"]["template"]["spec"].get("hostNetwork"))
+        # Neither a broken pod nor the canary of an interrupted run shows whether the network worked.
+        untouched = sorted(pods, key=lambda pod: (not pod.ready, pod.updated))
+        failed_before = self.network_failure(untouched[0].node) if probes else ""
         change()
-        state = wait_until(self._observe, _unobserved, self.timeout, "E2762", "", 0.5, self.clock, self.sleep)
-        outdated = [pod.name for pod in state.pods if pod.node == node and not pod.updated]
-        self.kubectl.delete("pod", outdated, self.namespace)
+        wait_until(self._observe, _unobserved, self.timeout, "E2762", "", 0.5, self.clock, self.sleep)
+        broken_first = sorted(pods, key=lambda pod: (pod.ready, not pod.updated))
+        node = next((pod.node for pod in broken_first if self._replace_pod(pod.node)), "")
+        if node and probes and not failed_before and (reason := self.network_failure(node)):
+            raise NetworkLostError(self, node, reason)
+        warning = f"The pod network was not verified during the rollout of DaemonSet {self.name}, because its probe"
+        return [f"{warning} failed before the change: {failed_before}"] if failed_before else []
+
+    def _replace_pod(self, node: str) -> bool:
+        """Replace the pod on a node and wait until it is available. False if the new template excludes the node."""
+        pods = self._observe().pods
+        self.kubectl.delete("pod", [pod.name for pod in pods if pod.node == node and not pod.updated], self.namespace)
         rollout.await_rollout(
             self.kubectl,
             rollout.DAEMON_SET,
@@ -88,17 +94,15 @@ class Canary:
             self.name,
             self.timeout,
             canary=True,
-            ignored={pod.node for pod in state.pods} - {node},
+            ignored={pod.node for pod in pods} - {node},
             clock=self.clock,
             sleep=self.sleep,
         )
-        reason = self._network_failure(node) if had_network else ""
-        if reason:
-            raise QuorumError(
-                "E2769",
-                f"node {node} has no pod network with the new pod of DaemonSet {self.name}: {reason}",
-                "correct the setting; for a CNI change that needs all nodes, add -e network_verify_traffic=false",
-            )
+        state = self._observe()
+        if node in state.down:
+            problem = f"node {node} became NotReady while its pod of DaemonSet {self.name} was replaced"
+            raise QuorumError("E2761", problem, "repair the node and run again")
+        return any(pod.node == node and pod.updated for pod in state.pods)
 
     def _observe(self) -> rollout.State:
         return rollout.observe(self.kubectl, rollout.DAEMON_SET, self.namespace, self.name)
@@ -111,12 +115,11 @@ class Canary:
         found = [pod for pod in state.pods if pod.node in labels and pod.node not in state.down]
         return sorted(found, key=lambda pod: (CONTROL_PLANE_LABEL in labels[pod.node], load[pod.node], pod.node))
 
-    def _network_failure(self, node: str) -> str:
+    def network_failure(self, node: str) -> str:
         """Why a new pod on the node cannot be reached from this host, "" if it can."""
         try:
             self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)  # left by an interrupted run
-            apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, patience=0)
-            wait_until(self._unreachable, list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
+            wait_until(lambda: self._probe(node), list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
         except QuorumError as error:
             return error.problem
         finally:
@@ -124,13 +127,34 @@ class Canary:
                 self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)
         return ""
 
-    def _unreachable(self) -> list[str]:
-        pod = self.kubectl.get("pod", PROBE_POD, PROBE_NAMESPACE) or {}
-        address = (pod.get("status") or {}).get("podIP")
+    def _probe(self, node: str) -> list[str]:
+        """Create the probe pod if it does not exist, and return why it is not reachable yet."""
+        try:
+            pod = self.kubectl.get("pod", PROBE_POD, PROBE_NAMESPACE)
+            if pod is None:
+                apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, patience=0)
+        except QuorumError as error:
+            return [error.problem]
+        address = ((pod or {}).get("status") or {}).get("podIP")
         if not address:
             return ["a new pod gets no IP address"]
         reason = tcp.connect(address, CLOSED_PORT)
         return [] if reason in ("", tcp.REFUSED) else [f"a new pod at {address} is unreachable: {reason}"]
+
+
+class NetworkLostError(QuorumError):
+    """The canary node has lost the pod network."""
+
+    def __init__(self, canary: Canary, node: str, reason: str) -> None:
+        problem = f"node {node} has no pod network with the new pod of DaemonSet {canary.name}: {reason}"
+        fix = "correct the setting; for a CNI change that needs all nodes, add -e network_verify_traffic=false"
+        super().__init__("E2769", problem, fix)
+        self._canary, self._node = canary, node
+
+    def require_recovery(self) -> None:
+        """Raise QuorumError if the node has no pod network after the rollback either."""
+        if reason := self._canary.network_failure(self._node):
+            raise QuorumError("E2769", f"node {self._node} still has no pod network: {reason}")
 
 
 def _unobserved(state: rollout.State) -> list[str]:

@@ -17,7 +17,7 @@ from typing import Callable, cast
 
 from ..core.errors import QuorumError
 from ..core.module import Json
-from ..core.runner import Result, Runner
+from ..core.runner import RC_TIMEOUT, Result, Runner
 from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
 ADMIN_KUBECONFIG = "/etc/kubernetes/admin.conf"
@@ -50,7 +50,6 @@ CONNECTION_ERRORS = (
     "etcdserver: request timed out",
     "etcdserver: no leader",
     "too many requests",
-    "did not answer within",
     # An API server that has just started has not loaded its RBAC rules yet.
     'is forbidden: user "kubernetes-admin" cannot',
 )
@@ -58,7 +57,7 @@ CONNECTION_ERRORS = (
 
 def is_connection_error(result: Result) -> bool:
     """Whether kubectl failed to reach a working API server, so that a retry may succeed."""
-    return not result.ok and any(text in result.stderr.lower() for text in CONNECTION_ERRORS)
+    return result.rc == RC_TIMEOUT or (not result.ok and any(one in result.stderr.lower() for one in CONNECTION_ERRORS))
 
 
 def is_not_found(result: Result) -> bool:

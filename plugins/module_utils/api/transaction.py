@@ -13,7 +13,7 @@ import contextlib
 import fcntl
 import time
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import TypedDict, cast
 
@@ -34,6 +34,7 @@ class Outcome(TypedDict, total=False):
     changed: bool
     diff: dict[str, str]
     applied: list[str]
+    warnings: list[str]
 
 
 @contextlib.contextmanager
@@ -69,6 +70,7 @@ class Transaction:
     verify_traffic: bool = True
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
+    _warnings: list[str] = field(default_factory=list, init=False)
 
     def settle(self, text: str, check_mode: bool) -> Outcome:
         """Apply what differs, finish or roll back an interrupted change, and return a module's result."""
@@ -79,6 +81,8 @@ class Transaction:
         result = Outcome(changed=bool(changes), diff={"prepared": changes})
         if changes and not check_mode:
             result["applied"] = self._change(text, interrupted)
+        if self._warnings:
+            result["warnings"] = self._warnings
         return result
 
     def _change(self, text: str, interrupted: Journal | None) -> list[str]:
@@ -148,7 +152,7 @@ class Transaction:
             start = partial(self._apply, [_held(*changes[one]) for one in stage])
             daemon_set = next((one for one in stage if one.kind == rollout.DAEMON_SET), None)
             if daemon_set and not rollout.is_on_delete(changes[daemon_set][1]):
-                self._canary(daemon_set).run(start)
+                self._warnings.extend(self._canary(daemon_set).run(start))
             else:
                 start()
             for one in stage:
@@ -177,11 +181,17 @@ class Transaction:
         try:
             for one in record.workloads:
                 self._await(one, ignored=record.unready[str(one)])
+            if isinstance(cause, canary.NetworkLostError):
+                cause.require_recovery()
         except QuorumError as error:
             message = f"{cause.problem.rstrip('.')}. The previous objects were restored, but {error.problem}"
             return QuorumError("E2767", message, "run check.yml, and repair the pod or node that is named last")
         message = f"{cause.problem.rstrip('.')}. The change was rolled back"
-        fix = cause.fix if cause.code == "E2769" else "correct the setting that caused it and run again"
+        fix = (
+            cause.fix
+            if isinstance(cause, canary.NetworkLostError)
+            else "correct the setting that caused it and run again"
+        )
         return QuorumError("E2763", message, fix)
 
     def _apply(self, items: Sequence[Workload]) -> list[str]:

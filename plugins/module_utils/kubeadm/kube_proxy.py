@@ -66,7 +66,7 @@ class KubeProxy:
         try:
             if not rollout.is_on_delete(daemon_set):
                 first = canary.Canary(self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep)
-                first.run(lambda: self._write(data, now, canary.HOLD))
+                first.run(lambda: self._write(data, now, {**canary.HOLD, "minReadySeconds": self._min_ready()}))
             self._roll_out(data, now)
         except QuorumError as error:
             try:
@@ -89,14 +89,17 @@ class KubeProxy:
 
     def _roll_out(self, data: Mapping[str, str], restarted_at: str | None) -> None:
         previous = self._previous()
-        # kube-proxy has no readiness probe. Otherwise a pod that crashes counts as available, and the next one goes.
-        pace: WorkloadSpec = {"minReadySeconds": max(previous["min_ready"] or 0, canary.MIN_READY_SECONDS)}
+        pace: WorkloadSpec = {"minReadySeconds": self._min_ready()}
         if strategy := previous.get("strategy"):
             pace["updateStrategy"] = strategy
         self._write(data, restarted_at, pace)
         rollout.await_rollout(
             self._kubectl, rollout.DAEMON_SET, NAMESPACE, NAME, self._timeout, clock=self._clock, sleep=self._sleep
         )
+
+    def _min_ready(self) -> int:
+        """kube-proxy has no readiness probe, so without minReadySeconds a pod that crashes counts as available."""
+        return max(self._previous()["min_ready"] or 0, canary.MIN_READY_SECONDS)
 
     def _write(self, data: Mapping[str, str], restarted_at: str | None, pace: WorkloadSpec) -> None:
         self._set_data(data)

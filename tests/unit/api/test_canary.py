@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import canary
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import tcp
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_transaction import content, settle
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, KilledError, daemon_set
@@ -25,12 +27,12 @@ def cluster(monkeypatch):
     return made
 
 
-@pytest.mark.parametrize(("control_planes", "canary"), [("n1", "n2"), ("n1 n2 n3", "n4"), ("n1 n2 n3 n4", "n1")])
-def test_the_canary_is_a_worker_if_there_is_one(cluster, control_planes, canary):
+@pytest.mark.parametrize(("control_planes", "node"), [("n1", "n2"), ("n1 n2 n3", "n4"), ("n1 n2 n3 n4", "n1")])
+def test_the_canary_is_a_worker_if_there_is_one(cluster, control_planes, node):
     cluster.control_planes = set(control_planes.split())
     with pytest.raises(QuorumError, match="E2763"):
         settle(cluster, cni("crashes"))
-    assert cluster.disrupted == {canary}
+    assert cluster.disrupted == {node}
 
 
 def test_a_ready_pod_that_cuts_its_node_off_is_rolled_back(cluster):
@@ -59,8 +61,39 @@ def test_a_good_change_leaves_no_probe_pod(cluster):
 
 def test_a_network_that_was_unreachable_before_does_not_block_a_change(cluster, monkeypatch):
     monkeypatch.setattr(tcp, "connect", lambda *_address: "timed out")
-    settle(cluster, cni("v2"))
+    assert len(settle(cluster, cni("v2"))["warnings"]) == 1
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
+
+
+def test_one_failed_request_does_not_turn_the_probe_off(cluster, monkeypatch):
+    run, errors = cluster.run, [Result(1, "", "failed calling webhook")]
+
+    def flaky(argv, stdin=None, **options):
+        return errors.pop() if errors and canary.PROBE_POD in (stdin or "") else run(argv, stdin, **options)
+
+    monkeypatch.setattr(cluster, "run", flaky)
+    with pytest.raises(QuorumError, match="E2763 node n2"):
+        settle(cluster, cni("isolating"))
+    assert (errors, cluster.disrupted) == ([], {"n2"})
+
+
+def test_a_canary_node_that_goes_down_stops_the_rollout(cluster, monkeypatch):
+    delete = cluster.kubectl.delete
+
+    def fatal(resource, names, namespace):
+        cluster.nodes.update({"n2": "Unknown"} if any("agent-n2" in name for name in names) else {})
+        delete(resource, names, namespace)
+
+    monkeypatch.setattr(cluster.kubectl, "delete", fatal)
+    with pytest.raises(QuorumError, match="E2763 node n2"):
+        settle(cluster, cni("crashes"), verify_traffic=False)
+    assert cluster.disrupted <= {"n2"}
+
+
+def test_a_node_that_stays_cut_off_after_the_rollback_is_reported(cluster, monkeypatch):
+    monkeypatch.setattr(tcp, "connect", lambda node, _port: "timed out" if node in cluster.disrupted else "")
+    with pytest.raises(QuorumError, match="E2767 node n2"):
+        settle(cluster, cni("isolating"))
 
 
 def test_the_probe_can_be_turned_off(cluster):

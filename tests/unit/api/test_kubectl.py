@@ -8,9 +8,10 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import kubectl as api_kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 REFUSED = Result(
@@ -102,3 +103,7 @@ def test_objects_that_do_not_exist_are_left_out() -> None:
     runner = FakeRunner().on("get configmap a b", Result(0, json.dumps({"items": items})), Result(0, ""))
     assert kubectl(runner).get_each("configmap", ["a", "b"]) == {"a": items[0]}
     assert kubectl(runner).get_each("configmap", ["a", "b"]) == {}
+
+
+def test_a_kubectl_that_hangs_counts_as_a_connection_error():
+    assert api_kubectl.is_connection_error(SubprocessRunner().run(["sleep", "5"], timeout=0.05))
