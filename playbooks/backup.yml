@@ -31,13 +31,13 @@
   any_errors_fatal: true
   vars:
     __etcd_hosts: "{{ groups['quorum_sealed'] | default([]) }}"
-    __sealed: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_sealed', 'sealed']) }}"
+    __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_sealed', 'sealed']) }}"
   tasks:
     - name: Back up the cluster
       ansible.builtin.import_role:
         name: quorum.kubernetes.backup
       vars:
-        backup_more_secrets: "{{ dict(__etcd_hosts | zip(__sealed)) }}"
+        backup_more_secrets: "{{ dict(__etcd_hosts | zip(__encrypted_archives)) }}"
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

@@ -1,6 +1,6 @@
 ---
-# Install the add-ons and tools that the inventory lists, and remove the others. With `__has_cluster`, check mode queries
-# the cluster for what would change.
+# Install the add-ons and tools that the inventory lists, and remove the others. If `__has_cluster` is set, check mode
+# queries the cluster for what would change.
 
 - name: Install and remove add-ons
   hosts: "{{ groups['quorum_addons'] | default([]) }}"

@@ -1,7 +1,7 @@
 ---
 # Applies changed settings to existing nodes, before new ones join.
 
-# In check mode the play for all workers shows the same change.
+# Check mode skips the canary, because the play for all workers shows the same change.
 - name: Try new kubelet settings on one worker
   hosts: >-
     {{ hostvars[groups['quorum_change_worker'][0]].quorum_plan.kubelet_canary | select('in', groups['quorum_change_worker'])
@@ -18,7 +18,7 @@
         worker_documents: "{{ quorum_host.documents }}"
         __worker_part: kubelet
 
-# One at a time: its static pods restart, also etcd, and the others must be healthy meanwhile.
+# One at a time: the static pods restart, including etcd, and the other control planes must stay healthy.
 - name: Reconfigure existing control planes
   hosts: >-
     {{ hostvars[groups['quorum_change_control_plane'][0]].quorum_plan.change_order
@@ -38,9 +38,9 @@
 - name: Stop if a control plane was lost before its change
   ansible.builtin.import_playbook: together.yml
   vars:
-    __followers: "{{ groups['quorum_change_control_plane'] | default([]) }}"
+    __required_hosts: "{{ groups['quorum_change_control_plane'] | default([]) }}"
 
-# After the control planes, because the old ConfigMap shows which settings were removed. Before joins, which read it.
+# Runs after the control planes, which need the old ConfigMap to find removed settings, and before joins, which read it.
 - name: Store the configuration in the cluster
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_change_control_plane'] | default([]) else [] }}"
   gather_facts: false
@@ -54,7 +54,7 @@
       vars:
         control_plane_documents: "{{ quorum_plan.configuration }}"
 
-# After the certificates of all control planes: any of them may serve the endpoint.
+# Runs after all control planes have new certificates, because any of them may serve the endpoint.
 - name: Point the control planes' kubeconfigs at the endpoint
   hosts: "{{ groups['quorum_move_control_plane'] | default([]) }}"
   gather_facts: false

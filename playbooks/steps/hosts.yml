@@ -3,7 +3,8 @@
 
 # Ansible iterates over a play's hosts regardless of --tags. With no hosts here there is no plan, so later plays are empty too.
 - name: Gather facts and plan
-  hosts: "{{ [] if 'inventory' in ansible_run_tags else __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}"
+  hosts: >-
+    {{ [] if 'inventory' in ansible_run_tags else __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -15,9 +16,9 @@
         rolespec_validate: false
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"
-        # With --limit w3, cluster.yml learns about the cluster by delegation.
-        __preflight_delegates: "{{ __servers if __delegates and preflight_purpose == 'build' else [] }}"
-        __delegates: "{{ ansible_limit is defined and not groups['kube_control_plane'] | select('in', ansible_play_hosts_all) | list }}"
+        # With --limit w3, cluster.yml gathers the cluster's facts by delegation.
+        __preflight_delegates: "{{ __servers if __must_delegate and preflight_purpose == 'build' else [] }}"
+        __must_delegate: "{{ ansible_limit is defined and not groups['kube_control_plane'] | select('in', ansible_play_hosts_all) | list }}"
         __servers: >-
           {{ (groups['kube_control_plane'] + groups['load_balancer'] | default([]) + groups['etcd'] | default([]))
              | unique | reject('in', ansible_play_hosts_all) }}

@@ -4,7 +4,7 @@
 - name: Keep the old API endpoint if a host became unreachable
   ansible.builtin.import_playbook: together.yml
   vars:
-    __followers: "{{ groups['quorum_planned'] if groups['quorum_old_endpoint'] | default([]) else [] }}"
+    __required_hosts: "{{ groups['quorum_planned'] if groups['quorum_old_endpoint'] | default([]) else [] }}"
 
 - name: Remove the old API endpoint from the load balancers
   hosts: "{{ groups['quorum_old_endpoint'] | default([]) }}"

@@ -1,8 +1,8 @@
 ---
-# Ansible continues when a host becomes unreachable. This play fails the run if that happened to one of `__followers`.
+# Ansible continues when a host becomes unreachable. This play fails the run if that happened to one of `__required_hosts`.
 
 - name: Stop if a host became unreachable
-  hosts: "{{ __followers | default([]) }}"
+  hosts: "{{ __required_hosts | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:

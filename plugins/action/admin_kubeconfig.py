@@ -17,7 +17,7 @@ from ..module_utils.core.module import Result
 from ..module_utils.kubeadm import kubeconfigs
 from ..plugin_utils.ansible_types import TaskVars
 
-PRIVATE = 0o600
+PRIVATE_MODE = 0o600
 
 
 class ActionModule(ActionBase):
@@ -36,26 +36,26 @@ class ActionModule(ActionBase):
                 "identity": {"type": "str", "default": ""},
             }
         )
-        copy, url = Path(arguments["path"]), f"https://{arguments['server']}"
-        readable = copy.is_file() and os.access(copy, os.R_OK)
-        current = copy.read_text(encoding="utf-8", errors="replace") if readable else ""
-        private = bool(current) and copy.stat().st_mode & 0o777 == PRIVATE
+        dest, url = Path(arguments["path"]), f"https://{arguments['server']}"
+        readable = dest.is_file() and os.access(dest, os.R_OK)
+        current = dest.read_text(encoding="utf-8", errors="replace") if readable else ""
+        is_private = bool(current) and dest.stat().st_mode & 0o777 == PRIVATE_MODE
         same_identity = arguments["identity"] and arguments["identity"] == kubeconfigs.identity(current)
-        if private and same_identity and kubeconfigs.server(current) == url:
+        if is_private and same_identity and kubeconfigs.server(current) == url:
             return {**result, "changed": False, "skipped": True, "exists": True}
         self._play_context.no_log = True  # with -vvv the connection plugin prints module output
-        read = self._execute_module("ansible.builtin.slurp", {"src": paths.ADMIN_CONF}, task_vars=task_vars)
-        if "content" not in read:
+        slurped = self._execute_module("ansible.builtin.slurp", {"src": paths.ADMIN_CONF}, task_vars=task_vars)
+        if "content" not in slurped:
             # In check mode there may be no cluster yet.
-            return {**result, "changed": True, "exists": False} if self._task.check_mode else {**result, **read}
-        desired = kubeconfigs.with_server(base64.b64decode(read["content"]).decode(), url)
-        changed = not private or current != desired
+            return {**result, "changed": True, "exists": False} if self._task.check_mode else {**result, **slurped}
+        desired = kubeconfigs.with_server(base64.b64decode(slurped["content"]).decode(), url)
+        changed = not is_private or current != desired
         if changed and not self._task.check_mode:
             try:
-                _write(copy, desired)
+                _write(dest, desired)
             except OSError as error:
                 fix = "make its directory writable, or choose another path"
-                return {**result, "failed": True, "msg": f"{copy} cannot be written: {error.strerror}. Fix: {fix}"}
+                return {**result, "failed": True, "msg": f"{dest} cannot be written: {error.strerror}. Fix: {fix}"}
         return {**result, "changed": changed, "exists": True}
 
 

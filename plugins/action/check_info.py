@@ -31,7 +31,7 @@ class DeadlineError(BaseException):
 
 @contextmanager
 def deadline(seconds: int) -> Iterator[None]:
-    """Raise DeadlineError when the block takes longer. Each host's task runs in its own process."""
+    """Raise DeadlineError when the block exceeds `seconds`. Each host's task runs in its own process."""
 
     def expire(_number: int, _frame: object) -> NoReturn:
         raise DeadlineError
@@ -51,7 +51,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         """See ActionBase.run."""
         super().run(tmp, task_vars)
-        sent = time.time()
+        sent_at = time.time()
         try:
             with deadline(TIMEOUT_SECONDS):
                 result = self._execute_module(
@@ -64,4 +64,4 @@ class ActionModule(ActionBase):
         if "host" not in result:  # the module could not start, for example on a full disk
             output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
             return {"changed": False, "silent": log_lines.exit_reason(output.splitlines())}
-        return {"changed": False, "host": {**result["host"], "asked": sent, "answered": time.time()}}
+        return {"changed": False, "host": {**result["host"], "asked": sent_at, "answered": time.time()}}

@@ -23,7 +23,7 @@ from ..plugin_utils import check_page, output
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
-REGISTER = "__check_info"
+INFO_VARIABLE = "__check_info"
 COLORS = {model.ERROR: constants.COLOR_ERROR, model.WARNING: constants.COLOR_WARN, "ok": constants.COLOR_OK}
 
 
@@ -40,7 +40,7 @@ class ActionModule(ControllerAction):
     def execute(self, task_vars: TaskVars) -> Result:
         """Print the problems, and fail if there is an error."""
         inventory = read_inventory(self, task_vars)
-        results = {host: task_vars["hostvars"].raw_get(host).get(REGISTER) or {} for host in inventory.hosts}
+        results = {host: task_vars["hostvars"].raw_get(host).get(INFO_VARIABLE) or {} for host in inventory.hosts}
         cluster = model.cluster_of(inventory, cast("dict[str, model.CheckInfo]", results), time.time())
         stored = parse_stored(cluster.objects.stored_yaml)
         cluster = replace(cluster, stored_config=stored, desired_config=settings.desired_config(inventory, stored))
@@ -59,7 +59,7 @@ class ActionModule(ControllerAction):
                 output.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
         except QuorumError as error:
             return {**result, "failed": True, "msg": str(error), "code": error.code}
-        fatal = [one for one in problems if one.fault.state == model.ERROR or self.arguments["strict"]]
+        fatal = [problem for problem in problems if problem.fault.state == model.ERROR or self.arguments["strict"]]
         if fatal:
             result["msg"] = f"{report.tally(fatal)}, printed above; nothing was changed."
         return {**result, "changed": False, "failed": bool(fatal)}
@@ -77,4 +77,6 @@ def parse_stored(texts: Mapping[str, str]) -> Configuration:
 def validate_names(names: Collection[str]) -> None:
     """Reject unknown condition names. A misspelt name would otherwise go unnoticed."""
     if unknown := [name for name in names if name not in diagnosis.ORDER]:
-        raise QuorumError("E2700", f"there is no condition {', '.join(unknown)}", f"use {', '.join(diagnosis.ORDER)}")
+        raise QuorumError(
+            "E2700", f"unknown condition {', '.join(unknown)}", f"use one of {', '.join(diagnosis.ORDER)}"
+        )

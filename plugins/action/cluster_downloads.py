@@ -31,20 +31,20 @@ class ActionModule(ControllerAction):
     def execute(self, task_vars: TaskVars) -> Result:
         """Print the lists, and write them to files for mirroring tools."""
         inventory = read_inventory(self, task_vars)
-        found = download_lists.Downloads(
+        all_downloads = download_lists.Downloads(
             packages.find(inventory, task_vars["hostvars"], self._templar, self._loader),
             with_digests(inventory, downloads.images(inventory, manifests(inventory))),
             downloads.files(inventory),
             images.unknown(inventory),
         )
-        for line in download_lists.table(found):
+        for line in download_lists.table(all_downloads):
             _display.display(line)
         directory = self.arguments["directory"]
         try:
             if directory:
                 with suppress(OSError):  # writing the first file reports the error
                     os.makedirs(directory, exist_ok=True)
-            for name, text in download_lists.texts(found).items() if directory else ():
+            for name, text in download_lists.texts(all_downloads).items() if directory else ():
                 output.write(os.path.join(directory, name), text)
         except QuorumError as error:
             return {"failed": True, "msg": str(error)}
@@ -55,19 +55,19 @@ def manifests(inventory: Inventory) -> list[str]:
     """The contents of kube_network_manifests. Inventory validation reports a missing file."""
     if inventory.text("kube_network_plugin") != "manifests":
         return []
-    found = []
+    contents = []
     for path in inventory.strings("kube_network_manifests"):
         with open(path, encoding="utf-8") as stream:
-            found.append(stream.read())
-    return found
+            contents.append(stream.read())
+    return contents
 
 
-def with_digests(inventory: Inventory, found: list[Image]) -> dict[Image, str]:
+def with_digests(inventory: Inventory, pulls: list[Image]) -> dict[Image, str]:
     """The digest of each image, from the registry or mirror that the nodes use; "" if it is unavailable."""
     mirrors: dict[str, list[str]] = {}
     for host in inventory.nodes:
         for registry, urls in inventory.mapping("kube_registry_mirrors", host).items():
             mirrors.setdefault(registry, []).extend(urls if isinstance(urls, list) else [str(urls)])
     unique = {registry: list(dict.fromkeys(urls)) for registry, urls in mirrors.items()}
-    urls_by_image = [registry_mirrors.manifests(unique, image.registry, image.path, image.tag) for image in found]
-    return dict(zip(found, registries.digests(urls_by_image), strict=True))
+    urls_by_image = [registry_mirrors.manifests(unique, image.registry, image.path, image.tag) for image in pulls]
+    return dict(zip(pulls, registries.digests(urls_by_image), strict=True))

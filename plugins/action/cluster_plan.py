@@ -16,9 +16,9 @@ from ..plugin_utils import output
 from ..plugin_utils.ansible_types import HostVars, TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
-INFO = "__preflight_info"
+INFO_VARIABLE = "__preflight_info"
 """The registered result of `kubeadm_info` on each host."""
-DELEGATED = "__preflight_delegated"
+DELEGATED_VARIABLE = "__preflight_delegated"
 """The registered result of the loop over the hosts that --limit excludes."""
 
 
@@ -32,36 +32,36 @@ class ActionModule(ControllerAction):
     def execute(self, task_vars: TaskVars) -> Result:
         """Check the hosts and the running cluster, and return the plan if there is no error."""
         inventory, purpose = read_inventory(self, task_vars), self.arguments["purpose"]
-        results = {host: _registered(task_vars["hostvars"], host) for host in inventory.hosts}
+        results = {host: _registered_info(task_vars["hostvars"], host) for host in inventory.hosts}
         gathered = {
-            host: HostFacts.from_json(dict(one["host"]))
-            for host, one in results.items()
-            if isinstance(one.get("host"), dict) and one["host"]
+            host: HostFacts.from_json(dict(info["host"]))
+            for host, info in results.items()
+            if isinstance(info.get("host"), dict) and info["host"]
         }
-        loop = cast("Json", task_vars.get(DELEGATED) or {}).get("results") or []
-        delegated = {str(one["item"]): HostFacts.from_json(dict(one["host"])) for one in loop if one.get("host")}
+        items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
+        delegated = {str(info["item"]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
         # Without a cluster, the hosts that --limit excludes would have to build one first.
         if not cluster.existing_control_planes(inventory, delegated):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
         in_play = set(task_vars["ansible_play_hosts_all"])
-        lost = {
-            host: "is unreachable" if one.get("unreachable") else "failed to report its facts"
-            for host, one in results.items()
+        failure_reasons = {
+            host: "is unreachable" if info.get("unreachable") else "failed to report its facts"
+            for host, info in results.items()
             if host in in_play and host not in gathered
         }
         # With --limit it is unknown which hosts the play would have had.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
-        context = Context(inventory, facts, purpose, time.time(), skipped, lost, frozenset(delegated))
-        checked = report.check_hosts(context)
-        result = output.report_findings(checked, "the preflight checks")
+        context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
+        check_report = report.check_hosts(context)
+        result = output.report_findings(check_report, "the preflight checks")
         if not result["failed"]:
             plan = cluster.make(scope.plannable(context), facts, purpose == BUILD, context.delegates)
-            plan["restore_only"] = checked.restore_only
+            plan["restore_only"] = check_report.restore_only
             result["plan"] = plan
         return result
 
 
-def _registered(hostvars: HostVars, host: str) -> Json:
-    result = hostvars.raw_get(host).get(INFO)
+def _registered_info(hostvars: HostVars, host: str) -> Json:
+    result = hostvars.raw_get(host).get(INFO_VARIABLE)
     return result if isinstance(result, dict) else {}

@@ -47,7 +47,7 @@ class ActionModule(ActionBase):
 
 def cause_of(cluster: model.Cluster) -> str:
     """The cause and fix to append to the failure message."""
-    errors = (one for one in diagnosis.diagnose(cluster) if one.fault.state == model.ERROR)
+    errors = (problem for problem in diagnosis.diagnose(cluster) if problem.fault.state == model.ERROR)
     first = next(errors, None)
     if first is None:
         return ""

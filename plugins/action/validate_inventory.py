@@ -27,18 +27,18 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         """Fail if the inventory has an error; otherwise return its warnings."""
-        unread = inventory_sources.unread(task_vars, self._loader)
+        source_problems = inventory_sources.unread(task_vars, self._loader)
         raw = RawInventory()
-        if not any(part.is_fatal for part in unread):
+        if not any(problem.is_fatal for problem in source_problems):
             confirmations = self.arguments["confirmations"]
             confirmations = CONFIRMATIONS if confirmations is None else confirmations
             task_vars = {**task_vars, "groups": inventory_sources.groups(task_vars)}
             raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations)
-            unread += tuple(broken_variables.invisible_characters(task_vars, self._loader))
+            source_problems += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
-        raw.unread, raw.deferred = unread, {}  # discard what an earlier playbook of this run deferred
-        checked = report.check_inventory(raw, date.today(), self.arguments["operation"])
-        result = output.report_findings(checked, "the inventory", warnings=self.arguments["warnings"])
+        raw.unread, raw.deferred = source_problems, {}  # discard what an earlier playbook of this run deferred
+        check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])
+        result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
-            result["deferred"] = checked.deferred
+            result["deferred"] = check_report.deferred
         return result

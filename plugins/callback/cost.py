@@ -41,7 +41,7 @@ from ansible.plugins.loader import action_loader
 
 from ..plugin_utils.cost import Cost
 
-LOCAL = frozenset({"localhost", "127.0.0.1", "::1"})
+LOCAL_HOSTS = frozenset({"localhost", "127.0.0.1", "::1"})
 # Actions that Ansible's strategy runs itself.
 STRATEGY_ACTIONS = re.compile(r"(ansible\.(builtin|legacy)\.)?(include_tasks|include_role|meta)")
 
@@ -84,7 +84,7 @@ class CallbackModule(CallbackBase):
     def _count(self, result: CallbackTaskResult, ran: bool = True) -> None:
         """Count the result for the host that ran the task, which may be a delegate."""
         host = (result.task_fields.get("delegate_to") if ran else "") or result.host.get_name()
-        local = host in LOCAL or result.task_fields.get("connection") == "local"
+        local = host in LOCAL_HOSTS or result.task_fields.get("connection") == "local"
         self._cost.add(host, result.result, connected=ran and not local and needs_connection(result.task.action))
 
 

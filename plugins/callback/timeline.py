@@ -48,18 +48,18 @@ COLORS = {
     SKIPPED: C.COLOR_SKIP,
 }
 # Playbooks of this collection that print a table of their own.
-QUIET = [Path(__file__).resolve().parents[2] / "playbooks" / name for name in ("check.yml", "downloads.yml")]
-SUMMARY = "quorum_summary"
-ALLOWED = "quorum_allowed"
+QUIET_PLAYBOOKS = [Path(__file__).resolve().parents[2] / "playbooks" / name for name in ("check.yml", "downloads.yml")]
+SUMMARY_STATISTIC = "quorum_summary"
+ALLOWED_STATISTIC = "quorum_allowed"
 DEBUG_ACTIONS = ("debug", "ansible.builtin.debug", "ansible.legacy.debug")
 
 
 def _task_id(task: Task) -> str:
-    return getattr(task, "_uuid", "")  # private: without it, a result is attributed to the current task
+    return getattr(task, "_uuid", "")  # a private attribute; without it, a result is attributed to the current task
 
 
 class CallbackModule(CallbackBase):
-    """Passes Ansible's events to a Timeline and prints the lines that this returns."""
+    """Passes Ansible's events to a Timeline and prints the lines that it returns."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "stdout"
@@ -73,7 +73,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: Playbook) -> None:
         """Announce check mode and start the status line."""
-        self._quiet = Path(getattr(playbook, "_file_name", "")).resolve() in QUIET
+        self._quiet = Path(getattr(playbook, "_file_name", "")).resolve() in QUIET_PLAYBOOKS
         if context.CLIARGS["check"]:
             self._print(["Check mode: nothing is changed; 'changed' means 'would change'."], C.COLOR_HIGHLIGHT)
         self._status.start()
@@ -130,8 +130,8 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
         """Show that a task will be retried."""
-        left = result.result.get("retries", 0) - result.result.get("attempts", 0)
-        self._print([f"          {self.host_label(result)}: retrying ({left} retries left)"], C.COLOR_DEBUG)
+        remaining = result.result.get("retries", 0) - result.result.get("attempts", 0)
+        self._print([f"          {self.host_label(result)}: retrying ({remaining} retries left)"], C.COLOR_DEBUG)
 
     def v2_on_file_diff(self, result: CallbackTaskResult) -> None:
         """Show differences. Ansible calls this only with --diff, and never for a task with no_log."""
@@ -147,11 +147,12 @@ class CallbackModule(CallbackBase):
         if self._quiet:
             return
         custom_stats = (stats.custom or {}).get("_run", {})
-        if isinstance(custom_stats.get(SUMMARY), Mapping):
-            self._print(["", *text.cluster_summary(custom_stats[SUMMARY])], C.COLOR_OK)
-        if custom_stats.get(ALLOWED):
+        if isinstance(custom_stats.get(SUMMARY_STATISTIC), Mapping):
+            self._print(["", *text.cluster_summary(custom_stats[SUMMARY_STATISTIC])], C.COLOR_OK)
+        if custom_stats.get(ALLOWED_STATISTIC):
             self._print(
-                ["", "Allowed by the inventory", *(f"  {line}" for line in custom_stats[ALLOWED])], C.COLOR_WARN
+                ["", "Allowed by the inventory", *(f"  {line}" for line in custom_stats[ALLOWED_STATISTIC])],
+                C.COLOR_WARN,
             )
         self._print_failures()
         rows = self._timeline.phase_rows()

@@ -15,7 +15,7 @@ description:
   - The host with the CA key signs. A CA is created on the first candidate only if no host has a CA certificate yet.
 options:
   _input:
-    description: Results of V(requested) by host.
+    description: The results of that module with C(state=requested), by host name.
     type: dict
     required: true
   candidates:

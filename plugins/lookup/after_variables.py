@@ -12,7 +12,7 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
-  - The file name of C(import_tasks) is evaluated earlier, so there this lookup can report each invalid file and line.
+  - The file name of C(import_tasks) is evaluated before that, so this lookup can report each invalid file and line.
 notes:
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
@@ -51,7 +51,7 @@ class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         workers.tune()  # here, because every playbook of this collection runs this lookup before its first task
-        broken = tuple(broken_variables.find(variables or {}, self._loader))
-        if broken:
-            output.report_findings(report.check_inventory(RawInventory(unread=broken), date.today()), "the inventory")
+        errors = tuple(broken_variables.find(variables or {}, self._loader))
+        if errors:
+            output.report_findings(report.check_inventory(RawInventory(unread=errors), date.today()), "the inventory")
         return terms

@@ -21,7 +21,7 @@ _INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a
 
 
 def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
-    """The variable files at which Ansible would abort."""
+    """The variable files that Ansible would fail to load."""
     for path, name in _files(task_vars, loader):
         try:
             content = loader.load_from_file(path, cache="none")
@@ -32,7 +32,7 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
                 yield Unread(name, 0, "cannot be opened", "make it readable, or provide the vault password")
         else:
             if content and not isinstance(content, Mapping):
-                yield Unread(name, 0, "is not a dictionary of variables", "write each as NAME: VALUE, without a dash")
+                yield Unread(name, 0, "is not a dictionary of variables", "use NAME: VALUE lines without a dash")
 
 
 def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
@@ -47,8 +47,8 @@ def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Un
         for number, line in enumerate(loader.get_text_file_contents(path).removeprefix("\ufeff").splitlines(), 1):
             start = _INDENT_AND_KEY.match(line)
             if unexpected := [char for char in (start[0] if start else "") if not (char.isascii() or char.isalnum())]:
-                wrong = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
-                yield Unread(name, number, wrong, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
+                message = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
+                yield Unread(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def _files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:
@@ -58,6 +58,6 @@ def _files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]
     groups = task_vars.get("groups", {})
     for directory in dict.fromkeys(map(os.path.realpath, [*directories, task_vars["playbook_dir"]])):
         for kind, owners in (("group_vars", groups), ("host_vars", groups.get("all", ()))):
-            top = os.path.join(directory, kind)
-            for owner in owners if os.path.isdir(top) else ():
-                yield from ((path, os.path.relpath(path, directory)) for path in loader.find_vars_files(top, owner))
+            root = os.path.join(directory, kind)
+            for owner in owners if os.path.isdir(root) else ():
+                yield from ((path, os.path.relpath(path, directory)) for path in loader.find_vars_files(root, owner))

@@ -49,29 +49,29 @@ summary { cursor: pointer }
 @media (max-width: 34rem) { .time { grid-template-columns: 1fr auto } .bar { display: none } }
 """
 # The browser loads and runs nothing, even if some text was not escaped.
-POLICY = "default-src 'none'; style-src 'unsafe-inline'"
+CONTENT_SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'"
 
 
 def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[str], name: str) -> str:
     """The whole page. `name` is the cluster name."""
     state = report.state(problems)
     heading = report.tally(problems) or "healthy"
-    broken = {one.condition.name: one for found in problems for one in (*found.effects, found)}
-    at = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(cluster.now))
+    by_condition = {entry.condition.name: entry for problem in problems for entry in (*problem.effects, problem)}
+    checked_at = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(cluster.now))
     parts = [
         '<!doctype html>\n<html lang="en">\n<meta charset="utf-8">',
-        f'<meta http-equiv="Content-Security-Policy" content="{POLICY}">',
+        f'<meta http-equiv="Content-Security-Policy" content="{CONTENT_SECURITY_POLICY}">',
         '<meta name="viewport" content="width=device-width">',
         f"<title>{escape(name)}: {heading}</title>\n<style>{STYLE}</style>",
         f'<h1>{escape(name)}: <span class="{state}">{heading}</span></h1>',
-        f'<p class="soft">Checked on {at}. {fault_tolerance(cluster)}</p>',
+        f'<p class="soft">Checked on {checked_at}. {fault_tolerance(cluster)}</p>',
         *map(_problem, problems),
         "<h2>Cluster topology</h2>",
         *_topology(cluster, problems),
         "<h2>Certificate expiry</h2>",
         *_certificates(cluster),
         "<h2>All conditions</h2>",
-        *(_condition(one, broken.get(one.name), accepted) for one in diagnosis.CONDITIONS),
+        *(_condition(entry, by_condition.get(entry.name), accepted) for entry in diagnosis.CONDITIONS),
         "</html>",
     ]
     return "\n".join(parts) + "\n"
@@ -80,24 +80,26 @@ def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[s
 def fault_tolerance(cluster: Cluster) -> str:
     """How many more etcd members can fail without a loss of quorum."""
     voters = voting_members(cluster)
-    alive = sum(map(responds, voters))
+    responding = sum(map(responds, voters))
     if not voters:
         return "No etcd member responds."
-    spare = alive - majority(len(voters))
-    rest = "so quorum is lost" if spare < 0 else f"and {spare or 'none'} can fail without losing quorum"
-    return f"{alive} of {len(voters)} etcd members respond, {rest}."
+    tolerated = responding - majority(len(voters))
+    consequence = "so quorum is lost" if tolerated < 0 else f"and {tolerated or 'none'} can fail without losing quorum"
+    return f"{responding} of {len(voters)} etcd members respond, {consequence}."
 
 
-def _problem(one: Problem) -> str:
-    effects = "".join(f"<li>{escape(report.clause(effect))}</li>" for effect in one.effects)
+def _problem(problem: Problem) -> str:
+    effects = "".join(f"<li>{escape(report.clause(effect))}</li>" for effect in problem.effects)
     impact = f"<p>Impact:</p><ul>{effects}</ul>" if effects else ""
-    detail = f"<p>{escape(one.fault.detail)}</p>" if one.fault.detail else ""
-    advice = _advice(one.condition.why, one.fix)
-    return _details(one.condition.name, one.fault.state, report.clause(one), detail + advice + impact, " open")
+    detail = f"<p>{escape(problem.fault.detail)}</p>" if problem.fault.detail else ""
+    advice = _advice(problem.condition.why, problem.fix)
+    return _details(
+        problem.condition.name, problem.fault.state, report.clause(problem), detail + advice + impact, " open"
+    )
 
 
-def _details(name: str, state: str, summary: str, body: str, opened: str = "") -> str:
-    return f'<details class="{state}"{opened}><summary><b>{name}</b> {escape(summary)}</summary>{body}</details>'
+def _details(name: str, state: str, summary: str, body: str, attributes: str = "") -> str:
+    return f'<details class="{state}"{attributes}><summary><b>{name}</b> {escape(summary)}</summary>{body}</details>'
 
 
 def _advice(why: str, fix: str) -> str:
@@ -109,43 +111,45 @@ def _topology(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[str]:
     workers = tuple(host for host in cluster.nodes if host not in cluster.control_planes)
     tiers = {"load balancer": cluster.load_balancers, "control plane": cluster.control_planes}
     tiers |= {"etcd": cluster.etcd_hosts, "worker": workers}
-    leader = next((cluster.host_of(one["name"]) for one in voting_members(cluster) if one["is_leader"]), ())
-    affected = {host for one in problems for effect in one.effects for host in effect.fault.hosts}
-    states = {host: one.fault.state for one in reversed(problems) for host in one.fault.hosts}
+    leader = next((cluster.host_of(member["name"]) for member in voting_members(cluster) if member["is_leader"]), ())
+    affected = {host for problem in problems for effect in problem.effects for host in effect.fault.hosts}
+    states = {host: problem.fault.state for problem in reversed(problems) for host in problem.fault.hosts}
     vip_holders = {host for host, facts in cluster.facts.items() if cluster.vip in (facts.addresses or ())}
-    drawn = []
+    rows = []
     for role, hosts in tiers.items():
         cards = []
         for host in hosts:
             state = states.get(host, WARNING if host in affected else "ok")
-            word = states.get(host, "affected" if host in affected else "ok")
-            marks = [cluster.vip] * (host in vip_holders) + ["etcd leader"] * (host in leader)
-            more = "".join(f"<span>{escape(mark)}</span>" for mark in marks)
-            cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{more}<i>{word}</i></li>')
+            status = states.get(host, "affected" if host in affected else "ok")
+            badges = [cluster.vip] * (host in vip_holders) + ["etcd leader"] * (host in leader)
+            spans = "".join(f"<span>{escape(badge)}</span>" for badge in badges)
+            cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{spans}<i>{status}</i></li>')
         if cards:
-            drawn.append(f'<ul class="tier">{"".join(cards)}</ul>')
-    yield '\n<div class="link"></div>\n'.join(drawn)
+            rows.append(f'<ul class="tier">{"".join(cards)}</ul>')
+    yield '\n<div class="link"></div>\n'.join(rows)
 
 
 def _certificates(cluster: Cluster) -> Iterator[str]:
     """A bar for each certificate, sorted by expiry. The scale is logarithmic to fit both days and years."""
     expiry: dict[tuple[int, str], list[str]] = {}
     for host, facts in cluster.facts.items():
-        for one in facts.certificates or ():
-            if not one.get("wrong"):
-                expiry.setdefault((int((one["not_after"] - facts.epoch) // DAY), one["name"]), []).append(host)
+        for certificate in facts.certificates or ():
+            if not certificate.get("wrong"):
+                expiry.setdefault(
+                    (int((certificate["not_after"] - facts.epoch) // DAY), certificate["name"]), []
+                ).append(host)
     longest = math.log1p(max([1, *(days for days, _name in expiry)]))
     yield '<div class="time">'
     for (days, name), hosts in sorted(expiry.items()):
         state = ERROR if days < 0 else WARNING if days < CERTIFICATE_DAYS else "ok"
         width = 100 * math.log1p(max(days, 0)) / longest
-        left = "expired" if days < 0 else f"{days} days"
+        remaining = "expired" if days < 0 else f"{days} days"
         yield f'<p>{escape(name)} <span class="soft">{escape(", ".join(hosts))}</span></p>'
-        yield f'<p class="bar {state}"><i style="width: {width:.0f}%"></i></p><p class="{state}">{left}</p>'
+        yield f'<p class="bar {state}"><i style="width: {width:.0f}%"></i></p><p class="{state}">{remaining}</p>'
     yield "</div>"
 
 
-def _condition(one: Condition, problem: Problem | None, accepted: Collection[str]) -> str:
+def _condition(condition: Condition, problem: Problem | None, accepted: Collection[str]) -> str:
     state = problem.fault.state if problem else "ok"
-    summary = report.clause(problem) if problem else "accepted" if one.name in accepted else "ok"
-    return _details(one.name, state, summary, _advice(one.why, one.fix))
+    summary = report.clause(problem) if problem else "accepted" if condition.name in accepted else "ok"
+    return _details(condition.name, state, summary, _advice(condition.why, condition.fix))

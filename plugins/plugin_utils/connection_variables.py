@@ -22,15 +22,17 @@ _FACT_PREFIX = "ansible_user_"  # facts such as ansible_user_id, which resemble 
 
 
 def misspelt(names: Iterable[str]) -> dict[str, str]:
-    """Map each name that Ansible does not read to the connection variable that was probably meant."""
-    suspects = [name for name in names if name[:1] in ("a", "A") and name not in _COMMON]
-    found = {name: closest(name, _COMMON, _MIN_SIMILARITY) for name in suspects if not name.startswith(_FACT_PREFIX)}
+    """Map each name that Ansible does not read to the connection variable that was probably intended."""
+    candidates = [name for name in names if name[:1] in ("a", "A") and name not in _COMMON]
+    corrections = {
+        name: closest(name, _COMMON, _MIN_SIMILARITY) for name in candidates if not name.startswith(_FACT_PREFIX)
+    }
     try:
         # Names are case-sensitive, so any plugin's variable can be misspelt with capital letters.
-        capitals = [name for name in suspects if name != name.lower() and name.lower().startswith("ansible_")]
-        found.update((name, name.lower()) for name in capitals if name.lower() in _known())
-        return {name: right for name, right in found.items() if right and name not in _known()}
-    except AttributeError:  # without Ansible's private attributes, valid names cannot be told from typos
+        mixed_case = [name for name in candidates if name != name.lower() and name.lower().startswith("ansible_")]
+        corrections.update((name, name.lower()) for name in mixed_case if name.lower() in _known())
+        return {name: correction for name, correction in corrections.items() if correction and name not in _known()}
+    except AttributeError:  # without Ansible's private attributes, typos cannot be detected
         return {}
 
 

@@ -37,14 +37,14 @@ def table(downloads: Downloads) -> list[str]:
         "Packages (their dependencies are needed too)": downloads.packages.versions,
         "Additional package repositories and their signing keys": downloads.packages.repositories,
         "Images": [(str(image), digest or UNKNOWN) for image, digest in downloads.images.items()],
-        "Further images, which this collection cannot list": [(where, "") for where in downloads.elsewhere],
+        "Further images, which this collection cannot list": [(hint, "") for hint in downloads.elsewhere],
         "Files": [(file.url, f"sha256:{file.sha256}" if file.sha256 else UNKNOWN) for file in downloads.files],
     }
     lines = []
     for title, entries in sections.items():
-        rows = [(_CREDENTIALS.sub("", first), _CREDENTIALS.sub("", second)) for first, second in entries]
-        width = max((len(first) for first, _second in rows), default=0)
-        lines += [title, *(f"  {first:{width}}  {second}".rstrip() for first, second in rows), ""] if rows else []
+        rows = [(_CREDENTIALS.sub("", name), _CREDENTIALS.sub("", detail)) for name, detail in entries]
+        width = max((len(name) for name, _detail in rows), default=0)
+        lines += [title, *(f"  {name:{width}}  {detail}".rstrip() for name, detail in rows), ""] if rows else []
     return lines
 
 

@@ -22,7 +22,7 @@ def has_template(value: object) -> bool:
 
 
 class Expressions:
-    """Evaluates an expression once for all hosts with equal inputs. Values are cached by id and must outlive it."""
+    """Evaluates an expression once for hosts with equal inputs. Keys use id(), so values must outlive the cache."""
 
     def __init__(self) -> None:
         self._words: dict[int, frozenset[str]] = {}
@@ -52,19 +52,21 @@ class Expressions:
         words = self.all_words(value, variables)
         if words & _INDIRECT_ACCESS:
             return render()
-        used = [(word, _identity(variables[word])) for word in sorted(words & variables.keys() - _SAME_FOR_ALL_HOSTS)]
-        key = (name, id(value), *used)
+        inputs = [
+            (word, _cache_key(variables[word])) for word in sorted(words & variables.keys() - _SAME_FOR_ALL_HOSTS)
+        ]
+        key = (name, id(value), *inputs)
         if key not in self._results:
             try:
                 self._results[key] = render(), None
             except Exception as error:  # templates and vaults may raise anything
                 self._results[key] = None, error
-        result, raised = self._results[key]
-        if raised is not None:
-            raise raised
+        result, cached_error = self._results[key]
+        if cached_error is not None:
+            raise cached_error
         return result
 
 
-def _identity(value: object) -> Hashable:
+def _cache_key(value: object) -> Hashable:
     """Plain strings compare by value. Numbers compare by id, because 010 and 8 are equal but spelt differently."""
     return value if isinstance(value, str) and not has_template(value) else id(value)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Lines of an INI inventory that Ansible accepts, but reads differently than they were meant."""
+"""Finds lines of an INI inventory that Ansible accepts but does not interpret as intended."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ class HostValues:
         """Record a value, and report it if an earlier line has a different one."""
         first_value, first_line = self._first.setdefault((host, name), (value, line))
         if first_value != value:
-            wrong = f"sets a different {name} for {host} than line {first_line}, and Ansible uses only one of them"
+            message = f"sets a different {name} for {host} than line {first_line}, and Ansible uses only one of them"
             fix = "give each host a unique name, or remove one of the two values"
-            yield Unread(self._path, line, wrong, fix, blocks=UNLESS_CLUSTER_EXISTS)
+            yield Unread(self._path, line, message, fix, blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def problems(path: str, text: str) -> Iterator[Unread]:
@@ -42,16 +42,18 @@ def problems(path: str, text: str) -> Iterator[Unread]:
         elif section.endswith(":vars"):  # a value is the rest of its line, unless it is a Python literal
             name, _equals, value = (part.strip() for part in line.partition("="))
             if name.startswith(_PREFIXES) and re.search(r"(^|\s)[#;](\s|$)|\s[#;]", value) and not _is_literal(value):
-                wrong = f"has a comment after {name}, and Ansible reads it as part of the value"
-                fix = "move the comment to its own line; if a passphrase is already in use with it, quote the value"
-                yield Unread(path, number, wrong, fix, code="W0946")
+                message = f"has a comment after {name}, and Ansible reads it as part of the value"
+                fix = "move the comment to its own line; if it is part of a passphrase in use, quote the whole value"
+                yield Unread(path, number, message, fix, code="W0946")
         elif ":" not in section:  # on a host's line, a # starts a comment even inside a word
             host, *words = shlex.split(line, comments=True)
             for name, _equals, value in (word.partition("=") for word in words):
                 yield from host_values.conflict(host, name, value, number)
             if words and words[-1].startswith(_PREFIXES) and f"{words[-1]}#" in line:
-                wrong = f"has a # in the value of {words[-1].partition('=')[0]}, and Ansible drops the rest of the line"
-                yield Unread(path, number, wrong, "quote the value, or put a space before the comment", code="W0946")
+                message = (
+                    f"has a # in the value of {words[-1].partition('=')[0]}, and Ansible drops the rest of the line"
+                )
+                yield Unread(path, number, message, "quote the value, or put a space before the comment", code="W0946")
 
 
 def _is_literal(value: str) -> bool:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reports why Ansible cannot parse a file, in Ansible's own words. Values are removed because they may be secrets."""
+"""Reports Ansible's error for a file that it cannot parse. Values are removed because they may be secrets."""
 
 from __future__ import annotations
 

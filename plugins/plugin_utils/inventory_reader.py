@@ -27,7 +27,7 @@ from .origins import Origins
 _VALIDATION_RESULT = "__preflight_inventory"
 """The registered result of `validate_inventory`."""
 
-PLAIN_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
+ANSIBLE_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
 """The Ansible variables that the checks read."""
 
 _ALIASES = ("ansible_ssh_host", "ansible_ssh_port")
@@ -56,8 +56,8 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
     # Hosts share the values of their groups.
     unique = {(str(key), id(value)): (key, value) for variables in by_host.values() for key, value in variables.items()}
     secrets = {name for (name, _id), (key, value) in unique.items() if origins.is_encrypted(value, key)}
-    ours = {name: pair for (name, _id), pair in unique.items() if name in VARIABLES}
-    raw.repeated = {name: origins.file_of(*pair) for name, pair in ours.items() if origins.is_repeated(*pair)}
+    kube_vars = {name: pair for (name, _id), pair in unique.items() if name in VARIABLES}
+    raw.repeated = {name: origins.file_of(*pair) for name, pair in kube_vars.items() if origins.is_repeated(*pair)}
     typos = connection_variables.misspelt({str(name) for name, _id in unique})
     expressions = Expressions()
     for host, variables in by_host.items():
@@ -67,20 +67,22 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
             for name in (raw.origins[host] if secrets else ())
             if name in secrets or expressions.all_words(variables.get(name), variables) & secrets
         )
-        meant = {name: right for name, right in typos.items() if name in variables and right not in variables}
+        host_typos = {
+            name: correction for name, correction in typos.items() if name in variables and correction not in variables
+        }
         raw.misspelt[host] = {
-            name: right for name, right in meant.items() if _affects_connection(variables[name], host)
+            name: correction for name, correction in host_typos.items() if _affects_connection(variables[name], host)
         }
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
         raw.stored_confirmations[host] = _files_of(not_passed, variables, origins)
     role_variables.apply(raw)
     own_variables.leave_out(raw)
-    # Play variables belong to no host. A playbook that imports one of ours may set them.
+    # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
     raw.stored_confirmations[""] = _files_of(not_passed, task_vars, origins)
     results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
     raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
     raw.missing_files = _missing_files(raw)
-    raw.occupied = _occupied(raw)
+    raw.occupied = _kubeconfig_conflicts(raw)
     if any(values.get("kube_addons") for values in raw.values.values()):
         raw.addons = addons.known()
     return raw
@@ -96,7 +98,7 @@ def _files_of(names: Iterable[str], variables: Mapping[str, object], origins: Or
     return {name: origins.file_of(name, variables[name]) for name in names if variables.get(name)}
 
 
-def _reason(error: Exception, value: object) -> str:
+def _error_message(error: Exception, value: object) -> str:
     """Ansible's reason on one line, with the expression if there is one."""
     reason = " ".join(str(error).split()).rstrip(".")
     return f"{reason} in {show(value)}" if has_template(value) else reason
@@ -108,18 +110,18 @@ def _missing_files(raw: RawInventory) -> frozenset[str]:
     return frozenset(path for path in paths if path.startswith("/") and not os.path.exists(path))
 
 
-def _occupied(raw: RawInventory) -> dict[str, str]:
+def _kubeconfig_conflicts(raw: RawInventory) -> dict[str, str]:
     """For each kube_kubeconfig_path, why it must not be overwritten; "" if it is free or belongs to this cluster."""
-    found: dict[str, str] = {}
+    conflicts: dict[str, str] = {}
     for values in raw.values.values():
         path = values.get("kube_kubeconfig_path")
-        if isinstance(path, str) and path.startswith("/") and path not in found:
+        if isinstance(path, str) and path.startswith("/") and path not in conflicts:
             cluster = values.get("kube_cluster_name", default_of("kube_cluster_name"))
-            found[path] = _why_not_kubeconfig(path, str(cluster))
-    return found
+            conflicts[path] = _kubeconfig_conflict(path, str(cluster))
+    return conflicts
 
 
-def _why_not_kubeconfig(path: str, cluster: str) -> str:
+def _kubeconfig_conflict(path: str, cluster: str) -> str:
     if path.endswith("/") or os.path.isdir(path):
         return "is a directory"
     try:
@@ -127,12 +129,12 @@ def _why_not_kubeconfig(path: str, cluster: str) -> str:
             content = yaml.safe_load(stream)
         if content is None:  # empty
             return ""
-        others = [str(each["name"]) for each in content["clusters"] if each["name"] != cluster]
+        other_clusters = [str(entry["name"]) for entry in content["clusters"] if entry["name"] != cluster]
     except OSError:  # it does not exist, or this run cannot read and replace it
         return ""
     except (ValueError, TypeError, KeyError, yaml.YAMLError):
         return "is a file that is not a kubeconfig"
-    return f"also contains other clusters: {', '.join(others)}" if others else ""
+    return f"also contains other clusters: {', '.join(other_clusters)}" if other_clusters else ""
 
 
 def _read_host(
@@ -146,55 +148,57 @@ def _read_host(
     def render(name: str, value: object) -> object:
         if has_template(value):
             # In a role, the defaults of the kube_* variables are defined.
-            known = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
-            value = templar.copy_with_new_env(available_variables=known).template(value)
-        found, variable = _plain(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
-        return as_numbers(variable, found) if variable else found
+            available = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
+            value = templar.copy_with_new_env(available_variables=available).template(value)
+        converted, variable = _to_builtin(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
+        return as_numbers(variable, converted) if variable else converted
 
     values: dict[str, object] = {}
-    plain: dict[str, object] = {}
-    broken: dict[str, str] = {}
+    other_values: dict[str, object] = {}
+    errors: dict[str, str] = {}
     files: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
-        is_other = name in _ALIASES or (not name.startswith("kube_") and other_tools.matters(name))
-        is_plain = is_other or name in PLAIN_VARIABLES or name in role_variables.NAMES
-        target = values if name.startswith("kube_") else plain if is_plain else None
+        is_foreign = name in _ALIASES or (not name.startswith("kube_") and other_tools.matters(name))
+        is_relevant = is_foreign or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
+        target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:
             continue
         files[name] = origins.file_of(key, value)
         try:
             target[name] = expressions.evaluate(value, variables, partial(render, name, value), name)
         except Exception as error:  # templates and vaults may raise anything
-            if is_other and name not in role_variables.NAMES:  # it may use variables of another playbook
+            if is_foreign and name not in role_variables.NAMES:  # it may use variables of another playbook
                 continue
-            broken[name] = _reason(error, value)
-    raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, plain, broken, files
-    raw.exposed[host] = _exposed(variables, origins, files)
+            errors[name] = _error_message(error, value)
+    raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, other_values, errors, files
+    raw.exposed[host] = _exposed_secrets(variables, origins, files)
 
 
-def _exposed(variables: Mapping[str, object], origins: Origins, files: dict[str, str]) -> dict[str, str]:
+def _exposed_secrets(variables: Mapping[str, object], origins: Origins, files: dict[str, str]) -> dict[str, str]:
     """Secrets in world-readable files: variable -> mode. Their files are added to `files`."""
-    found: dict[str, str] = {}
-    embedded = [("kube_containerd_config", one) for one in credentials.find(variables.get("kube_containerd_config"))]
+    modes: dict[str, str] = {}
+    embedded = [
+        ("kube_containerd_config", secret) for secret in credentials.find(variables.get("kube_containerd_config"))
+    ]
     for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *embedded]:
         mode = "" if has_template(value) else origins.exposed_mode(value)
         if mode:
-            found[name] = mode
+            modes[name] = mode
             files[name] = origins.file_of(name, value)
-    return found
+    return modes
 
 
-def _plain(value: object, name: str, origins: Origins) -> object:
+def _to_builtin(value: object, name: str, origins: Origins) -> object:
     """The value in built-in types, without Ansible's tags and lazy templates. Vault strings are decrypted."""
     if isinstance(value, Mapping):
-        return {str(key): _plain(item, "", origins) for key, item in value.items()}
+        return {str(key): _to_builtin(item, "", origins) for key, item in value.items()}
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, (int, float, date)):
         return _as_written(value, origins.spelling(value, name))
     if isinstance(value, Iterable) and not isinstance(value, (str, EncryptedString)):
-        return [_plain(item, "", origins) for item in value]
+        return [_to_builtin(item, "", origins) for item in value]
     return "".join(str(value))
 
 

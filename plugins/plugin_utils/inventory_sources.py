@@ -39,18 +39,22 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
     ]
     try:
         checker = _Checker(task_vars["hostvars"]._inventory, loader)
-        found = [problem for source in sources for problem in checker.check_source(source, sources)]
+        problems = [problem for source in sources for problem in checker.check_source(source, sources)]
         if task_vars["groups"].get("all"):  # an empty source is harmless if another one has hosts
-            found = [problem._replace(code="W0127") if problem.wrong == _NO_HOSTS else problem for problem in found]
-        for more in (
+            problems = [
+                problem._replace(code="W0127") if problem.wrong == _NO_HOSTS else problem for problem in problems
+            ]
+        for further_problems in (
             checker.invisible_characters(),
             skipped_variables.find(task_vars, loader, sources, checker.parsed),
         ):
-            found += [] if any(problem.is_fatal for problem in found) else more
+            problems += [] if any(problem.is_fatal for problem in problems) else further_problems
     except AttributeError as error:
-        wrong = f"was not checked for skipped sources, because this ansible-core has no attribute {error.name}"
-        return (Unread("inventory", 0, wrong, "read Ansible's own warnings, or update this collection", code="W0128"),)
-    return tuple(problem._replace(file=_relative(problem.file)) for problem in found)
+        message = f"was not checked for skipped sources, because this ansible-core has no attribute {error.name}"
+        return (
+            Unread("inventory", 0, message, "read Ansible's own warnings, or update this collection", code="W0128"),
+        )
+    return tuple(problem._replace(file=_relative(problem.file)) for problem in problems)
 
 
 def groups(task_vars: TaskVars) -> dict[str, list[str]]:
@@ -111,22 +115,24 @@ class _Checker:
         if path != source and kind != SCRIPT and not self._looks_like_inventory(path, text, source):
             return []
         if kind in (BINARY, UTF_8_BOM, UTF_16):
-            wrong = "is not a UTF-8 text file" if kind == BINARY else "starts with a byte order mark (BOM)"
-            return [Unread(path, 0, wrong, "save it as UTF-8 without a BOM")]
-        debug = f"run `ansible-inventory --list -i {_relative(path)}` to see why"
+            message = "is not a UTF-8 text file" if kind == BINARY else "starts with a byte order mark (BOM)"
+            return [Unread(path, 0, message, "save it as UTF-8 without a BOM")]
+        debug_fix = f"run `ansible-inventory --list -i {_relative(path)}` to see why"
         if kind == SCRIPT:
-            return [Unread(path, 0, "is an inventory script that failed", debug, code="E0120")]
+            return [Unread(path, 0, "is an inventory script that failed", debug_fix, code="E0120")]
         if text.startswith("#!"):
             return [Unread(path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="E0120")]
-        found = list(inventory_ini.problems(path, text)) if kind == INI and is_parsed else []
+        problems = list(inventory_ini.problems(path, text)) if kind == INI and is_parsed else []
         if kind == YAML:
-            found = inventory_yaml.problems(path, text, [name for name in self._groups if self._is_defined(name, path)])
-        if is_parsed or any(problem.is_fatal for problem in found):
-            return found
+            problems = inventory_yaml.problems(
+                path, text, [name for name in self._groups if self._is_defined(name, path)]
+            )
+        if is_parsed or any(problem.is_fatal for problem in problems):
+            return problems
         if kind == YAML and re.search("^plugin:", text, re.MULTILINE):
-            return [*found, Unread(path, 0, "configures an inventory plugin that failed", debug, code="E0120")]
-        error_found = inventory_parser.parse_error(kind, path, self._loader, self._groups)
-        return [*found, error_found or Unread(path, 0, "was not parsed by any inventory plugin", debug)]
+            return [*problems, Unread(path, 0, "configures an inventory plugin that failed", debug_fix, code="E0120")]
+        parse_problem = inventory_parser.parse_error(kind, path, self._loader, self._groups)
+        return [*problems, parse_problem or Unread(path, 0, "was not parsed by any inventory plugin", debug_fix)]
 
     def _text(self, path: str, kind: str) -> str:
         if kind in (SCRIPT, BINARY):
@@ -139,8 +145,10 @@ class _Checker:
         is_extra_vars = any(option[:1] == "@" and os.path.abspath(option[1:]) == path for option in options)
         if is_extra_vars or _NOT_AN_INVENTORY.search(path) or _first_entry(path).startswith("- "):
             return False
-        ours = [name for name, group in self._groups.items() if {name, *map(str, group.get_ancestors())} & {*GROUPS}]
-        names = "|".join(map(re.escape, {"all", *GROUPS, *ours}))
+        cluster_groups = [
+            name for name, group in self._groups.items() if {name, *map(str, group.get_ancestors())} & {*GROUPS}
+        ]
+        names = "|".join(map(re.escape, {"all", *GROUPS, *cluster_groups}))
         pattern = rf"^\s*\[({names})(:\w+)?\]|^({names}|plugin):|^\s+(hosts|children):\s*$|\bansible_\w+\s*[=:]"
         if os.path.dirname(path) == source:  # subdirectories may hold role variables
             pattern += r"|^kube_\w+:"
@@ -196,12 +204,12 @@ def _first_entry(path: str) -> str:
 
 def _only_provides_variables(source: str, sources: Sequence[str]) -> bool:
     """Whether a source without hosts was passed for its group_vars or host_vars, which no other source provides."""
-    directory, *others = (
+    directory, *other_directories = (
         path if os.path.isdir(path) else os.path.dirname(path)
         for path in (source, *(other for other in sources if other != source))
     )
     has_variables = any(os.path.isdir(os.path.join(directory, name)) for name in ("group_vars", "host_vars"))
-    return has_variables and bool(others) and directory not in others
+    return has_variables and bool(other_directories) and directory not in other_directories
 
 
 def _relative(path: str) -> str:

@@ -66,7 +66,7 @@ class _Checker:
                 self._check_group(name, value)
 
     def check_children(self) -> None:
-        """A child group without hosts is valid, but may be meant as a host."""
+        """A child group without hosts is valid, but may be a misplaced host."""
         for name, key in self._children.items():
             if name not in self._defined_groups:
                 fix = f"list a host under hosts:, or define an empty group as {name}: {{hosts: {{}}}}"
@@ -78,7 +78,7 @@ class _Checker:
                 self._add(key, f"has {name} directly in group {group}", "move it under hosts:, children: or vars:")
                 return
             if isinstance(value, SequenceNode):
-                self._add(key, f"has a list in {name} of group {group}", "write each entry as NAME:, without a dash")
+                self._add(key, f"has a list in {name} of group {group}", "use NAME: entries without a dash")
             elif not isinstance(value, MappingNode):
                 if value.tag != _NULL:
                     self._check_name(value)  # a single name needs no colon
@@ -89,8 +89,8 @@ class _Checker:
             elif name == "hosts":
                 self._check_hosts(value)
             else:
-                for variable, inner in value.value:
-                    if variable.value in ("hosts", "children") and isinstance(inner, MappingNode):
+                for variable, variable_value in value.value:
+                    if variable.value in ("hosts", "children") and isinstance(variable_value, MappingNode):
                         self._add(variable, f"has {variable.value}: under vars:", "indent it like vars:")
 
     def _check_hosts(self, node: MappingNode) -> None:
@@ -98,12 +98,12 @@ class _Checker:
             if name in _SECTIONS or name in VARIABLES or name.startswith("ansible_"):
                 self._add(key, f"has {name} under hosts:, where Ansible reads it as a host", "correct its indentation")
             elif isinstance(value, MappingNode):
-                for variable, inner in value.value:
-                    if isinstance(inner, yaml.ScalarNode):
+                for variable, child in value.value:
+                    if isinstance(child, yaml.ScalarNode):
                         line = variable.start_mark.line + 1
-                        self.problems += self._host_values.conflict(name, str(variable.value), inner.value, line)
+                        self.problems += self._host_values.conflict(name, str(variable.value), child.value, line)
             elif value.value and value.tag != _NULL:
-                self._add(key, f"has a bare value for host {name}", f"write {name}: {{ansible_host: ADDRESS}}")
+                self._add(key, f"has a bare value for host {name}", f"use {name}: {{ansible_host: ADDRESS}}")
 
     def _entries(self, node: MappingNode) -> list[tuple[str, Node, Node]]:
         """The name, key and value of each entry, with merge keys (`<<`) resolved."""
@@ -121,7 +121,7 @@ class _Checker:
         if key.tag != _STRING:
             self._add(key, f"has the name {key.value}, which YAML does not read as a string", "put it in quotes")
         elif len(key.value.split()) > 1:
-            self._add(key, f"has a space in the name {key.value.split()[0]}", "write one name and a colon per line")
+            self._add(key, f"has a space in the name {key.value.split()[0]}", "use one name and a colon per line")
 
-    def _add(self, node: Node, wrong: str, fix: str, code: str = "E0118") -> None:
-        self.problems.append(Unread(self._path, node.start_mark.line + 1, wrong, fix, code=code))
+    def _add(self, node: Node, message: str, fix: str, code: str = "E0118") -> None:
+        self.problems.append(Unread(self._path, node.start_mark.line + 1, message, fix, code=code))

@@ -60,8 +60,8 @@ class Origins:
         """The file of a variable, relative to the inventory if it is below it."""
         path = self._path(value, key)
         if path and path not in self._relative:
-            inside = [root for root in self._roots if path.startswith(root.rstrip("/") + "/")]
-            self._relative[path] = os.path.relpath(path, inside[0]) if inside else path
+            parents = [root for root in self._roots if path.startswith(root.rstrip("/") + "/")]
+            self._relative[path] = os.path.relpath(path, parents[0]) if parents else path
         return self._relative.get(path, "")
 
     def is_repeated(self, key: object, value: object) -> bool:
@@ -105,8 +105,8 @@ class Origins:
         if tag.path:
             return _number_at(self._text(tag.path), tag, name)
         options = context.CLIARGS.get("extra_vars") or ()
-        found = (_number_at(str(option).splitlines(), tag, name) for option in options)
-        return next((text for text in found if text and str(yaml.safe_load(text)) == str(value)), "")
+        candidates = (_number_at(str(option).splitlines(), tag, name) for option in options)
+        return next((text for text in candidates if text and str(yaml.safe_load(text)) == str(value)), "")
 
     def _text(self, path: str) -> list[str]:
         if path not in self._lines:
@@ -120,7 +120,7 @@ class Origins:
 def _number_at(lines: list[str], tag: _Origin, name: str) -> str:
     line = lines[tag.line_num - 1] if tag.line_num <= len(lines) else ""
     if tag.col_num:
-        found = _IN_YAML.match(line, tag.col_num - 1)
+        match = _IN_YAML.match(line, tag.col_num - 1)
     else:
-        found = re.search(rf"(?<!\S){re.escape(name)}\s*=\s*[\"']?{_NUMBER}", line)
-    return found[1] if found else ""
+        match = re.search(rf"(?<!\S){re.escape(name)}\s*=\s*[\"']?{_NUMBER}", line)
+    return match[1] if match else ""

@@ -29,18 +29,18 @@ def find(task_vars: TaskVars, groups: Collection[str], hosts: Collection[str]) -
     paths = [Path(source) for source in task_vars.get("ansible_inventory_sources") or () if "," not in source]
     sources = [source.absolute() for source in paths if source.exists()]
     source_directories = [source if source.is_dir() else source.parent for source in sources]
-    found = []
+    orphans = []
     for directory in dict.fromkeys([*source_directories, Path(task_vars["playbook_dir"])]):
-        for kind, known in (("group_vars", groups), ("host_vars", hosts)):
+        for kind, inventory_names in (("group_vars", groups), ("host_vars", hosts)):
             for path in sorted(directory.joinpath(kind).glob("[!.]*")):
                 owner = path.stem if path.suffix in _VARS_SUFFIXES and not path.is_dir() else path.name
-                variables = () if owner in known else tuple(sorted(_relevant_variables(path)))
+                variables = () if owner in inventory_names else tuple(sorted(_relevant_variables(path)))
                 is_shared = (
                     directory not in source_directories or path.resolve() != directory.resolve() / kind / path.name
                 )
                 if variables and not _is_used_elsewhere(owner, sources, is_shared):
-                    found.append(Orphan(f"{kind}/{path.name}", owner, variables, is_shared))
-    return tuple(found)
+                    orphans.append(Orphan(f"{kind}/{path.name}", owner, variables, is_shared))
+    return tuple(orphans)
 
 
 def _relevant_variables(path: Path) -> set[str]:
@@ -64,9 +64,9 @@ def _is_used_elsewhere(owner: str, sources: Collection[Path], is_shared: bool) -
     candidates = {path for source in sources for path in source.parent.glob("[!.]*")}
     if is_shared:
         candidates |= {path for source in sources for path in source.parent.parent.glob(f"*/{source.name}")}
-    word = re.compile(rf"(?<![\w.-]){re.escape(owner)}(?![\w-])")
+    pattern = re.compile(rf"(?<![\w.-]){re.escape(owner)}(?![\w-])")
     return any(
-        word.search(_text(path))
+        pattern.search(_text(path))
         for path in sorted(candidates.difference(sources))
         if path.suffix in _INVENTORY_SUFFIXES and path.is_file() and path.stat().st_size < _MAX_INVENTORY_BYTES
     )

@@ -26,17 +26,17 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True) -> R
     are printed here, and the task's message only counts them.
     """
     for finding in report.findings if warnings else (*report.errors, *report.unrelated):
-        colour = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
-        _display.display(str(finding), color=colour, stderr=True)
+        color = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
+        _display.display(str(finding), color=color, stderr=True)
     for line in report.allowed_lines if warnings else ():
         _display.display(line, color=constants.COLOR_HIGHLIGHT, stderr=True)
     if report.errors:
         count = len(report.errors)
         errors = "1 error" if count == 1 else f"{count} errors"
-        state = "nothing was changed"
+        outcome = "nothing was changed"
         if report.operation == AFTER_RESTORE:
-            state = "etcd is restored, but the cluster is incomplete. Fix the errors and run restore.yml again"
-        return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {state}."}
+            outcome = "etcd is restored, but the cluster is incomplete. Fix the errors and run restore.yml again"
+        return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {outcome}."}
     result: Result = {"failed": False, "changed": False, "findings": report.lines, "allowed": report.allowed_lines}
     if report.restore_only:
         line = "The cluster is restored, but the inventory was not applied. Fix the errors, then run cluster.yml."

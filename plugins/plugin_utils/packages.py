@@ -37,17 +37,17 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
     repositories: list[tuple[str, str]] = []
     for host in _distinct_nodes(inventory):
         for system in SYSTEMS:
-            known = {"inventory_hostname": host, "kube_packages_os": {"id": system, "codename": "{codename}"}}
-            role = _variables("kube_packages", {**hostvars.raw_get(host), **known}, loader)
-            renderer = templar.copy_with_new_env(available_variables=role)
-            versions += _names_and_versions(renderer.template(role["__kube_packages_node_packages"]))
-            for one in renderer.template(role["__kube_packages_node_repositories"]):
-                line = " ".join([*one["uris"], *one.get("suites", "/"), *one.get("components", ())])
-                repositories.append((line, str(one["key_url"])))
+            overrides = {"inventory_hostname": host, "kube_packages_os": {"id": system, "codename": "{codename}"}}
+            role_variables = _role_variables("kube_packages", {**hostvars.raw_get(host), **overrides}, loader)
+            renderer = templar.copy_with_new_env(available_variables=role_variables)
+            versions += _names_and_versions(renderer.template(role_variables["__kube_packages_node_packages"]))
+            for repo in renderer.template(role_variables["__kube_packages_node_repositories"]):
+                line = " ".join([*repo["uris"], *repo.get("suites", "/"), *repo.get("components", ())])
+                repositories.append((line, str(repo["key_url"])))
     balancers = load_balancer.hosts(inventory, endpoint.kind_of(inventory))
     for host in inventory.hosts:
         versions += _names_and_versions(plan_packages.wanted(inventory, balancers, host))
-    versions += _names_and_versions(_variables("etcd", {}, loader)["__etcd_packages"])
+    versions += _names_and_versions(_role_variables("etcd", {}, loader)["__etcd_packages"])
     return Packages(list(dict.fromkeys(versions)), list(dict.fromkeys(repositories)))
 
 
@@ -56,7 +56,7 @@ def _distinct_nodes(inventory: Inventory) -> Iterable[str]:
     return {str([inventory.host_value(host, name) for name in _PER_HOST]): host for host in inventory.nodes}.values()
 
 
-def _variables(role: str, host_variables: Mapping[str, object], loader: DataLoader) -> dict[str, Any]:
+def _role_variables(role: str, host_variables: Mapping[str, object], loader: DataLoader) -> dict[str, Any]:
     """A role's variables on a host, in Ansible's order of precedence."""
 
     def read(directory: str) -> dict[str, object]:
@@ -68,4 +68,4 @@ def _variables(role: str, host_variables: Mapping[str, object], loader: DataLoad
 
 
 def _names_and_versions(packages: Iterable[Mapping[str, object]]) -> Iterator[tuple[str, str]]:
-    return ((str(one["name"]), str(one.get("version", ""))) for one in packages)
+    return ((str(package["name"]), str(package.get("version", ""))) for package in packages)

@@ -55,7 +55,7 @@ def _head(url: str, authorization: dict[str, str] | None = None) -> str:
 
 
 def _token(url: str, challenge: str) -> str:
-    """An anonymous token from the challenge's realm, unless the realm uses another scheme than the registry."""
+    """An anonymous token from the challenge's realm, unless the realm and the registry use different schemes."""
     parts = dict(_CHALLENGE_PARAMETER.findall(challenge))
     realm = parts.pop("realm", "")
     if not realm.startswith(url.partition("//")[0] + "//"):

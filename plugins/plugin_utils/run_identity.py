@@ -12,7 +12,7 @@ import socket
 SEPARATOR = ":"
 
 
-def started(pid: int) -> str:
+def start_time(pid: int) -> str:
     """The start time of a process in clock ticks since boot (proc(5), field 22 of stat); "" if it is unknown."""
     try:
         with open(f"/proc/{pid}/stat") as stream:
@@ -22,7 +22,7 @@ def started(pid: int) -> str:
         return ""
 
 
-def boot() -> str:
+def boot_id() -> str:
     """The id of the controller's current boot."""
     try:
         with open("/proc/sys/kernel/random/boot_id") as stream:
@@ -31,7 +31,7 @@ def boot() -> str:
         return "-"
 
 
-def namespace() -> str:
+def pid_namespace() -> str:
     """The PID namespace of this process, such as `[4026531836]`; "-" without /proc."""
     try:
         return os.readlink("/proc/self/ns/pid").partition(SEPARATOR)[2]
@@ -41,7 +41,7 @@ def namespace() -> str:
 
 def run_id(pid: int) -> str:
     """The id of the run with this main process: host name, boot id, PID namespace, PID and start time."""
-    return SEPARATOR.join([socket.gethostname(), boot(), namespace(), str(pid), started(pid)])
+    return SEPARATOR.join([socket.gethostname(), boot_id(), pid_namespace(), str(pid), start_time(pid)])
 
 
 def who() -> str:
@@ -62,6 +62,6 @@ def is_gone(run: str) -> bool:
     if len(parts) != 5:
         return False
     host, run_boot, run_namespace, pid, run_start = parts
-    if host != socket.gethostname() or run_namespace != namespace() or not run_start or not pid.isdigit():
+    if host != socket.gethostname() or run_namespace != pid_namespace() or not run_start or not pid.isdigit():
         return False
-    return run_boot != boot() or started(int(pid)) != run_start
+    return run_boot != boot_id() or start_time(int(pid)) != run_start

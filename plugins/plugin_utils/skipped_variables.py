@@ -23,43 +23,45 @@ _KUBE_VARIABLE = re.compile(r"^(kube_\w+)\s*[:=]", re.MULTILINE)
 def find(
     task_vars: TaskVars, loader: DataLoader, sources: Collection[str], parsed: Collection[str]
 ) -> Iterator[Unread]:
-    """Ignored files with kube_* variables that their group or host gets from nowhere else."""
+    """Ignored files that set kube_* variables which are not set anywhere else for their group or host."""
     searched = {path if os.path.isdir(path) else os.path.dirname(path) for path in sources if os.path.exists(path)}
     # In an inventory directory Ansible parses subdirectories too, but only reads the variables at the top.
     nested = {os.path.dirname(path) for path in parsed} - {*searched, ""}
     # Variables in the working or parent directory may be for other inventories, so only kube_version counts there.
     outer = {parent for path in searched for parent in (os.getcwd(), os.path.dirname(path))} - searched - nested
     owners = {"group_vars": task_vars["groups"], "host_vars": {host: [host] for host in task_vars["groups"]["all"]}}
-    for top in sorted(path for directory in searched | nested | outer for path in Path(directory).glob("[gh]*")):
-        directory, name = os.path.split(top)
+    for vars_path in sorted(path for directory in searched | nested | outer for path in Path(directory).glob("[gh]*")):
+        directory, name = os.path.split(vars_path)
         match = _VARS_DIRECTORY.fullmatch(name)
         kind = f"{match[1]}_vars" if match else ""
-        for file, owner in _files(top, owners[kind]) if kind else ():
-            if directory in searched and name == kind and str(file) in loader.find_vars_files(str(top), owner):
+        for file, owner in _files(vars_path, owners[kind]) if kind else ():
+            if directory in searched and name == kind and str(file) in loader.find_vars_files(str(vars_path), owner):
                 continue
             missing = set(_KUBE_VARIABLE.findall(file.read_text(encoding="utf-8", errors="replace")))
             for host in owners[kind][owner][:1]:
                 missing.difference_update(task_vars["hostvars"].raw_get(host))
             if not missing or (directory in outer and "kube_version" not in missing):
                 continue
-            if name != kind and top.is_dir():
+            if name != kind and vars_path.is_dir():
                 fix = f"rename {name} to {kind}"
             elif directory in searched:  # a directory OWNER hides the file OWNER.yml next to it
-                inner = f"/{file.name.partition('.')[0]}" if (top / owner).is_dir() else ""
-                fix = f"move its content to {kind}/{owner}{inner}.yml"
+                suffix = f"/{file.name.partition('.')[0]}" if (vars_path / owner).is_dir() else ""
+                fix = f"move its content to {kind}/{owner}{suffix}.yml"
             else:
                 fix = f"move {kind} into {min(searched)}" if directory in outer else f"pass {directory} with -i"
-            wrong = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
-            # A variant is often disabled on purpose, but no cluster was ever built without kube_version.
+            message = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
+            # A file such as all.yml.prod is often disabled on purpose, but kube_version is always required.
             blocks = IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
-            yield Unread(str(file), 0, wrong, fix, code="E0916", blocks=ALWAYS if "kube_version" in missing else blocks)
+            yield Unread(
+                str(file), 0, message, fix, code="E0916", blocks=ALWAYS if "kube_version" in missing else blocks
+            )
 
 
-def _files(top: Path, owners: Mapping[str, list[str]]) -> Iterator[tuple[Path, str]]:
+def _files(vars_path: Path, owners: Mapping[str, list[str]]) -> Iterator[tuple[Path, str]]:
     """Each file with the group or host that it is named after. Backup copies are skipped."""
-    if top.is_file():
-        yield from ((top, name) for name in owners if name == "all")
-    for entry in sorted(top.iterdir()) if top.is_dir() else ():
+    if vars_path.is_file():
+        yield from ((vars_path, name) for name in owners if name == "all")
+    for entry in sorted(vars_path.iterdir()) if vars_path.is_dir() else ():
         owner = next((name for name in (entry.name, entry.stem, Path(entry.stem).stem) if owners.get(name)), "")
         for file in sorted(entry.rglob("*")) if entry.is_dir() else [entry]:
             if owner and file.is_file() and not file.name.startswith(".") and not _BACKUP_COPY.search(file.name):

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from .timeline_text import change_counts, clock, duration, host_list, task_title
 
-SLOW_TASK = 5.0
+SLOW_TASK_SECONDS = 5.0
 """A task that takes longer gets a line even if it changed nothing."""
 
 OK, CHANGED, FAILED, UNREACHABLE, SKIPPED = "ok", "changed", "failed", "unreachable", "skipped"
@@ -44,7 +44,7 @@ class Phase:
     failed: dict[str, str] = field(default_factory=dict)
 
     def seconds(self, now: float) -> float:
-        """Return how long it took, or has taken so far."""
+        """Return how long the phase took, or has taken so far."""
         return (now if self.ended is None else self.ended) - self.started
 
 
@@ -77,7 +77,7 @@ class Timeline:
         return lines
 
     def end_phase(self) -> list[str]:
-        """End the current phase and return the line about its hosts, if they did anything."""
+        """End the current phase and return its summary line, if any host ran a task."""
         lines = self.end_task()
         phase = self.phase
         if phase is None or phase.ended is not None:
@@ -88,7 +88,7 @@ class Timeline:
         return lines
 
     def start_task(self, task_id: str, name: str) -> list[str]:
-        """Start a task. The first task of a phase also returns the line of the phase."""
+        """Start a task. The first task of a phase also returns the phase's heading."""
         lines = self.end_task()
         phase = self.phase
         if phase is not None and not phase.announced:
@@ -103,7 +103,7 @@ class Timeline:
         if task is None:
             return []
         seconds = self._now() - task.started
-        if not task.hosts(CHANGED) and (seconds < SLOW_TASK or not task.done):
+        if not task.hosts(CHANGED) and (seconds < SLOW_TASK_SECONDS or not task.done):
             return []
         states = [state for state in (FAILED, UNREACHABLE, CHANGED) if task.hosts(state)]
         # A slow task is listed as ok if it changed nothing, for example because it only waited.

@@ -25,7 +25,7 @@
     - name: Fetch | Copy the backup to the temporary file
       ansible.builtin.copy:
         remote_src: true
-        src: "{{ __backup_done.path }}"
+        src: "{{ __backup_result.path }}"
         dest: "{{ __backup_copy.path }}"
         owner: "{{ __backup_copy.uid }}"
         mode: "0600"
@@ -33,7 +33,7 @@
     - name: Fetch | Fetch the backup
       ansible.builtin.fetch:
         src: "{{ __backup_copy.path }}"
-        dest: "{{ backup_fetch_directory }}/{{ __backup_done.path | basename }}"
+        dest: "{{ backup_fetch_directory }}/{{ __backup_result.path | basename }}"
         flat: true
       vars: *unprivileged
   always:
@@ -45,7 +45,7 @@
 
 - name: Fetch | Make the fetched backup readable only by its owner
   ansible.builtin.file:
-    path: "{{ backup_fetch_directory }}/{{ __backup_done.path | basename }}"
+    path: "{{ backup_fetch_directory }}/{{ __backup_result.path | basename }}"
     mode: "0600"
   delegate_to: localhost
   vars: *unprivileged

@@ -14,7 +14,7 @@
     keep: "{{ backup_keep }}"
     passphrase: "{{ backup_passphrase }}"
     more_secrets: "{{ backup_more_secrets }}"
-  register: __backup_done
+  register: __backup_result
 
 - name: Fetch the backup
   ansible.builtin.include_tasks: fetch.yml

@@ -1,22 +1,22 @@
 ---
-- name: Seal | Encrypt the external etcd CA for the backup
+- name: Encrypt | Encrypt the external etcd CA for the backup
   quorum.kubernetes.sealed_files:
     paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
     passphrase: "{{ backup_passphrase }}"
   register: __backup_sealed
 
-- name: Seal | Check that a host has the CA key
+- name: Encrypt | Check that a host has the CA key
   ansible.builtin.assert:
     that: __backup_etcd_ca ~ '.key' in __backup_sealed_paths
     fail_msg: >-
-      E2359 {{ __backup_etcd_ca }}.key is not on {{ ansible_play_hosts | join(', ') }}. Without it a backup cannot restore
-      etcd after the loss of all its hosts.
-      Fix: include the host that has it, or restore it from an earlier backup
+      E2359 {{ __backup_etcd_ca }}.key is not on {{ ansible_play_hosts | join(', ') }}. Without this key, the backup cannot
+      restore etcd if all etcd hosts are lost.
+      Fix: include the host that has the key, or restore the key from an earlier backup
     quiet: true
   run_once: true
 
 # Unreachable hosts may be excluded with --limit.
-- name: Seal | Record the hosts that contributed to the backup
+- name: Encrypt | Record the hosts that contributed to the backup
   ansible.builtin.group_by:
     key: quorum_sealed
   changed_when: false  # a group exists in this run only

@@ -8,7 +8,7 @@ argument_specs:
         description: The desired Kubernetes version.
       check_service:
         type: str
-        description: A Service to diagnose, as NAMESPACE/NAME. The role reports the first broken link to its pods.
+        description: A Service to diagnose, as NAMESPACE/NAME. The role reports the first fault on the path to its pods.
       check_backup_directory:
         type: path
         description: The directory on control planes in which backup.yml stores backups.

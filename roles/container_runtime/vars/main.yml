@@ -20,7 +20,7 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
-# Lets host/containerd_edits.py detect manual changes. It appears in diffs, so it must not cover credentials.
+# host/containerd_edits.py detects manual changes by this checksum. It appears in diffs, so it excludes credentials.
 __container_runtime_checksum: >-
   {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
 # Registry passwords and tokens.

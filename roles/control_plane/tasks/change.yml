@@ -1,6 +1,6 @@
 # If static pods restart, the other control planes must be healthy, and load balancers send no requests here meanwhile.
 ---
-# Before the gates of leave.yml, which a component that the interrupted change broke would never pass.
+# This precedes leave.yml, whose health checks would fail if an interrupted change broke a component.
 - name: Change | Verify an interrupted change, or roll it back
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"

@@ -11,7 +11,7 @@
       quorum.kubernetes.kubeadm_info:
         node_name: "{{ control_plane_node_name }}"
       when: control_plane_forget_member | bool
-      register: __control_plane_now
+      register: __control_plane_current_facts
 
     # The host's own etcd may be down. Only the other members know whether it is still a member.
     - name: Join | Check the etcd membership of a host whose files are complete
@@ -20,7 +20,7 @@
       when:
         - __control_plane_replaces_member
         - control_plane_clean | bool
-        - __control_plane_now.host.kubeadm.state == 'complete'
+        - __control_plane_current_facts.host.kubeadm.state == 'complete'
       register: __control_plane_members
 
     # This precedes the health check, which fails on a learner or on a member that never started.
@@ -32,7 +32,7 @@
       delegate_to: "{{ control_plane_first }}"
       when:
         - __control_plane_replaces_member
-        - __control_plane_now.host.kubeadm.state in (['none', 'partial'] if control_plane_clean | bool else ['none'])
+        - __control_plane_current_facts.host.kubeadm.state in (['none', 'partial'] if control_plane_clean | bool else ['none'])
 
     - name: Join | Wait until etcd and the API server are healthy
       quorum.kubernetes.kube_health:

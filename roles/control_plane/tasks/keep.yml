@@ -1,5 +1,5 @@
 ---
-- name: Keep | Store the configuration in the cluster for joins and upgrades
+- name: Store | Store the configuration in the cluster for joins and upgrades
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
     part: cluster

@@ -9,8 +9,8 @@
 
 - name: Out of service | Wait until etcd keeps its quorum without this member
   quorum.kubernetes.etcd_info:
-    healthy: "{{ not __control_plane_repairs }}"  # the quorum rule applies in any case
-    endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_repairs else omit }}"
+    healthy: "{{ not __control_plane_is_repair }}"  # quorum is checked in any case
+    endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_is_repair else omit }}"
     step:
       action: restart
       member: "{{ control_plane_node_name }}"
@@ -32,7 +32,7 @@
       quorum.kubernetes.etcd_member:
         name: "{{ control_plane_node_name }}"
         state: follower
-        endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_repairs else omit }}"
+        endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_is_repair else omit }}"
       when: control_plane_local_etcd | bool
       changed_when: false  # the leader is not part of the configuration
   rescue:

@@ -9,7 +9,7 @@ __control_plane_other_addresses: >-
   {{ __control_plane_others | map(attribute='value.node_ip') | select | list
      + __control_plane_others | rejectattr('value.node_ip') | map(attribute='key') | list }}
 # A change may repair a control plane whose API server is down, and then its etcd member may be down too.
-__control_plane_repairs: "{{ __control_plane_may_repair | default(false) and not __control_plane_api_server.ready | default(true) }}"
+__control_plane_is_repair: "{{ __control_plane_may_repair | default(false) and not __control_plane_api_server.ready | default(true) }}"
 
 __control_plane_replaces_member: >-
   {{ control_plane_forget_member | bool and control_plane_etcd_endpoints | length == 0 and not ansible_check_mode }}
@@ -51,7 +51,7 @@ __control_plane_init_documents: >-
 __control_plane_join_documents: >-
   {{ control_plane_documents if 'JoinConfiguration' in __control_plane_kinds
      else __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
-# The input of the builder that the plan also uses. Needed for a manual join, and when the role runs without a plan.
+# The input of the kubeadm_documents filter. Needed for a manual join, and when the role runs without a plan.
 __control_plane_settings:
   version: "{{ control_plane_version }}"
   cluster_name: "{{ control_plane_cluster_name }}"

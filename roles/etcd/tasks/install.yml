@@ -1,5 +1,5 @@
 ---
-# First, because it refuses a host with another etcd.
+# This runs first, because it fails if another etcd is installed on the host.
 - name: Install | Install etcd
   quorum.kubernetes.etcd_release:
     version: "{{ etcd_version }}"

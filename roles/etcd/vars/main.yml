@@ -1,25 +1,25 @@
 ---
-# Backups need it too.
+# Backups also need openssl.
 __etcd_packages:
   - name: openssl
 # Not in /etc/kubernetes, because kubeadm reset empties that.
 __etcd_pki: /etc/etcd/pki
-__etcd_own: "{{ etcd_members | selectattr('name', 'equalto', etcd_name) | first }}"
+__etcd_this_member: "{{ etcd_members | selectattr('name', 'equalto', etcd_name) | first }}"
 
 # A host that was not checked counts as having data.
-__etcd_have_data: "{{ etcd_hosts | map('extract', hostvars, ['__etcd_release', 'has_data']) | map('default', true) }}"
-__etcd_nobody_has_data: "{{ __etcd_have_data | select | length == 0 }}"
+__etcd_data_present: "{{ etcd_hosts | map('extract', hostvars, ['__etcd_release', 'has_data']) | map('default', true) }}"
+__etcd_nobody_has_data: "{{ __etcd_data_present | select | length == 0 }}"
 
-# Both need client usage: a member connects to its peers, and its gRPC gateway connects to the member itself.
+# The server and peer certificates need client usage: a member connects to its peers, and its gRPC gateway to itself.
 __etcd_member_certificates:
   - name: server
     common_name: "{{ etcd_name }}"
-    names: "{{ [etcd_name, __etcd_own.address, 'localhost', '127.0.0.1'] | unique }}"
+    names: "{{ [etcd_name, __etcd_this_member.address, 'localhost', '127.0.0.1'] | unique }}"
     usages: [server, client]
     owner: etcd
   - name: peer
     common_name: "{{ etcd_name }}"
-    names: "{{ [etcd_name, __etcd_own.address] | unique }}"
+    names: "{{ [etcd_name, __etcd_this_member.address] | unique }}"
     usages: [server, client]
     owner: etcd
   - name: client
@@ -40,10 +40,10 @@ __etcd_ca: "{{ __etcd_signed.ca | default(__etcd_signing.ca) }}"
 __etcd_settings:
   name: "{{ etcd_name }}"
   data-dir: "{{ etcd_data_directory }}"
-  listen-client-urls: "{{ __etcd_own.client_url | default('') }},https://127.0.0.1:2379"
-  advertise-client-urls: "{{ __etcd_own.client_url | default('') }}"
-  listen-peer-urls: "{{ __etcd_own.peer_url | default('') }}"
-  initial-advertise-peer-urls: "{{ __etcd_own.peer_url | default('') }}"
+  listen-client-urls: "{{ __etcd_this_member.client_url | default('') }},https://127.0.0.1:2379"
+  advertise-client-urls: "{{ __etcd_this_member.client_url | default('') }}"
+  listen-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
+  initial-advertise-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
   listen-metrics-urls: http://127.0.0.1:2381
   cert-file: "{{ __etcd_pki }}/server.crt"
   key-file: "{{ __etcd_pki }}/server.key"

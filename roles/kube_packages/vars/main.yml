@@ -29,18 +29,18 @@ __kube_packages_node_packages: >-
 __kube_packages_distribution: >-
   {{ kube_packages_required | rejectattr('name', 'in', kube_packages_more | map(attribute='name') | list) | list + kube_packages_more }}
 # The node packages to install now. With kube_packages_fetch, the others are downloaded.
-__kube_packages_now: "{{ kube_packages_only or __kube_packages_held }}"
-__kube_packages_wanted: >-
+__kube_packages_selected: "{{ kube_packages_only or __kube_packages_held }}"
+__kube_packages_desired: >-
   {{ {'repositories': __kube_packages_node_repositories,
-      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_now) | list + __kube_packages_distribution,
-      'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_now) if kube_packages_fetch | bool else [],
+      'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_selected) | list + __kube_packages_distribution,
+      'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_selected) if kube_packages_fetch | bool else [],
       'hold': __kube_packages_held}
      if kube_packages_node | bool else {'packages': __kube_packages_distribution} }}
 __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
-__kube_packages_settings: "{{ __kube_packages_wanted | combine(__kube_packages_timeouts) }}"
+__kube_packages_settings: "{{ __kube_packages_desired | combine(__kube_packages_timeouts) }}"
 
-# Marker files: they show that this role installed the packages, and list the preinstalled packages, which are kept.
+# These marker files show that this role installed the packages, and list the preinstalled packages, which are kept.
 __kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
 __kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources
 __kube_packages_node_absent:

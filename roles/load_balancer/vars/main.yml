@@ -2,7 +2,7 @@
 # This host's keepalived settings, if there is a virtual IP.
 __load_balancer_vip: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
-__load_balancer_everywhere: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
+__load_balancer_wildcard_addresses: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
 # Ansible resolves templates relative to the task's role, which may be the host role.
 __load_balancer_templates: ../load_balancer/templates
 __load_balancer_haproxy_files:
@@ -37,12 +37,12 @@ __load_balancer_keepalived_theirs:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))
 # Without a virtual IP this role leaves keepalived alone, so its configuration does not matter.
-__load_balancer_theirs: >-
+__load_balancer_unmanaged_patterns: >-
   {{ __load_balancer_haproxy_theirs + (__load_balancer_keepalived_theirs if load_balancer_vip else []) }}
 __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
-  # With a plan, check E1052 decides instead, because unmanaged sections may also serve this API.
-  theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_theirs }}"
+  # With a plan, the preflight check E1052 applies instead, because unmanaged sections may also serve this API.
+  theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_unmanaged_patterns }}"
   services: "{{ __load_balancer_services }}"
 __load_balancer_programs:
   haproxy: {files: "{{ __load_balancer_haproxy_files }}", theirs: "{{ __load_balancer_haproxy_theirs }}"}

@@ -21,7 +21,7 @@ __network_flannel_cni:
     - type: portmap
       capabilities:
         portMappings: true
-# flannel exits if its health port is in use, and upstream's 8081 often is. This TCP port has the number of the VXLAN UDP port.
+# flannel exits if its health port is in use, and upstream's 8081 often is. Use the VXLAN port number, over TCP, instead.
 __network_flannel_health_port: 8472
 # Since 0.28.9, /readyz reports whether the routes are set up. An image that is pinned to another version than
 # network_flannel_version is probed at /healthz, which all versions serve.

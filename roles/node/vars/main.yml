@@ -23,18 +23,18 @@ __node_all_sysctls: >-
   {{ __node_ipv4_sysctls | combine(__node_ipv6_sysctls if ':' in node_pod_subnet else {},
                                    __node_kubelet_sysctls if node_kernel_defaults | bool else {},
                                    quorum_host.sysctls | default({}), node_sysctls) }}
-__node_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
+__node_header: "{{ ansible_managed | default('Ansible managed') | comment }}"
 # Inline content, because a template lookup copies all variables, including the plans of all hosts.
 __node_files:
   - path: /etc/modules-load.d/90-kubernetes.conf
     content: |
-      {{ __node_head }}
+      {{ __node_header }}
       {% for module in __node_modules %}
       {{ module }}
       {% endfor %}
   - path: /etc/sysctl.d/90-kubernetes.conf
     content: |
-      {{ __node_head }}
+      {{ __node_header }}
       {% for name, value in __node_all_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}
@@ -42,7 +42,7 @@ __node_files:
 __node_router_files:
   - path: /etc/sysctl.d/90-kubernetes-routers.conf
     content: |
-      {{ __node_head }}
+      {{ __node_header }}
       {% for name, value in __node_router_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}

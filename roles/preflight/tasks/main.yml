@@ -34,7 +34,7 @@
     quorum_plan: "{{ __preflight_plan.plan }}"
   run_once: true
 
-# add_host runs once, while group_by would run for each host. quorum_host spares a host from templating the whole plan.
+# add_host runs once, while group_by would run for each host. quorum_host avoids templating the whole plan per host.
 - name: Group the hosts by their next step
   ansible.builtin.add_host:
     name: "{{ item }}"

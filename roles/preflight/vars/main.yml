@@ -22,4 +22,4 @@ __preflight_names: "{{ [inventory_hostname, ansible_host | default(inventory_hos
 __preflight_refusals: >-
   {{ preflight_control_planes | map('extract', hostvars) | selectattr('__preflight_lock.code', 'defined')
      | map(attribute='__preflight_lock.msg') | list }}
-__preflight_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
+__preflight_unreachable: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"

@@ -1,29 +1,29 @@
 ---
 - name: Drain the node
   quorum.kubernetes.kube_drain:
-    node: "{{ __remove_node_todo.name }}"
+    node: "{{ __remove_node_steps.name }}"
     state: drained
     empty_dir: "{{ remove_node_empty_dir }}"
     unmanaged: "{{ remove_node_unmanaged }}"
     timeout: "{{ remove_node_drain_timeout }}"
-  delegate_to: "{{ __remove_node_speaker }}"
-  when: __remove_node_todo.drain
+  delegate_to: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.drain
 
 - name: Drain the API server in the load balancers
   quorum.kubernetes.load_balancer_server:
-    name: "{{ __remove_node_todo.name }}"
+    name: "{{ __remove_node_steps.name }}"
     state: drained
   delegate_to: "{{ item }}"
-  loop: "{{ remove_node_load_balancers | select('in', __remove_node_todo.balancers) }}"
-  when: __remove_node_todo.kind == 'control_plane'
+  loop: "{{ remove_node_load_balancers | select('in', __remove_node_steps.balancers) }}"
+  when: __remove_node_steps.kind == 'control_plane'
 
 - name: Remove the etcd member
   quorum.kubernetes.etcd_member:
-    name: "{{ __remove_node_todo.name }}"
-    peer_urls: "{{ __remove_node_todo.peer_urls }}"
+    name: "{{ __remove_node_steps.name }}"
+    peer_urls: "{{ __remove_node_steps.peer_urls }}"
     state: absent
-  delegate_to: "{{ __remove_node_speaker }}"
-  when: __remove_node_todo.member
+  delegate_to: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.member
 
 - name: Reset the host
   ansible.builtin.include_role:
@@ -39,19 +39,19 @@
     # Removes the API server's client certificate for external etcd.
     reset_etcd: "{{ __remove_node_is_control_plane and not remove_node_local_etcd | bool }}"
     reset_timeout: "{{ remove_node_timeout }}"
-  when: __remove_node_todo.reset
+  when: __remove_node_steps.reset
 
 - name: Delete the Node object
   quorum.kubernetes.kube_drain:
-    node: "{{ __remove_node_todo.name }}"
+    node: "{{ __remove_node_steps.name }}"
     state: absent
-  delegate_to: "{{ __remove_node_speaker }}"
-  when: __remove_node_todo.node
+  delegate_to: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.node
 
 - name: Wait until the API server and etcd are healthy
   quorum.kubernetes.kube_health:
     api_ready: true
     etcd: true
     timeout: "{{ remove_node_timeout }}"
-  delegate_to: "{{ __remove_node_speaker }}"
+  delegate_to: "{{ __remove_node_delegate }}"
   when: __remove_node_is_control_plane

@@ -11,7 +11,7 @@
 - name: Plan | Plan the removal of all hosts
   quorum.kubernetes.kube_removal:
     hosts: "{{ __remove_node_hosts }}"
-    found: "{{ __remove_node_found }}"
+    found: "{{ __remove_node_host_plans }}"
     local_etcd: "{{ remove_node_local_etcd }}"
   register: __remove_node_plan
-  when: inventory_hostname == __remove_node_speaker
+  when: inventory_hostname == __remove_node_delegate

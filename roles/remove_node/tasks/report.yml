@@ -2,7 +2,7 @@
 - name: Report | Check the remaining cluster
   quorum.kubernetes.kube_health:
     api_ready: true
-    nodes_ready: ["{{ __remove_node_found[inventory_hostname].node_name }}"]
+    nodes_ready: ["{{ __remove_node_host_plans[inventory_hostname].node_name }}"]
     timeout: "{{ remove_node_timeout }}"
   register: __remove_node_health
 
@@ -14,5 +14,5 @@
 
 - name: Report | Show the next steps
   ansible.builtin.debug:
-    msg: "{{ __remove_node_planned.next }}"
+    msg: "{{ __remove_node_removal_plan.next }}"
   when: lookup('ansible.builtin.config', 'DEFAULT_STDOUT_CALLBACK') != 'quorum.kubernetes.timeline'

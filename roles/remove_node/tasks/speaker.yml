@@ -1,5 +1,5 @@
 ---
-- name: Speaker | Find the remaining control planes with a ready API server
+- name: Delegate | Find the remaining control planes with a ready API server
   ansible.builtin.group_by:
     key: quorum_speaker
   changed_when: false

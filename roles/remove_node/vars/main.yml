@@ -1,14 +1,14 @@
 ---
 __remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
 __remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
-__remove_node_speaker: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
+__remove_node_delegate: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
 # Null on workers, and empty on unreachable hosts.
 __remove_node_api: "{{ (__preflight_info.host | default({})).cluster | default({}, true) }}"
-__remove_node_found: "{{ hostvars[__remove_node_speaker].quorum_plan.hosts }}"
-__remove_node_planned: "{{ hostvars[__remove_node_speaker].__remove_node_plan }}"
-__remove_node_todo: "{{ __remove_node_planned.removals[inventory_hostname] }}"
-__remove_node_is_control_plane: "{{ __remove_node_todo.kind in ['control_plane', 'dead_control_plane'] }}"
+__remove_node_host_plans: "{{ hostvars[__remove_node_delegate].quorum_plan.hosts }}"
+__remove_node_removal_plan: "{{ hostvars[__remove_node_delegate].__remove_node_plan }}"
+__remove_node_steps: "{{ __remove_node_removal_plan.removals[inventory_hostname] }}"
+__remove_node_is_control_plane: "{{ __remove_node_steps.kind in ['control_plane', 'dead_control_plane'] }}"
 __remove_node_summary:
   cluster: "{{ remove_node_cluster_name }}"
   nodes: "{{ __remove_node_health.nodes | default([]) }}"
-  next: "{{ __remove_node_planned.next }}"
+  next: "{{ __remove_node_removal_plan.next }}"

@@ -4,7 +4,7 @@
     prompt: "{{ __reset_prompt }}"
   run_once: true
   when: reset_confirm == '' and not ansible_check_mode
-  register: __reset_question
+  register: __reset_prompt_result
 
 - name: Confirm | Verify the cluster name
   ansible.builtin.assert:

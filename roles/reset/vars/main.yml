@@ -1,6 +1,6 @@
 ---
 __reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from all hosts in this run. Type the cluster name to confirm"
-__reset_answer: "{{ reset_confirm or (__reset_question.user_input | default('')) }}"
+__reset_answer: "{{ reset_confirm or (__reset_prompt_result.user_input | default('')) }}"
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg

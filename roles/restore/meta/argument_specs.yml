@@ -60,7 +60,7 @@ argument_specs:
       restore_owner:
         type: str
         default: root
-        description: User as which the member runs.
+        description: User that the etcd member runs as.
       restore_etcd_version:
         type: str
         description: Version of etcdutl, which restores the snapshot.

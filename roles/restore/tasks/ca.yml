@@ -10,7 +10,7 @@
     backup: "{{ __restore_file }}"
     cluster: "{{ restore_cluster }}"
     passphrase: "{{ restore_passphrase }}"
-    directory: "{{ __restore_opened }}"
+    directory: "{{ __restore_unpack_directory }}"
     paths: [/etc/etcd/pki/ca.crt, /etc/etcd/pki/ca.key]
     of_other_host: true
   when: inventory_hostname == ansible_play_hosts_all | first and __restore_ca_is_lost and not ansible_check_mode

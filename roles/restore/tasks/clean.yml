@@ -1,5 +1,5 @@
 ---
 - name: Clean | Remove the unpacked backup
   ansible.builtin.file:
-    path: "{{ __restore_folder }}"
+    path: "{{ __restore_work_directory }}"
     state: absent

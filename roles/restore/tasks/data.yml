@@ -12,7 +12,7 @@
         data_directory: "{{ restore_data_directory }}"
         owner: "{{ restore_owner }}"
         replace: true
-        bump_revision: "{{ __restore_bump }}"
+        bump_revision: "{{ __restore_revision_bump }}"
   always:
     - name: Data | Remove the unpacked backup
       ansible.builtin.include_tasks: clean.yml

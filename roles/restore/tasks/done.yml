@@ -1,6 +1,6 @@
 ---
 # The restore was confirmed, so cluster.yml needs no second confirmation to replace the etcd data of these hosts.
-- name: Done | Record that this host took part in the restore
+- name: Finish | Record that this host took part in the restore
   ansible.builtin.group_by:
     key: quorum_restored
   changed_when: false  # a group exists in this run only

@@ -4,7 +4,7 @@
   ansible.builtin.assert:
     that: restore_confirm == restore_cluster
     fail_msg: >-
-      E2362 this rolls the cluster {{ restore_cluster }} back to a backup. Everything written since then is lost.
+      E2362 the restore of cluster {{ restore_cluster }} needs confirmation, because all changes since the backup will be lost.
       Fix: to confirm, run again with -e kube_confirm_restore={{ restore_cluster }}
     quiet: true
   run_once: true
@@ -31,7 +31,7 @@
   ansible.builtin.assert:
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-
-      E2365 -e kube_restore_keep_etcd keeps the data of external etcd. It is only for the loss of all control planes.
+      E2365 kube_restore_keep_etcd applies only if etcd is external, all control planes are lost and no snapshot is specified.
       Fix: omit it to restore the data from a backup or snapshot
     quiet: true
   run_once: true

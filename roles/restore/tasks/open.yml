@@ -9,7 +9,7 @@
 
 - name: Open | Create a directory for the backup
   ansible.builtin.file:
-    path: "{{ __restore_folder }}"
+    path: "{{ __restore_work_directory }}"
     state: directory
     mode: "0700"
 
@@ -19,7 +19,7 @@
       ansible.builtin.copy:
         # Relative to the current directory. Ansible would search next to the playbook.
         src: "{{ item | expanduser | realpath }}"
-        dest: "{{ __restore_folder }}/{{ item | basename }}"
+        dest: "{{ __restore_work_directory }}/{{ item | basename }}"
         mode: "0600"
       loop: "{{ [restore_backup, restore_snapshot] | select }}"
 
@@ -31,7 +31,7 @@
         ca_cert_hash: "{{ restore_ca_cert_hash }}"
         etcd_ca: "{{ '/etc/etcd/pki/ca.crt' if restore_keep_etcd | bool else '' }}"
         passphrase: "{{ restore_passphrase }}"
-        directory: "{{ __restore_opened }}"
+        directory: "{{ __restore_unpack_directory }}"
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
       register: __restore_opened_backup
   rescue:

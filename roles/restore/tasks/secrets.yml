@@ -4,7 +4,7 @@
     backup: "{{ __restore_file }}"
     cluster: "{{ restore_cluster }}"
     passphrase: "{{ restore_passphrase }}"
-    directory: "{{ __restore_opened }}"
+    directory: "{{ __restore_unpack_directory }}"
     paths: "{{ restore_secrets }}"
     # Data that is newer than the backup may need newer keys.
     encryption_config: "{{ 'if_missing' if restore_snapshot or restore_keep_etcd | bool else 'replace' }}"

@@ -1,14 +1,14 @@
 ---
 # A separate directory, because it is removed afterwards. Its parent holds backups and other files.
-__restore_folder: "{{ restore_directory }}/.quorum-restore"
-__restore_earlier_folder: "{{ restore_directory }}/restore"
-__restore_file: "{{ __restore_folder }}/{{ restore_backup | basename }}"
-__restore_snapshot_file: "{{ __restore_folder ~ '/' ~ (restore_snapshot | basename) if restore_snapshot else '' }}"
+__restore_work_directory: "{{ restore_directory }}/.quorum-restore"
+__restore_legacy_directory: "{{ restore_directory }}/restore"
+__restore_file: "{{ __restore_work_directory }}/{{ restore_backup | basename }}"
+__restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (restore_snapshot | basename) if restore_snapshot else '' }}"
 __restore_missing: "{{ [restore_backup, restore_snapshot] | select | map('expanduser') | reject('ansible.builtin.file') }}"
-__restore_opened: "{{ __restore_folder }}/opened"
+__restore_unpack_directory: "{{ __restore_work_directory }}/opened"
 __restore_ca_keys: "{{ ansible_play_hosts_all | map('extract', hostvars, '__restore_ca_key') }}"
 __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | select | length == 0 }}"
 # From one host, because all members must start with the same revision.
-__restore_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_opened_backup.bump_revision }}"
+__restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_opened_backup.bump_revision }}"
 # A new token, so that old members cannot join.
-__restore_token: "{{ restore_cluster }}-{{ __restore_opened_backup.manifest.created }}-restored-{{ __restore_bump }}"
+__restore_token: "{{ restore_cluster }}-{{ __restore_opened_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"

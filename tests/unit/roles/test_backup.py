@@ -55,7 +55,7 @@ def test_a_large_backup_is_not_read_into_memory_even_if_the_inventory_asks_for_r
     sudo.chmod(0o700)
     here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
     root = {"ansible_become": True, "ansible_become_exe": str(sudo)}
-    made = {"__backup_done": {"path": str(backup)}, "backup_fetch_directory": str(fetched)}
+    made = {"__backup_result": {"path": str(backup)}, "backup_fetch_directory": str(fetched)}
     tasks = load(ROOT / "roles/backup/tasks/fetch.yml")
     play = {"hosts": "cp1", "gather_facts": False, "become": True, "vars": made, "tasks": tasks}
     earlier = most_memory()

@@ -121,7 +121,7 @@ def test_a_member_is_removed_only_from_a_host_that_is_still_what_the_plan_said(
     forget: bool, clean: bool, now: str, removed: bool
 ) -> None:
     tasks = tasks_in(load(JOINS[1]))
-    (look,) = [task for task in tasks if task.get("register") == "__control_plane_now"]
+    (look,) = [task for task in tasks if task.get("register") == "__control_plane_current_facts"]
     (removal,) = [task for task in tasks if "quorum.kubernetes.etcd_member" in task]
     values: dict[str, Any] = {
         "control_plane_forget_member": forget,
@@ -131,7 +131,7 @@ def test_a_member_is_removed_only_from_a_host_that_is_still_what_the_plan_said(
     }
     values["__control_plane_replaces_member"] = render("control_plane", "__control_plane_replaces_member", **values)
     looked = {"host": {"kubeadm": {"state": now}}}
-    values["__control_plane_now"] = looked if _holds(look["when"], values) else {"skipped": True}
+    values["__control_plane_current_facts"] = looked if _holds(look["when"], values) else {"skipped": True}
     assert _holds(removal["when"], values) is removed
 
 

@@ -66,7 +66,7 @@ def test_dead_hosts_are_the_answer_and_not_a_failure_of_ansible(tmp_path: Path) 
 @pytest.mark.parametrize(
     ("option", "error"),
     [
-        ("kube_check_accept=SwapIsOff,Foo", "E2700 there is no condition Foo"),
+        ("kube_check_accept=SwapIsOff,Foo", "E2700 unknown condition Foo"),
         (
             "kube_check_page=/no/such/folder/page.html",
             "E2701 the report cannot be written to /no/such/",

@@ -103,7 +103,7 @@ def test_keepalived_comes_only_with_an_address() -> None:
 
 @pytest.mark.parametrize(("given", "judged"), [({}, ["haproxy"]), (VIP, ["haproxy", "keepalived"])])
 def test_a_program_that_is_not_configured_may_serve_others(given: dict[str, Any], judged: list[str]) -> None:
-    theirs = render("load_balancer", "__load_balancer_theirs", **given)
+    theirs = render("load_balancer", "__load_balancer_unmanaged_patterns", **given)
     assert [each["path"].split("/")[2] for each in theirs] == judged
 
 

@@ -20,7 +20,7 @@ from tools.collection_link import ROOT
 LOCK = "quorum.kubernetes.kube_lock"
 INCLUDE = "ansible.builtin.include_role"
 FILE = "ansible.builtin.include_tasks"
-SPOKEN_TO = "remove_node_load_balancers | select('in', __remove_node_todo.balancers)"
+SPOKEN_TO = "remove_node_load_balancers | select('in', __remove_node_steps.balancers)"
 
 
 def goes_on(task: dict[str, Any], hosts: str, variables: dict[str, Any], folder: Path) -> bool:

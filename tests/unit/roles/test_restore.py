@@ -45,7 +45,10 @@ def test_all_members_begin_with_the_same_revision_and_token_and_no_restore_with_
         }
         scope = {"hostvars": found, "ansible_play_hosts_all": list(found), "kube_cluster_name": "c1"}
         return {
-            (render("restore", "__restore_bump", **scope, **own), render("restore", "__restore_token", **scope, **own))
+            (
+                render("restore", "__restore_revision_bump", **scope, **own),
+                render("restore", "__restore_token", **scope, **own),
+            )
             for own in found.values()
         }
 

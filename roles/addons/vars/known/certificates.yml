@@ -10,7 +10,7 @@ __addons_certificates:
     - quay.io/jetstack/cert-manager-cainjector:v1.21.3
     # Solves the HTTP-01 challenges of ACME issuers such as Let's Encrypt.
     - quay.io/jetstack/cert-manager-acmesolver:v1.21.3
-  # Not a CRD: Helm leaves CRDs behind when it uninstalls cert-manager.
+  # Detect an existing installation by its webhook, because helm uninstall leaves the CRDs behind.
   signs: [validatingwebhookconfigurations/cert-manager-webhook]
   webhook:
     apiVersion: cert-manager.io/v1

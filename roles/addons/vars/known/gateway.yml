@@ -4,7 +4,7 @@ __addons_gateway:
   kubernetes: "1.32"
   images:
     - &image docker.io/library/traefik:v3.7.13
-  # ingress-nginx would serve the same Ingresses on the same ports.
+  # Also detect ingress-nginx, which would serve the same Ingresses on the same ports.
   signs: [ingressclasses/traefik, ingressclasses/nginx]
   manifest: github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml
   checksum: sha256:24d931f22abd8e40c973264319ead7cfa09d0fb7716b7ab1ee2ff174cb063a73
@@ -16,7 +16,7 @@ __addons_gateway:
       metadata:
         name: nginx
         annotations:
-          # Unless the cluster has another default.
+          # This annotation is omitted if the cluster has another default class.
           ingressclass.kubernetes.io/is-default-class: "true"
       spec:
         # The controller name of ingress-nginx, whose annotations Traefik reads.
@@ -29,7 +29,7 @@ __addons_gateway:
         controllerName: traefik.io/gateway-controller
     - apiVersion: v1
       kind: ServiceAccount
-      metadata: &own
+      metadata: &metadata
         name: traefik
         namespace: kube-system
         labels: &labels
@@ -71,7 +71,7 @@ __addons_gateway:
           namespace: kube-system
     - apiVersion: v1
       kind: Service
-      metadata: *own
+      metadata: *metadata
       spec:
         type: LoadBalancer
         ipFamilyPolicy: PreferDualStack
@@ -90,7 +90,7 @@ __addons_gateway:
     # A drain does not evict DaemonSet pods, so a node serves traffic as long as it is up.
     - apiVersion: apps/v1
       kind: DaemonSet
-      metadata: *own
+      metadata: *metadata
       spec:
         selector:
           matchLabels: *labels

@@ -44,13 +44,13 @@ __addons_load_balancer:
   objects:
     - apiVersion: metallb.io/v1beta1
       kind: IPAddressPool
-      metadata: &own
+      metadata: &metadata
         name: quorum
         namespace: metallb-system
       spec:
         addresses: "{{ __addons_addresses }}"
     - apiVersion: metallb.io/v1beta1
       kind: L2Advertisement
-      metadata: *own
+      metadata: *metadata
       spec:
         ipAddressPools: [quorum]

@@ -10,21 +10,21 @@ __addons_local_storage:
   objects:
     - apiVersion: v1
       kind: ServiceAccount
-      metadata: &own
+      metadata: &metadata
         name: local-path-provisioner
         namespace: kube-system
         labels: &labels
           app: local-path-provisioner
     - apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
-      metadata: *own
+      metadata: *metadata
       rules:
         - apiGroups: [""]
           resources: [pods]
           verbs: [get, list, watch, create, patch, update, delete]
     - apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
-      metadata: *own
+      metadata: *metadata
       roleRef:
         apiGroup: rbac.authorization.k8s.io
         kind: Role
@@ -93,7 +93,7 @@ __addons_local_storage:
                 imagePullPolicy: IfNotPresent
     - apiVersion: apps/v1
       kind: Deployment
-      metadata: *own
+      metadata: *metadata
       spec:
         selector:
           matchLabels: *labels
@@ -159,7 +159,7 @@ __addons_local_storage:
         name: local-path
         labels: *labels
         annotations:
-          # Unless the cluster has another default.
+          # This annotation is omitted if the cluster has another default class.
           storageclass.kubernetes.io/is-default-class: "true"
       provisioner: rancher.io/local-path
       volumeBindingMode: WaitForFirstConsumer

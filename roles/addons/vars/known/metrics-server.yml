@@ -4,14 +4,14 @@ __addons_metrics_server:
   kubernetes: "1.34"
   images:
     - &image registry.k8s.io/metrics-server/metrics-server:v0.9.1
-  # It trusts a kubelet only if the cluster's CA has signed its certificate.
+  # metrics-server trusts a kubelet only if the cluster's CA has signed its certificate.
   checks_kubelets: true
   signs: [apiservices/v1beta1.metrics.k8s.io]
   measures: /apis/metrics.k8s.io/v1beta1/nodes
   objects:
     - apiVersion: v1
       kind: ServiceAccount
-      metadata: &own
+      metadata: &metadata
         name: metrics-server
         namespace: kube-system
         labels: &labels
@@ -75,7 +75,7 @@ __addons_metrics_server:
       subjects: *account
     - apiVersion: v1
       kind: Service
-      metadata: *own
+      metadata: *metadata
       spec:
         selector: *labels
         ports:
@@ -86,7 +86,7 @@ __addons_metrics_server:
             appProtocol: https
     - apiVersion: apps/v1
       kind: Deployment
-      metadata: *own
+      metadata: *metadata
       spec:
         selector:
           matchLabels: *labels
