@@ -11,6 +11,7 @@ from __future__ import annotations
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
 from lab.errors import LabError
 from tools.collection_link import ensure_link
@@ -34,7 +35,8 @@ AGNHOST_TAG = "2.59"
 CRICTL = "1.37.0"
 DEFAULT_KUBERNETES = versions.DEFAULT
 KUBERNETES_BEFORE = "1.36.3"  # of the minor before, for clusters that are to be upgraded
-ADDONS = addons.known()  # what their files in the role say: images with versions, and addresses of manifests
+# The definitions in the role addons: images with versions, and the URLs of manifests.
+ADDONS: dict[str, Any] = addons.known()
 ETCD_BEFORE = "3.6.14"  # of the line before, for hosts of external etcd that are to be upgraded
 
 

@@ -35,7 +35,7 @@ class ActionModule(ControllerAction):
             packages.find(inventory, task_vars["hostvars"], self._templar, self._loader),
             with_digests(inventory, downloads.images(inventory, manifests(inventory))),
             downloads.files(inventory),
-            images.unknown(inventory),
+            images.lookup_hints(inventory),
         )
         for line in download_lists.table(all_downloads):
             _display.display(line)
@@ -69,5 +69,5 @@ def with_digests(inventory: Inventory, pulls: list[Image]) -> dict[Image, str]:
         for registry, urls in inventory.mapping("kube_registry_mirrors", host).items():
             mirrors.setdefault(registry, []).extend(urls if isinstance(urls, list) else [str(urls)])
     unique = {registry: list(dict.fromkeys(urls)) for registry, urls in mirrors.items()}
-    urls_by_image = [registry_mirrors.manifests(unique, image.registry, image.path, image.tag) for image in pulls]
+    urls_by_image = [registry_mirrors.manifest_urls(unique, image.registry, image.path, image.tag) for image in pulls]
     return dict(zip(pulls, registries.digests(urls_by_image), strict=True))

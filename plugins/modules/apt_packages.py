@@ -181,7 +181,7 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.host import apt, options
 from ..module_utils.host.apt_manager import Apt
-from ..module_utils.host.apt_removal import Removal, Unwanted
+from ..module_utils.host.apt_removal import PackageToRemove, Removal
 from ..module_utils.host.package_manager import install
 
 
@@ -198,15 +198,15 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **options.PACKAGES,
-            "absent": {**options.ENTRIES, "options": absent},
-            "absent_repositories": options.WORDS,
+            "absent": {**options.DICT_LIST, "options": absent},
+            "absent_repositories": options.STRING_LIST,
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
         },
         supports_check_mode=True,
     )
     params = module.params
     host = Apt(SubprocessRunner(), module.check_mode, params["lock_timeout"], time.time())
-    unwanted = [Unwanted(**entry) for entry in params["absent"]]
+    unwanted = [PackageToRemove(**entry) for entry in params["absent"]]
     try:
         host.remove(Removal(SubprocessRunner(), Disk()), unwanted, params["absent_repositories"])
         versions = install(host, params, params["proxy"])

@@ -144,7 +144,7 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     def verify(workloads: Sequence[Reference]) -> None:
         _wait_ready(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
 
-    timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVE_SECONDS)
+    timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVED_TIMEOUT)
     transaction = Transaction(kubectl, "addons", timeout, api_timeout, verify, verify_traffic=False)
     result = transaction.settle(text, check_mode) if recorded else {}
     if not check_mode:

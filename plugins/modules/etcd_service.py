@@ -206,7 +206,7 @@ class LocalMember:
                     if self._has_stale_data
                     else f"has no data in {self._params['data_directory']}"
                 )
-                self.warnings = [f"W1033 {self._name} etcd member: {problem}. Fix: {data_guard.REJOINS}."]
+                self.warnings = [f"W1033 {self._name} etcd member: {problem}. Fix: {data_guard.REJOIN_FIX}."]
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
         self._write_bootstrap(cluster, etcd_bootstrap.NEW)

@@ -191,7 +191,8 @@ from ..module_utils.host.kernel import KernelView
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
-        argument_spec={**options.CONFIGURATION, "hidden": {**options.WORDS, "no_log": True}}, supports_check_mode=True
+        argument_spec={**options.CONFIGURATION, "hidden": {**options.STRING_LIST, "no_log": True}},
+        supports_check_mode=True,
     )
     host = HostConfig(SubprocessRunner(), KernelView(), module.check_mode)
     try:

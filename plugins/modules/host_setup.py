@@ -125,8 +125,8 @@ from ..module_utils.host.setup import Setup, Steps
 EARLIER_RUN_TIMEOUT = 900
 STEPS = {
     "packages": {"type": "dict", "options": options.PACKAGES},
-    "configurations": {**options.ENTRIES, "options": options.CONFIGURATION},
-    "images": {"type": "dict", "options": {**options.IMAGES, "images": options.WORDS}},
+    "configurations": {**options.DICT_LIST, "options": options.CONFIGURATION},
+    "images": {"type": "dict", "options": {**options.IMAGES, "images": options.STRING_LIST}},
     "rollout": {"type": "dict", "options": options.ROLLOUT},
 }
 """Validated here, because AnsibleModule would require the documentation of three modules to be repeated."""
@@ -174,10 +174,10 @@ def main() -> None:
     module = Module(
         argument_spec={
             "packages": {"type": "dict", "default": {}},
-            "configurations": options.ENTRIES,
+            "configurations": options.DICT_LIST,
             "images": {"type": "dict", "default": {}},
             "rollout": {"type": "dict", "default": {}},
-            "hidden": {**options.WORDS, "no_log": True},
+            "hidden": {**options.STRING_LIST, "no_log": True},
             "proxy": {"type": "dict", "default": {}, "options": proxy},
         },
         supports_check_mode=True,

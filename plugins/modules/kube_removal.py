@@ -106,8 +106,8 @@ def etcd_members(disk: Disk) -> list[MemberView]:
     return view.for_quorum()
 
 
-def leaving(host: str, entry: PlannedHost) -> removal_plan.Leaving:
-    return removal_plan.Leaving(
+def leaving(host: str, entry: PlannedHost) -> removal_plan.HostToRemove:
+    return removal_plan.HostToRemove(
         host=host,
         name=entry["node_name"],
         address=entry["node_ip"],

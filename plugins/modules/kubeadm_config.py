@@ -474,7 +474,7 @@ def apply_changes(
     changes: Mapping[str, Sequence[str]], stored: Configuration, desired: Configuration, host: Host
 ) -> None:
     """Change these parts, one after another."""
-    if any(kubeconfigs.moves(lines) for lines in changes.values()):
+    if any(kubeconfigs.changes_server(lines) for lines in changes.values()):
         host.await_endpoint(desired)
     for part in changes:
         try:

@@ -99,7 +99,7 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
         raise QuorumError("E2151", "documents must contain an InitConfiguration and a ClusterConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = gather.state_now(runner, disk, on_disk, init["nodeRegistration"]["name"])
+    current = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])
     ports = network.listening(runner, disk, kubeadm_init.local_ports(init["localAPIEndpoint"]["bindPort"]))
     local_etcd = "external" not in (cluster.get("etcd") or {})
     plan = kubeadm_init.plan(on_disk.observed, current, ports, local_etcd, params["clean"])

@@ -162,7 +162,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         raise QuorumError("E2151", "documents must contain a JoinConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = gather.state_now(runner, disk, on_disk, document["nodeRegistration"]["name"])
+    current = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])
     if params["forgotten"] and current.state == host_state.COMPLETE:
         current = replace(current, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
     result: Result = {
@@ -185,7 +185,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
         data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
     if current.state == host_state.PARTIAL:
-        host_state.allow_interrupted(current, params["clean"])
+        host_state.refuse_interrupted(current, params["clean"])
         refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)
         cleanup.refuse_voting_member(disk)
         result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()

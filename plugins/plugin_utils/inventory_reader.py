@@ -76,7 +76,7 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
         raw.stored_confirmations[host] = _files_of(not_passed, variables, origins)
     role_variables.apply(raw)
-    own_variables.leave_out(raw)
+    own_variables.remove_listed(raw)
     # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
     raw.stored_confirmations[""] = _files_of(not_passed, task_vars, origins)
     results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
@@ -159,7 +159,7 @@ def _read_host(
     files: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
-        is_foreign = name in _ALIASES or (not name.startswith("kube_") and other_tools.matters(name))
+        is_foreign = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
         is_relevant = is_foreign or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
         target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:

@@ -46,7 +46,7 @@ def find(task_vars: TaskVars, groups: Collection[str], hosts: Collection[str]) -
 def _relevant_variables(path: Path) -> set[str]:
     files = [file for file in (path.rglob("[!.]*") if path.is_dir() else [path]) if file.suffix in _VARS_SUFFIXES]
     names = {name for file in files if file.is_file() for name in _names(file)}
-    return {name for name in names if name in VARIABLES or other_tools.matters(name) or name.startswith("ansible_")}
+    return {name for name in names if name in VARIABLES or other_tools.is_relevant(name) or name.startswith("ansible_")}
 
 
 def _names(path: Path) -> Iterator[str]:

@@ -46,7 +46,7 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
                 repositories.append((line, str(repo["key_url"])))
     balancers = load_balancer.hosts(inventory, endpoint.kind_of(inventory))
     for host in inventory.hosts:
-        versions += _names_and_versions(plan_packages.wanted(inventory, balancers, host))
+        versions += _names_and_versions(plan_packages.extra_packages(inventory, balancers, host))
     versions += _names_and_versions(_role_variables("etcd", {}, loader)["__etcd_packages"])
     return Packages(list(dict.fromkeys(versions)), list(dict.fromkeys(repositories)))
 

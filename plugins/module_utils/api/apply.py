@@ -25,7 +25,7 @@ NOT_SERVED_YET = (
     "ensure crds are installed",
     "failed calling webhook",
 )
-SERVE_SECONDS = 30.0
+SERVED_TIMEOUT = 30.0
 PAUSE_SECONDS = 2.0
 
 SERVER_SIDE = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MANAGER}", "-f", "-"]
@@ -70,7 +70,7 @@ def apply(
     text: str,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
-    patience: float = SERVE_SECONDS,
+    patience: float = SERVED_TIMEOUT,
 ) -> list[str]:
     """Apply the objects; return kubectl's output, one line ``kind/name action`` for each object.
 

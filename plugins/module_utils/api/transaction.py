@@ -65,7 +65,7 @@ class Transaction:
     kubectl: Kubectl
     name: str
     timeout: float = TIMEOUT_SECONDS
-    patience: float = apply.SERVE_SECONDS
+    patience: float = apply.SERVED_TIMEOUT
     verify: Callable[[Sequence[Reference]], None] | None = None
     verify_traffic: bool = True
     clock: Callable[[], float] = time.monotonic

@@ -37,7 +37,7 @@ def names(inventory: Inventory) -> Iterator[Finding]:
 def kubernetes(inventory: Inventory) -> Iterator[Finding]:
     """Check that each add-on supports the Kubernetes version. A version newer than the tested one is only a warning."""
     desired = target(inventory)
-    for name, addon in addons.chosen(inventory).items():
+    for name, addon in addons.enabled_addons(inventory).items():
         since = str(addon["kubernetes"])
         if desired and versions.minor_number(desired.line) < versions.minor_number(since):
             problem = f"needs Kubernetes {since} or later, and kube_version is {desired}"
@@ -49,15 +49,24 @@ def kubernetes(inventory: Inventory) -> Iterator[Finding]:
 def certificates(inventory: Inventory) -> Iterator[Finding]:
     """Check that kubelets have signed serving certificates if an add-on verifies them."""
     settings = inventory.mapping("kube_kubelet_config")
-    verifying_addons = [name for name, addon in addons.chosen(inventory).items() if addon.get("checks_kubelets")]
-    if verifying_addons and settings.get(addons.SIGNED) is False:
+    verifying_addons = [
+        name for name, addon in addons.enabled_addons(inventory).items() if addon.get("checks_kubelets")
+    ]
+    if verifying_addons and settings.get(addons.SERVER_TLS_BOOTSTRAP) is False:
         problem = f"disables the signed kubelet serving certificates that {verifying_addons[0]} verifies"
-        yield about(inventory, "E0462", "kube_kubelet_config", problem, "remove it", observed=f"{addons.SIGNED} false")
+        yield about(
+            inventory,
+            "E0462",
+            "kube_kubelet_config",
+            problem,
+            "remove it",
+            observed=f"{addons.SERVER_TLS_BOOTSTRAP} false",
+        )
 
 
 def required_variables(inventory: Inventory) -> Iterator[Finding]:
     """Check that the variables that an add-on requires are set."""
-    for name, addon in addons.chosen(inventory).items():
+    for name, addon in addons.enabled_addons(inventory).items():
         variable = str(addon.get("needs", ""))
         if variable and not inventory.value(variable):
             fix = "list unused addresses in the node network, such as [10.0.0.200-10.0.0.220]"
@@ -94,7 +103,7 @@ def addresses(inventory: Inventory) -> Iterator[Finding]:
 def strict_arp(inventory: Inventory) -> Iterator[Finding]:
     """Check for strictARP in IPVS mode. Without it, every node would answer ARP requests for all Service IPs."""
     is_strict = nested(inventory.mapping(PROXY), "ipvs", "strictARP") is True
-    if LB_ADDON in addons.chosen(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
+    if LB_ADDON in addons.enabled_addons(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
         problem = "lets every node answer ARP requests for LoadBalancer IPs"
         yield about(inventory, "E0466", PROXY, problem, "add ipvs: {strictARP: true}, or use nftables mode")
 
@@ -119,7 +128,7 @@ def _cilium_assigns_ips(inventory: Inventory) -> bool:
 
 def one_load_balancer(inventory: Inventory) -> Iterator[Finding]:
     """Check that only one controller assigns LoadBalancer IPs."""
-    if LB_ADDON in addons.chosen(inventory) and _cilium_assigns_ips(inventory):
+    if LB_ADDON in addons.enabled_addons(inventory) and _cilium_assigns_ips(inventory):
         problem = "assigns LoadBalancer IPs, and kube_cilium_values makes Cilium do the same"
         yield about(inventory, "E0469", NAME, problem, "use only one of the two", observed=LB_ADDON)
 
@@ -153,7 +162,7 @@ def kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
     first = context.first_control_plane()
     if context.purpose != UPGRADE or first is None or first.kubelet_certificates:
         return
-    for name, addon in addons.chosen(context.inventory).items():
+    for name, addon in addons.enabled_addons(context.inventory).items():
         if addon.get("checks_kubelets"):
             problem = "is new, and upgrade.yml does not set up the kubelet serving certificates that it needs"
             fix = "run cluster.yml with the current kube_version first, or add it after the upgrade"
@@ -164,7 +173,7 @@ def pod_network(context: Context) -> Iterator[Finding]:
     """Check that a new cluster has a pod network for the webhook of the load-balancer add-on."""
     inventory = context.inventory
     is_new = context.purpose == BUILD and not context.existing()
-    if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.chosen(inventory):
+    if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.enabled_addons(inventory):
         problem = "needs a pod network, which a new cluster with kube_network_plugin: none does not have"
         yield about(inventory, "E0468", NAME, problem, "add it once the pod network is running", observed=LB_ADDON)
 

@@ -24,7 +24,11 @@ def manual_changes(context: Context) -> Iterator[Finding]:
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
             continue
         config = context.inventory.mapping("kube_containerd_config", host)
-        lost = containerd_edits.dropped(facts.existing_setup.containerd_edits, config) if facts.existing_setup else {}
+        lost = (
+            containerd_edits.lost_settings(facts.existing_setup.containerd_edits, config)
+            if facts.existing_setup
+            else {}
+        )
         if lost:
             problem = f"has manual changes that this run would remove: {', '.join(containerd_edits.names(lost))}"
             fix = f"move them to {containerd_edits.DROP_INS}, or merge `{json.dumps(lost)}` into kube_containerd_config"

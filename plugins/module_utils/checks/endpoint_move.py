@@ -77,7 +77,7 @@ def old_addresses(context: Context) -> Iterator[Finding]:
     new_endpoint = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
     resolved = endpoint_move.still_resolved(inventory, facts, new_endpoint)
     uninspected = endpoint_move.uninspected_nodes(inventory, facts)
-    has_old = endpoint_move.before(inventory, facts, new_endpoint.kind) or endpoint_move.unneeded(
+    has_old = endpoint_move.old_listeners(inventory, facts, new_endpoint.kind) or endpoint_move.unneeded_services(
         inventory, facts, new_endpoint.kind
     )
     if resolved:

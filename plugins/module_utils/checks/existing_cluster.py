@@ -87,7 +87,7 @@ def etcd_data_present(context: Context) -> Iterator[Finding]:
             problem = f"belongs on {missing[-1]}, which is listed in /etc/fstab or a mount unit but is not mounted"
             yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
-            yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOINS, host)
+            yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOIN_FIX, host)
 
 
 def postponed_changes(context: Context) -> Iterator[Finding]:

@@ -342,9 +342,13 @@ def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
         return
     for host in inventory.nodes:
         configured = settings.of_kubelet(inventory, host)
-        if not any(name in configured and configured[name].value for name in (addons.SIGNED, "tlsCertFile")):
+        if not any(
+            name in configured and configured[name].value for name in (addons.SERVER_TLS_BOOTSTRAP, "tlsCertFile")
+        ):
             problem = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
-            yield flag.finding(inventory, "W0857", problem, f"set {addons.SIGNED}: true in {KUBELET_CONFIG}")
+            yield flag.finding(
+                inventory, "W0857", problem, f"set {addons.SERVER_TLS_BOOTSTRAP}: true in {KUBELET_CONFIG}"
+            )
             return
 
 

@@ -61,7 +61,7 @@ def immediate_eviction(context: Context) -> Iterator[Finding]:
         added = {signal: omitted[signal] for signal in defaults.omitted_thresholds(running) if signal in omitted}
         for path, signal in disk_limits.SIGNALS.items():
             space = (facts.disk or {}).get(path)
-            if space and space["available_mib"] < disk_limits.least_mib(added, path, space["total_mib"]):
+            if space and space["available_mib"] < disk_limits.threshold_mib(added, path, space["total_mib"]):
                 free = f"{space['available_mib']} of {space['total_mib']} MiB"
                 problem = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"

@@ -195,7 +195,7 @@ def disk_pressure(context: Context) -> Iterator[Finding]:
             if disk is None or not isinstance(limits, Mapping):
                 continue
             available, total = disk["available_mib"], disk["total_mib"]
-            if available < disk_limits.least_mib(limits, path, total):
+            if available < disk_limits.threshold_mib(limits, path, total):
                 problem = (
                     f"has {available} of {total} MiB available, and below {limits[signal]} the kubelet evicts pods"
                 )

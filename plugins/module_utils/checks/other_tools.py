@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ..inventory.model import Inventory, parse_networks
-from ..inventory.other_tools import DECISIVE, Setting, chooses_runtime, replacement, settings
+from ..inventory.other_tools import UNAMBIGUOUS_IMMUTABLE, Setting, chooses_runtime, replacement, settings
 from ..inventory.values import show
 from ..inventory.variables import CLUSTER, RANGES, VARIABLES
 from ..plan.endpoint import is_loopback, split_host_port
@@ -95,13 +95,13 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
     fix = f"set {variable} to the same value" if setting.inside else f"rename it to {variable}"
     if variable == "kube_node_ip":
         fix = f"set {variable}: '{{{{ {name} }}}}' in group_vars/all"
-    elif variable in DECISIVE:
+    elif variable in UNAMBIGUOUS_IMMUTABLE:
         fix = f"set {variable}: {setting.value}"
     if variable == "kube_api_endpoint":
         fix += ", or kube_api_vip if it is a virtual IP for the hosts in load_balancer"
     if not has_kube_prefix:
         fix += "; if it has another purpose, list it in kube_own_variables"
-    code = "E0907" if has_kube_prefix or variable in DECISIVE else "W0925"
+    code = "E0907" if has_kube_prefix or variable in UNAMBIGUOUS_IMMUTABLE else "W0925"
     observed = (
         f"{setting.inside} {show(setting.value)}".strip() if setting.inside or variable == "kube_api_endpoint" else ""
     )

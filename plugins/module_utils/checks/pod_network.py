@@ -66,7 +66,7 @@ def takeover(context: Context) -> Iterator[Finding]:
     changes = cni_takeover.changes(inventory, cni)
     if changes:
         # upgrade.yml does not apply the CNI.
-        problem = f"{installed}, and cluster.yml would change {cni_takeover.described(changes)}"
+        problem = f"{installed}, and cluster.yml would change {cni_takeover.describe(changes)}"
         code = "E1061" if context.purpose == BUILD else "W1062"
         yield about(inventory, code, name, problem, cni_takeover.advice(changes))
     elif cni.helm:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ..core.paths import COMPONENTS
 from ..inventory.accepted import KINDS, Table
 from ..inventory.model import Inventory, split_list
-from ..inventory.other_tools import plain
+from ..inventory.other_tools import normalize_name
 from ..inventory.values import show
 from ..kubeadm.defaults import LIST_FLAGS
 from .common import flags, nested
@@ -168,7 +168,7 @@ def of_kubelet(inventory: Inventory, host: str, host_flags: Iterable[Setting] = 
 def as_field(table: Table, flag: Setting) -> tuple[str, object]:
     """The field of KubeletConfiguration for a flag, and the value in its type; the flag itself if there is none."""
     kinds = table.get("KubeletConfiguration", {})
-    spelling = plain(flag.name)
+    spelling = normalize_name(flag.name)
     field = _RENAMED.get(flag.name) or next((one for one in kinds if one.lower() == spelling), "")
     kind = kinds.get(field)
     if kind is None:

@@ -12,10 +12,10 @@ from functools import cache
 from ..core.versions import DEFAULT
 from ..inventory import own_variables, role_variables
 from ..inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
-from ..inventory.other_tools import DECISIVE, IMMUTABLE, meanings, replacement
+from ..inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalents, replacement
 from ..inventory.reading import own_groups, strings
 from ..inventory.spelling import closest, is_about_kubernetes
-from ..inventory.values import WrongType, misread, not_a_choice, show, typed
+from ..inventory.values import WrongType, invalid_choice, misread, show, typed
 from ..inventory.variables import CLUSTER, GROUPS, RANGES, VARIABLES, VERSIONS, Variable
 from ..plan import endpoint
 from .common import Rule, about
@@ -52,7 +52,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
                 or name in user_defined
                 or name in GROUPS
                 or name.startswith(_ROLE_PREFIXES)
-                or meanings(name)
+                or equivalents(name)
             ):
                 continue
             if replacement(name):  # other_tools.features reports it
@@ -102,7 +102,9 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
     defined = {name for values in raw.values.values() for name in values}
     for one in raw.orphans:
         important = {name for name in one.variables if name in IMMUTABLE or name == "kube_version"}
-        important |= {public for name in one.variables for public in meanings(name) if public in DECISIVE}
+        important |= {
+            public for name in one.variables for public in equivalents(name) if public in UNAMBIGUOUS_IMMUTABLE
+        }
         if one.owner in user_defined:
             continue
         # A group of this collection may be omitted on purpose, and its file kept.
@@ -207,7 +209,7 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
         if name.endswith("_port"):
             return "E0403", show(value), "is not a port: a port must be 1-65535", fix
         return "E0903", "", error.wrong, fix
-    other = not_a_choice(variable, converted)
+    other = invalid_choice(variable, converted)
     if other is not None:
         suggestion = closest(str(other), variable.choices, likeness=0.6)
         problem = f"is not one of {', '.join(variable.choices)}"

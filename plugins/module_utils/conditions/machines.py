@@ -57,7 +57,7 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
         full_paths: dict[tuple[int, int], list[str]] = {}
         for path, disk in disks.items():
             total = disk["total_mib"]
-            threshold = disk_limits.least_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
+            threshold = disk_limits.threshold_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
             if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
                 full_paths.setdefault((total, disk["inodes"]), []).append(path)
         for paths in full_paths.values():

@@ -73,7 +73,7 @@ def _containerd(cluster: Cluster) -> Iterator[Fault]:
     """Runtimes and imports that were added to containerd's configuration manually and are not in the inventory."""
     for host, facts in cluster.facts_of(cluster.nodes):
         config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
-        if names := containerd_edits.names(containerd_edits.dropped(facts.containerd_edits or {}, config)):
+        if names := containerd_edits.names(containerd_edits.lost_settings(facts.containerd_edits or {}, config)):
             message = f"containerd's configuration has manual changes: {log_lines.sanitized(', '.join(names))}"
             yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
 
@@ -109,7 +109,7 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
     changes = cni_takeover.changes(inventory, cni)
     message = f"{cni.plugin} was installed {'with Helm' if cni.helm else 'manually'}"
     if changes:
-        message += f", with settings that are not in the inventory: {cni_takeover.described(changes)}"
+        message += f", with settings that are not in the inventory: {cni_takeover.describe(changes)}"
         yield Fault(message, state=WARNING, fix=cni_takeover.advice(changes), harmless=True)
     elif cni.helm:
         yield Fault(message, state=WARNING, harmless=True)

@@ -12,7 +12,7 @@ import shutil
 from .errors import QuorumError
 
 
-def private(path: str, flags: int) -> int:
+def private_opener(path: str, flags: int) -> int:
     """An opener for ``open`` that creates files with mode 0600."""
     return os.open(path, flags, 0o600)
 

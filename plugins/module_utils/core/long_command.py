@@ -90,7 +90,7 @@ class LongCommand:
 
     def running(self) -> bool:
         """Whether a long command is running on this host, started by this run or by an earlier one."""
-        return unit_runs(self._runner)
+        return is_unit_active(self._runner)
 
     def wait_for_running(self, timeout: float) -> bool:
         """Wait for a command or sequence of an earlier run. Return whether there was one. `timeout` is in seconds."""
@@ -203,7 +203,7 @@ class LongCommand:
         return Outcome(result, log)
 
 
-def unit_runs(runner: Runner) -> bool:
+def is_unit_active(runner: Runner) -> bool:
     """Whether the unit is active. If systemctl times out, assume that it is."""
     state = runner.run(["systemctl", "show", UNIT, "--property=ActiveState", "--value"], timeout=30)
     return state.rc == RC_TIMEOUT or state.stdout.strip() in RUNNING_STATES

@@ -42,17 +42,17 @@ SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
 # CA keys are not listed, because a cluster may keep them elsewhere ("external CA" in kubeadm's documentation).
 WORKER_FILES = (KUBELET_CONF, CA_CERTIFICATE, KUBELET_CONFIG, KUBELET_CERTIFICATE)
 # Leaf certificates, which kubeadm can regenerate from its CAs at any time.
-LEAVES = ("apiserver", "apiserver-kubelet-client", "front-proxy-client")
-LOCAL_ETCD_LEAVES = ("apiserver-etcd-client", "etcd/server", "etcd/peer", "etcd/healthcheck-client")
+LEAF_CERTIFICATES = ("apiserver", "apiserver-kubelet-client", "front-proxy-client")
+LOCAL_ETCD_LEAF_CERTIFICATES = ("apiserver-etcd-client", "etcd/server", "etcd/peer", "etcd/healthcheck-client")
 CONTROL_PLANE_FILES = (
     *WORKER_FILES,
     *CONTROL_PLANE_CONFS,
-    *(f"{PKI}/{name}{suffix}" for name in LEAVES for suffix in (".crt", ".key")),
+    *(f"{PKI}/{name}{suffix}" for name in LEAF_CERTIFICATES for suffix in (".crt", ".key")),
     *(f"{PKI}/{name}" for name in ("front-proxy-ca.crt", "sa.key", "sa.pub")),
 )
 LOCAL_ETCD_FILES = (
     f"{STACKED_ETCD_PKI}/ca.crt",
-    *(f"{PKI}/{name}{suffix}" for name in LOCAL_ETCD_LEAVES for suffix in (".crt", ".key")),
+    *(f"{PKI}/{name}{suffix}" for name in LOCAL_ETCD_LEAF_CERTIFICATES for suffix in (".crt", ".key")),
 )
 ALL_FILES = tuple(
     dict.fromkeys(

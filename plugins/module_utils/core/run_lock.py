@@ -46,12 +46,12 @@ def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> Quorum
         return None
     return QuorumError(
         "E2251",
-        f"{held.who} has held the cluster lock since {clock(held.since)} (run {held.run_id})",
-        f"wait for that run to finish; if it was killed, the lock expires at {clock(held.expires)}",
+        f"{held.who} has held the cluster lock since {format_time(held.since)} (run {held.run_id})",
+        f"wait for that run to finish; if it was killed, the lock expires at {format_time(held.expires)}",
     )
 
 
-def clock(timestamp: float) -> str:
+def format_time(timestamp: float) -> str:
     """Format epoch seconds as a UTC date and time."""
     return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(timestamp))
 

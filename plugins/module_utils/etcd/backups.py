@@ -24,7 +24,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import TypedDict
 
 from ..core import paths
-from ..core.disk import private
+from ..core.disk import private_opener
 from ..core.errors import QuorumError
 from ..host import x509
 from .snapshots import SnapshotInfo
@@ -152,7 +152,7 @@ def assemble(path: str, parts: Sequence[str], prefix: str) -> Iterator[dict[str,
 
 def bundle(path: str, files: Mapping[str, str]) -> None:
     """Write a tar file with mode 0600. ``files`` maps names in the archive to paths on disk."""
-    with open(path, "wb", opener=private) as stream:
+    with open(path, "wb", opener=private_opener) as stream:
         with tarfile.open(fileobj=stream, mode="w") as archive:
             for name, source in files.items():
                 archive.add(source, arcname=name)
@@ -180,7 +180,7 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
 
 def _extract(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
     source = archive.extractfile(member)
-    with open(path, "wb", opener=private) as target:
+    with open(path, "wb", opener=private_opener) as target:
         if source:
             shutil.copyfileobj(source, target)
     if os.path.getsize(path) != member.size:

@@ -52,7 +52,7 @@ WAL = "member/wal"
 # A new file system has lost+found. `prepare` creates the other entries.
 _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
-REJOINS = "none needed: the member is removed and added again if the other members have quorum"
+REJOIN_FIX = "none needed: the member is removed and added again if the other members have quorum"
 STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
 POD_LOGS = "/var/log/pods"
 _STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
@@ -70,10 +70,10 @@ def wal_directory(manifest: str) -> str:
     """The WAL directory on the host, according to the etcd manifest. Pass "" for a new member."""
     manifest = _COMMENT.sub("", manifest)
     wal, data = _WAL_DIRECTORY.findall(manifest), _DATA_DIRECTORY.findall(manifest)
-    return on_host(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", _mounts(manifest))
+    return to_host_path(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", _mounts(manifest))
 
 
-def on_host(path: str, mounts: Mapping[str, str]) -> str:
+def to_host_path(path: str, mounts: Mapping[str, str]) -> str:
     """Translate a container path to the host path. `mounts` maps mount paths to host paths."""
     path = posixpath.normpath(path)
     parents = [mount for mount in mounts if f"{path}/".startswith(f"{mount.rstrip('/')}/")]

@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from typing import TypedDict
 
 from ..core import versions
-from ..core.disk import private
+from ..core.disk import private_opener
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from . import client as etcd_client
@@ -246,7 +246,7 @@ def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
 
 def save(chunks: Iterator[bytes], path: str) -> None:
     """Write the chunks to a file with mode 0600, and fsync it."""
-    with open(path, "wb", opener=private) as file:
+    with open(path, "wb", opener=private_opener) as file:
         file.writelines(chunks)
         file.flush()
         os.fsync(file.fileno())

@@ -42,7 +42,7 @@ def read(disk: Disk) -> ExistingSetup:
         haproxy=haproxy(disk.read(HAPROXY)),
         keepalived=keepalived(disk.read(KEEPALIVED)),
         containerd=containerd(containerd_config),
-        containerd_edits=containerd_edits.manual(containerd_config),
+        containerd_edits=containerd_edits.manual_settings(containerd_config),
     )
 
 

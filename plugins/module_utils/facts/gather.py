@@ -114,11 +114,13 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             package_states=probe("packages", lambda: system.packages(runner)),
             images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
             versions=probe("versions", lambda: system.versions(runner)),
-            running_commands=probe("running", lambda: [long_command.UNIT] if long_command.unit_runs(runner) else []),
+            running_commands=probe(
+                "running", lambda: [long_command.UNIT] if long_command.is_unit_active(runner) else []
+            ),
             configuration=probe("configuration", lambda: configuration(runner, disk)),
             etcd_data=probe("etcd_data", lambda: data_directory.facts(disk)),
             kubelet_extra_args=probe(
-                "kubelet_extra_args", lambda: kubelet_environment.words(disk.read(kubelet_environment.PATH))
+                "kubelet_extra_args", lambda: kubelet_environment.extra_args(disk.read(kubelet_environment.PATH))
             ),
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
@@ -172,14 +174,14 @@ def configuration(runner: Runner, disk: Disk) -> Running | None:
     return config_facts.running(Kubectl(runner, paths.KUBELET_CONF), disk)
 
 
-def state_now(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> host_state.State:
+def current_state(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> host_state.State:
     """The current state of this host. The cluster is queried only if no file is missing."""
     current = host_state.classify(on_disk.observed)
     if current.state != host_state.COMPLETE and not current.leftovers:
         return current
     if on_disk.api:
         return host_state.classify(with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
-    exists = cluster_facts.own_node_exists(runner, on_disk.node_name or node)
+    exists = cluster_facts.local_node_exists(runner, on_disk.node_name or node)
     return host_state.classify(replace(on_disk.observed, node_exists=exists))
 
 
@@ -255,5 +257,5 @@ def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_stat
         # etcd returns the UID only if this member agrees with the others, which means that its data is current again.
         data_loss="" if loss == data_guard.STALE_DATA and cluster.uid else loss,
         node_exists=name in names if names and name else None,
-        member=cluster_facts.own_member(cluster.etcd_members, name, address),
+        member=cluster_facts.local_membership(cluster.etcd_members, name, address),
     )

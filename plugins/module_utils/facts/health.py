@@ -131,7 +131,9 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             containers=on_node("containers", lambda: containers(runner, disk)),
             forwarding=on_node("forwarding", lambda: forwarding(disk)),
             apparmor=on_node("apparmor", lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))),
-            containerd_edits=on_node("containerd_edits", lambda: containerd_edits.manual(disk.read(CONTAINERD.config))),
+            containerd_edits=on_node(
+                "containerd_edits", lambda: containerd_edits.manual_settings(disk.read(CONTAINERD.config))
+            ),
             kubelet_error=on_node("kubelet", lambda: kubelet.unhealthy(disk)),
             manifest_errors=on_node(
                 "manifests", lambda: manifest_errors(runner) if disk.names(paths.MANIFESTS) else []
@@ -140,7 +142,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             overlay=on_node("overlay", lambda: probe_overlay(runner, overlay.state(addresses(), disk))),
             dns_error=on_node("dns", lambda: cluster_dns_error(config)),
             external_dns=on_node(
-                "outside", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.source(disk))
+                "outside", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.pull_host(disk))
             ),
             pod=in_pod("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
             endpoint_error=via_endpoint("endpoint", lambda: endpoint_error(on_disk.server, disk)),
@@ -313,7 +315,7 @@ def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
     """Send small and large packets through the flannel network to three other nodes."""
 
     def delivered_sizes(peer: str) -> str:
-        if not overlay.reaches(runner, peer):
+        if not overlay.is_reachable(runner, peer):
             return "nothing"
         return "all" if overlay.passes_full_mtu(runner, peer, state["mtu"]) else "small"
 
@@ -331,11 +333,13 @@ def probe_from_pod(runner: Runner, disk: Disk, config: KubeletConfig, state: ove
     peers = overlay.peers_to_probe(state["routes"], [state["own"]])
 
     def probe() -> PodProbe:
-        return PodProbe("", cluster_dns_error(config), [peer for peer in peers if not overlay.reaches(runner, peer)])
+        return PodProbe(
+            "", cluster_dns_error(config), [peer for peer in peers if not overlay.is_reachable(runner, peer)]
+        )
 
     try:
         with pod_probe.network(runner, disk) as namespace:
-            return pod_probe.inside(namespace, probe) or PodProbe(dns_error="timed out")
+            return pod_probe.run_in_namespace(namespace, probe) or PodProbe(dns_error="timed out")
     except pod_probe.NoNetworkError as error:
         return PodProbe(error=str(error))
 

@@ -14,7 +14,7 @@ from . import apt, apt_keys, apt_sources, writeback
 from . import files as host_files
 from .apt import Installed
 from .apt_locks import retry_while_locked, wait_for_locks
-from .apt_removal import Removal, Unwanted
+from .apt_removal import PackageToRemove, Removal
 from .configuration import HostConfig
 from .files import DesiredFile
 from .kernel import KernelView
@@ -71,7 +71,7 @@ class Apt:
         self._hold(apt.unheld(hold, after))
         return after
 
-    def remove(self, removal: Removal, unwanted: Sequence[Unwanted], repositories: Sequence[str]) -> None:
+    def remove(self, removal: Removal, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         """Purge the packages that this collection installed, then remove their leftover files and repositories."""
         plan = removal.plan(unwanted, repositories)
         if plan.packages and not self._check_mode:

@@ -38,7 +38,7 @@ AptGet = Callable[[list[str]], Result]
 
 
 @dataclass(frozen=True)
-class Unwanted:
+class PackageToRemove:
     """A package to remove if this collection installed it, which the line `proof_line` in the file `proof` shows.
 
     The package stays if a line of that file matches `theirs`, a regular expression for unmanaged configuration.
@@ -91,7 +91,7 @@ class Removal:
         self._runner = runner
         self._disk = disk
 
-    def plan(self, unwanted: Sequence[Unwanted], repositories: Sequence[str]) -> Plan:
+    def plan(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> Plan:
         """Plan the removal. Raises QuorumError if another package depends on one of these."""
         marked = [package for package in unwanted if self._is_managed(package)]
         installed = self._installed([package.name for package in marked])
@@ -133,7 +133,7 @@ class Removal:
             installed = self._installed(names)
             names = [name for name in names if name in installed]
 
-    def _is_managed(self, package: Unwanted) -> bool:
+    def _is_managed(self, package: PackageToRemove) -> bool:
         text = self._disk.read(package.proof)
         if package.theirs and host_files.has_unmanaged_config(text, package.theirs):
             return False
@@ -144,7 +144,7 @@ class Removal:
         found = apt.installed(self._runner, names)
         return {name: package for name, package in found.items() if package.needs_purge}
 
-    def _has_other_provider(self, package: Unwanted, installed: Installed | None) -> bool:
+    def _has_other_provider(self, package: PackageToRemove, installed: Installed | None) -> bool:
         """Whether another package now provides this service, and so owns its files."""
         if not package.service or (installed is not None and installed.unpacked):
             return False

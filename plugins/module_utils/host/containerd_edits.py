@@ -46,7 +46,7 @@ _PAIR = rf"(?P<key>[\w\"'. -]+?)[ \t]*=[ \t]*(?P<value>\[{_ITEMS}\]|\{{{_ITEMS}\
 _STATEMENT = re.compile(rf"^[ \t]*(?:\[(?P<table>[^\[\]\n]+)\]|{_PAIR})", re.MULTILINE)
 
 
-def manual(text: str) -> Json:
+def manual_settings(text: str) -> Json:
     """The manual settings in the file, in the format of `kube_containerd_config`, with credentials masked."""
     checksum = _CHECKSUM.search(text)
     checksummed = _CREDENTIAL.sub("", text[checksum.end() :]).strip() if checksum else ""
@@ -63,7 +63,7 @@ def manual(text: str) -> Json:
     return result
 
 
-def dropped(edits: Mapping[str, object], config: Json) -> Json:
+def lost_settings(edits: Mapping[str, object], config: Json) -> Json:
     """The manual settings that would be lost if the file were written with this `kube_containerd_config`."""
     settings = {_setting_of(_to_version_3(path)) for path, _value in _flatten(config)}
     result: Json = {}

@@ -23,7 +23,7 @@ _NFT_TABLE = re.compile(r"^table (\S+) (\S+)$")
 _IPVS_SERVICE = re.compile(r"^-A (-[tu]) (\[?[0-9a-fA-F.:]+\]?):(\d+) ")
 
 
-def own_chains(dump: str) -> list[str]:
+def kube_chains(dump: str) -> list[str]:
     """The Kubernetes chains in the output of iptables-save, as ``table/chain``."""
     return [
         f"{table}/{chain}"
@@ -50,13 +50,13 @@ def removal(dump: str) -> str:
     return text
 
 
-def own_nft_tables(output: str) -> list[tuple[str, str]]:
+def kube_nft_tables(output: str) -> list[tuple[str, str]]:
     """The Kubernetes tables in the output of ``nft list tables``, as family and name."""
     found = [match.groups() for match in map(_NFT_TABLE.match, output.splitlines()) if match]
     return [(str(family), str(name)) for family, name in found if name in KUBE_NFT_TABLES]
 
 
-def own_ipvs_services(dump: str, addresses: Iterable[str]) -> list[list[str]]:
+def kube_ipvs_services(dump: str, addresses: Iterable[str]) -> list[list[str]]:
     """Arguments of ``ipvsadm`` that delete the services of ``ipvsadm --save --numeric`` on kube-ipvs0's addresses."""
     vips = set(addresses)
     services = [match.groups() for match in map(_IPVS_SERVICE.match, dump.splitlines()) if match]

@@ -10,9 +10,9 @@ from typing import TypedDict
 from ..core.module import Json
 from .runtime import CONTAINERD
 
-WORDS = {"type": "list", "elements": "str", "default": []}
+STRING_LIST = {"type": "list", "elements": "str", "default": []}
 PATHS = {"type": "list", "elements": "path", "default": []}
-ENTRIES = {"type": "list", "elements": "dict", "default": []}
+DICT_LIST = {"type": "list", "elements": "dict", "default": []}
 
 _REQUIRED_STR = {"type": "str", "required": True}
 _REQUIRED_PATH = {"type": "path", "required": True}
@@ -25,17 +25,17 @@ _PACKAGE = {
 _REPOSITORY = {
     "name": _REQUIRED_STR,
     "uris": {"type": "list", "elements": "str", "required": True},
-    "suites": {**WORDS, "default": ["/"]},
-    "components": WORDS,
+    "suites": {**STRING_LIST, "default": ["/"]},
+    "components": STRING_LIST,
     # The URL and the fingerprint of a public key are not secrets.
     "key_url": {**_REQUIRED_STR, "no_log": False},
     "key_fingerprint": {**_REQUIRED_STR, "no_log": False},
 }
 PACKAGES = {
-    "repositories": {**ENTRIES, "options": _REPOSITORY},
-    "packages": {**ENTRIES, "options": _PACKAGE},
-    "fetch": {**ENTRIES, "options": _PACKAGE},
-    "hold": WORDS,
+    "repositories": {**DICT_LIST, "options": _REPOSITORY},
+    "packages": {**DICT_LIST, "options": _PACKAGE},
+    "fetch": {**DICT_LIST, "options": _PACKAGE},
+    "hold": STRING_LIST,
     "lock_timeout": {"type": "int", "default": 300},
 }
 
@@ -45,7 +45,7 @@ _FILE = {
     "mode": {"type": "str", "default": "0644"},
     "owner": {"type": "str", "default": "root"},
     "group": {"type": "str", "default": "root"},
-    "validate": WORDS,
+    "validate": STRING_LIST,
 }
 _SERVICE = {
     "name": _REQUIRED_STR,
@@ -55,14 +55,14 @@ _SERVICE = {
     "reload_on": PATHS,
 }
 CONFIGURATION = {
-    "files": {**ENTRIES, "options": _FILE},
+    "files": {**DICT_LIST, "options": _FILE},
     "absent": PATHS,
-    "purge": {**ENTRIES, "options": {"pattern": _REQUIRED_STR, "first_line": _REQUIRED_STR}},
-    "theirs": {**ENTRIES, "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR}},
-    "kernel_modules": WORDS,
+    "purge": {**DICT_LIST, "options": {"pattern": _REQUIRED_STR, "first_line": _REQUIRED_STR}},
+    "theirs": {**DICT_LIST, "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR}},
+    "kernel_modules": STRING_LIST,
     "sysctls": {"type": "dict", "default": {}},
     "swap_off": {"type": "bool"},
-    "services": {**ENTRIES, "options": _SERVICE},
+    "services": {**DICT_LIST, "options": _SERVICE},
 }
 
 IMAGES = {
@@ -79,11 +79,11 @@ ROLLOUT = {
     "cri_socket": _OPTIONAL_STR,
     "image": _OPTIONAL_STR,
     "node_name": _OPTIONAL_STR,
-    "services": WORDS,
+    "services": STRING_LIST,
     "api_server": _OPTIONAL_STR,
-    "api_server_peers": WORDS,
+    "api_server_peers": STRING_LIST,
     "load_balancer": {"type": "bool", "default": False},
-    "load_balancer_peers": WORDS,
+    "load_balancer_peers": STRING_LIST,
     "timeout": {"type": "int", "default": 15},
 }
 

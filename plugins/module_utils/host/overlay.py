@@ -59,7 +59,7 @@ def peers_to_probe(peers: list[str], local_addresses: list[str]) -> list[str]:
     return [*following, *(address for address in peers if address not in following)][:MAX_PEERS]
 
 
-def reaches(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = TIMEOUT_SECONDS) -> bool:
+def is_reachable(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = TIMEOUT_SECONDS) -> bool:
     """Whether the address is reachable by TCP or ICMP. A firewall may block one of them."""
     try:
         with socket.create_connection((address, port), timeout=seconds):

@@ -114,7 +114,7 @@ def _error_message(plugin: str, text: str) -> str:
         return ""
 
 
-def inside(path: str, job: Callable[[], _T]) -> _T | None:
+def run_in_namespace(path: str, job: Callable[[], _T]) -> _T | None:
     """Run a job, and all that it starts, in a network namespace. Returns None if it fails."""
 
     def run() -> _T:

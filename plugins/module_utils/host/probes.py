@@ -153,7 +153,7 @@ def service(runner: Runner, disk: Disk, address: str) -> str:
         return _connect(address)
     try:
         with pod_probe.network(runner, disk) as namespace:
-            reason = pod_probe.inside(namespace, partial(_connect, address))
+            reason = pod_probe.run_in_namespace(namespace, partial(_connect, address))
     except pod_probe.NoNetworkError as error:
         return str(error)
     return "timed out" if reason is None else str(reason)

@@ -31,7 +31,7 @@ def hosts_files(mirrors: Mapping[str, Sequence[str]], directory: str) -> list[di
     return [{"path": f"{directory}/{name}/hosts.toml", "content": f"{HEADER}\n{text}"} for name, text in texts.items()]
 
 
-def manifests(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:
+def manifest_urls(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:
     """The URLs from which containerd requests an image's manifest: the registry's mirrors, or else the registry."""
     urls = mirrors.get(registry) or mirrors.get("_default") or ()
     roots = [url.rstrip("/") if _host(url).get("override_path") else f"{url.rstrip('/')}/v2" for url in urls]
@@ -41,7 +41,7 @@ def manifests(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, ta
     return [f"https://{host}/v2/{path}/manifests/{tag}"]
 
 
-def source(disk: Disk) -> str:
+def pull_host(disk: Disk) -> str:
     """The host name that must resolve for image pulls: the mirror, the proxy or the registry. "" for an IP address."""
     registry = _SANDBOX.search(disk.read(CONTAINERD.config))
     name = registry[1] if registry else "registry.k8s.io"

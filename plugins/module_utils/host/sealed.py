@@ -21,7 +21,7 @@ import tempfile
 import time
 from collections.abc import Mapping, Sequence
 
-from ..core.disk import private
+from ..core.disk import private_opener
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from . import files as host_files
@@ -106,7 +106,7 @@ def _write(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None
     else:
         host_files.make_directory(os.path.dirname(path))
         content = archive.extractfile(member)
-        with open(path, "wb", opener=private) as file:
+        with open(path, "wb", opener=private_opener) as file:
             file.write(content.read() if content else b"")
     os.chown(path, member.uid, member.gid)
     os.chmod(path, member.mode & 0o7777)
@@ -144,7 +144,7 @@ def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) ->
     """Run openssl on temporary files in memory that only this user can read."""
     with tempfile.TemporaryDirectory(prefix=PREFIX, dir=_tmpfs_directory()) as directory:
         source, target = os.path.join(directory, "in"), os.path.join(directory, "out")
-        with open(source, "wb", opener=private) as file:
+        with open(source, "wb", opener=private_opener) as file:
             file.write(content)
         result = runner.run(
             ["openssl", *CIPHER, direction, "-in", source, "-out", target], passphrase + "\n", None, 120

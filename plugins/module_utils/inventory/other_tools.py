@@ -155,7 +155,7 @@ GROUPS: dict[str, str] = {
 }
 """Common synonyms of each inventory group. A tool's name may precede them, and "nodes" or "s" may follow."""
 
-CARRIERS = (
+COMPOUND_VARIABLES = (
     "extra_server_args",
     "server_config_yaml",
     "kubeadm_config",
@@ -169,7 +169,7 @@ CARRIERS = (
 )
 """Variables of other tools that embed settings as flags or configuration fields."""
 
-DECISIVE = frozenset(
+UNAMBIGUOUS_IMMUTABLE = frozenset(
     (
         "kube_api_endpoint",
         "kube_pod_subnet",
@@ -182,9 +182,9 @@ DECISIVE = frozenset(
 )
 """Settings that are immutable in an existing cluster, and whose names in other tools are unambiguous."""
 
-_EMBEDDABLE = DECISIVE | {"kube_http_proxy", "kube_https_proxy", "kube_no_proxy"}
+_EMBEDDABLE = UNAMBIGUOUS_IMMUTABLE | {"kube_http_proxy", "kube_https_proxy", "kube_no_proxy"}
 
-IMMUTABLE = DECISIVE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
+IMMUTABLE = UNAMBIGUOUS_IMMUTABLE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
 """All settings that are immutable in an existing cluster."""
 
 DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")
@@ -205,15 +205,15 @@ class Setting(NamedTuple):
     inside: str = ""
 
 
-def plain(name: str) -> str:
+def normalize_name(name: str) -> str:
     """A name in lowercase and without separators."""
     return re.sub(r"[-_.]", "", name.lower())
 
 
-def group_meant(name: str) -> str:
+def equivalent_group(name: str) -> str:
     """The group of this collection that has this name in other tools, "" if there is none."""
-    short = re.sub("(?<=.)(node|host|server)$", "", _TOOL_PREFIX.sub("", plain(name)).rstrip("s"))
-    return next((equivalent for equivalent, names in GROUPS.items() if short in map(plain, names.split())), "")
+    short = re.sub("(?<=.)(node|host|server)$", "", _TOOL_PREFIX.sub("", normalize_name(name)).rstrip("s"))
+    return next((equivalent for equivalent, names in GROUPS.items() if short in map(normalize_name, names.split())), "")
 
 
 _EQUIVALENTS: dict[str, dict[str, None]] = {}
@@ -221,22 +221,22 @@ _FOREIGN_VARIABLES: set[str] = set()
 for _table in SETTINGS.values():
     for _equivalent, _names in _table.items():
         for _name in _names.split():
-            _EQUIVALENTS.setdefault(plain(_name), {})[_equivalent] = None
+            _EQUIVALENTS.setdefault(normalize_name(_name), {})[_equivalent] = None
             if _name.islower() and not _name.startswith("--"):
-                _FOREIGN_VARIABLES.add(plain(_name))
+                _FOREIGN_VARIABLES.add(normalize_name(_name))
 _PRECEDENCE = {name: index for index, name in enumerate(_EQUIVALENTS)}
 for _name in VARIABLES:  # so that k8s_node_labels maps to kube_node_labels
-    _EQUIVALENTS.setdefault(_TOOL_PREFIX.sub("", plain(_name)), {_name: None})
+    _EQUIVALENTS.setdefault(_TOOL_PREFIX.sub("", normalize_name(_name)), {_name: None})
 
 
 @lru_cache(maxsize=8192)  # the same names are looked up for every host
-def meanings(name: str) -> tuple[str, ...]:
+def equivalents(name: str) -> tuple[str, ...]:
     """The variables of this collection that a name may correspond to.
 
     `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. After a prefix such as `k8s_`, the names of flags, fields
     and kube_* variables match too.
     """
-    lookup = plain(name)
+    lookup = normalize_name(name)
     short = _TOOL_PREFIX.sub("", lookup)
     if name in VARIABLES:
         return ()
@@ -253,20 +253,25 @@ def meanings(name: str) -> tuple[str, ...]:
 @lru_cache(maxsize=8192)
 def replacement(name: str) -> str:
     """What to do instead of setting a variable in `FEATURES`, "" for other names."""
-    if name in VARIABLES or meanings(name):
+    if name in VARIABLES or equivalents(name):
         return ""
     return next((fix for names, fix in FEATURES.items() if any(fnmatchcase(name, one) for one in names.split())), "")
 
 
 @lru_cache(maxsize=8192)
-def matters(name: str) -> bool:
+def is_relevant(name: str) -> bool:
     """Whether the checks look at this variable of another tool."""
-    return name in CARRIERS or name in DUAL_STACK or chooses_runtime(name) or bool(meanings(name) or replacement(name))
+    return (
+        name in COMPOUND_VARIABLES
+        or name in DUAL_STACK
+        or chooses_runtime(name)
+        or bool(equivalents(name) or replacement(name))
+    )
 
 
 def chooses_runtime(name: str) -> bool:
     """Whether a variable with this name chooses the container runtime, which is always containerd here."""
-    return _TOOL_PREFIX.sub("", plain(name)) in _RUNTIMES
+    return _TOOL_PREFIX.sub("", normalize_name(name)) in _RUNTIMES
 
 
 def settings(variables: Mapping[str, object]) -> list[Setting]:
@@ -276,11 +281,13 @@ def settings(variables: Mapping[str, object]) -> list[Setting]:
     """
     has_ipv6 = any(variables.get(name) for name in DUAL_STACK)
     by_equivalent: dict[str, Setting] = {}
-    for name in sorted(variables, key=lambda name: _PRECEDENCE.get(plain(name), len(_PRECEDENCE))):
+    for name in sorted(variables, key=lambda name: _PRECEDENCE.get(normalize_name(name), len(_PRECEDENCE))):
         value, is_ipv6 = variables[name], name.endswith("_ipv6")
         if not value or (is_ipv6 and not has_ipv6):
             continue
-        for setting in _embedded_settings(name, value) if name in CARRIERS else _setting(name, meanings(name), value):
+        for setting in (
+            _embedded_settings(name, value) if name in COMPOUND_VARIABLES else _setting(name, equivalents(name), value)
+        ):
             first = by_equivalent.setdefault(setting.ours, setting)
             if is_ipv6 and first is not setting:  # dual-stack CIDRs are one comma-separated variable here
                 by_equivalent[setting.ours] = first._replace(value=f"{first.value},{setting.value}")
@@ -294,7 +301,7 @@ def _setting(name: str, candidates: Iterable[str], value: object, inside: str = 
 
 def _embedded_settings(name: str, value: object) -> Iterator[Setting]:
     for path, inner in _leaves((name,), value):
-        suffixes = (_TOOL_PREFIX.sub("", plain("".join(path[start:]))) for start in range(len(path)))
+        suffixes = (_TOOL_PREFIX.sub("", normalize_name("".join(path[start:]))) for start in range(len(path)))
         candidates = next((_EQUIVALENTS[suffix] for suffix in suffixes if suffix in _EQUIVALENTS), ())
         yield from _setting(name, _EMBEDDABLE & set(candidates), inner, path[-1])
 

@@ -32,7 +32,7 @@ def listed(raw: RawInventory) -> frozenset[str]:
     return frozenset(name for values in raw.values.values() for name in strings(values, "kube_own_variables"))
 
 
-def leave_out(raw: RawInventory) -> None:
+def remove_listed(raw: RawInventory) -> None:
     """Remove the listed variables, so that the checks and the plan do not treat them as settings."""
     for name in listed(raw) & (VARIABLES.keys() - ALWAYS_READ):
         raw.forget(name)

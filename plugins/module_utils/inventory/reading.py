@@ -9,7 +9,7 @@ from datetime import date
 
 from .model import Inventory, RawInventory
 from .spelling import groups_as_hosts, may_be_unrelated, misspelt_groups
-from .values import WrongType, not_a_choice, typed
+from .values import WrongType, invalid_choice, typed
 from .variables import VARIABLES
 
 
@@ -73,6 +73,6 @@ def _valid(host_vars: Mapping[str, object]) -> dict[str, object]:
             usable[name] = typed(variable, value)
         except WrongType:
             continue
-        if not_a_choice(variable, usable[name]) is not None:
+        if invalid_choice(variable, usable[name]) is not None:
             del usable[name]
     return usable

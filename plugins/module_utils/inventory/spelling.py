@@ -43,7 +43,7 @@ def misspelt_groups(groups: Mapping[str, Sequence[str]], unrelated_groups: froze
     for name, members in groups.items():
         if name in GROUPS or name in unrelated_groups or name in ("all", "ungrouped"):
             continue
-        synonym_of = other_tools.group_meant(name)
+        synonym_of = other_tools.equivalent_group(name)
         intended = next((intended for intended in GROUPS if _singular(name) == _singular(intended)), "")
         if intended or not synonym_of:
             intended = intended or closest(name, GROUPS, _GROUP_SIMILARITY)
@@ -56,7 +56,7 @@ def misspelt_groups(groups: Mapping[str, Sequence[str]], unrelated_groups: froze
 
 def may_be_unrelated(name: str, intended: str) -> bool:
     """Whether a group that `misspelt_groups` lists merely has a generic name, such as `agents`."""
-    is_synonym = _singular(name) != _singular(intended) and bool(other_tools.group_meant(name))
+    is_synonym = _singular(name) != _singular(intended) and bool(other_tools.equivalent_group(name))
     return is_synonym and intended != "kube_control_plane"
 
 
@@ -66,7 +66,7 @@ def is_about_kubernetes(name: str) -> bool:
 
 
 def _singular(name: str) -> str:
-    return other_tools.plain(name).rstrip("s")
+    return other_tools.normalize_name(name).rstrip("s")
 
 
 def groups_as_hosts(groups: Mapping[str, Sequence[str]]) -> dict[str, str]:

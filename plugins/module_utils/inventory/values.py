@@ -71,7 +71,7 @@ def typed(variable: Variable, value: object) -> object:
     return re.sub(r"\s*(^|,|$)\s*", r"\1", str(converted)) if variable.name in RANGES else converted
 
 
-def not_a_choice(variable: Variable, value: object) -> object:
+def invalid_choice(variable: Variable, value: object) -> object:
     """The value, or the first item of a list, that is not among the choices; None if all are valid."""
     items = value if isinstance(value, list) else [value]
     return next((item for item in items if variable.choices and item not in variable.choices), None)

@@ -124,7 +124,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
     ipvs: list[list[str]] = []
     if IPVS_INTERFACE in interfaces:
         services = runner.run(["ipvsadm", "--save", "--numeric"], timeout=30).stdout
-        ipvs = host_firewall_leftovers.own_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
+        ipvs = host_firewall_leftovers.kube_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
     return Leftovers(
         etcd=tuple(_etcd(disk)),
         directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (foreign and path == CNI_STATE)),
@@ -135,7 +135,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
         chains=tuple(
             f"{program} {chain}"
             for program, text in saved.items()
-            for chain in host_firewall_leftovers.own_chains(text)
+            for chain in host_firewall_leftovers.kube_chains(text)
         ),
         firewall=tuple(
             (program, host_firewall_leftovers.removal(text))
@@ -143,7 +143,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
             if host_firewall_leftovers.removal(text)
         ),
         nft_tables=tuple(
-            host_firewall_leftovers.own_nft_tables(runner.run(["nft", "list", "tables"], timeout=30).stdout)
+            host_firewall_leftovers.kube_nft_tables(runner.run(["nft", "list", "tables"], timeout=30).stdout)
         ),
         ipvs=tuple(tuple(service) for service in ipvs),
         kernel=tuple(cni_leftovers.removals(runner)),
@@ -161,7 +161,7 @@ def refuse_voting_member(disk: Disk) -> None:
     if not (on_disk.observed.local_etcd and on_disk.observed.etcd_data and connection and on_disk.api):
         return
     members = etcd_client.describe(*connection, timeout=3.0)["members"]
-    membership = cluster_facts.own_member(members, on_disk.node_name, on_disk.api[0])
+    membership = cluster_facts.local_membership(members, on_disk.node_name, on_disk.api[0])
     if len(members) > 1 and membership == host_state.MEMBER_VOTER:
         raise QuorumError(
             "E2113",

@@ -67,7 +67,7 @@ def await_api(
     return True
 
 
-def own_node_exists(runner: Runner, name: str) -> bool | None:
+def local_node_exists(runner: Runner, name: str) -> bool | None:
     """Whether a worker's Node object exists, using the kubelet's credentials; None if the query fails."""
     kubectl = Kubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=REQUEST_SECONDS)
     try:
@@ -111,7 +111,7 @@ def uid(manifest: str) -> str:
     return ""
 
 
-def own_member(members: Sequence[MemberStatus], node_name: str, address: str) -> str:
+def local_membership(members: Sequence[MemberStatus], node_name: str, address: str) -> str:
     """The status of this host in etcd's member list, as one of host_state.MEMBER_*."""
     if not members:
         return host_state.MEMBER_UNKNOWN

@@ -26,7 +26,7 @@ def configured(configuration: str) -> dict[str, str]:
     return dict(DEFAULTS) if hard is None else {signal: hard[signal] for signal in hard if signal in DEFAULTS}
 
 
-def least_mib(limits: Mapping[str, object], path: str, total_mib: float) -> float:
+def threshold_mib(limits: Mapping[str, object], path: str, total_mib: float) -> float:
     """The MiB that must be available on the file system of `path`, 0 if there is no threshold."""
     limit = str(limits.get(SIGNALS.get(path, ""), ""))
     if not limit.endswith("%"):

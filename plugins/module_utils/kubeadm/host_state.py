@@ -92,7 +92,7 @@ def classify(observed: Observed) -> State:
     return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else loss)
 
 
-def allow_interrupted(current: State, clean: bool) -> None:
+def refuse_interrupted(current: State, clean: bool) -> None:
     """Raise QuorumError unless `clean` permits removing the remains of an interrupted kubeadm run."""
     if not clean:
         raise QuorumError(

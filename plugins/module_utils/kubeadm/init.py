@@ -66,7 +66,7 @@ def plan(observed: Observed, current: State, ports: Mapping[str, Listener], loca
             "kubeadm init would create an empty cluster",
             "mount the etcd disk, or restore the data with restore.yml",
         )
-    host_state.allow_interrupted(current, clean)
+    host_state.refuse_interrupted(current, clean)
     missing = missing_ca_files(observed, local_etcd)
     if observed.etcd_data and local_etcd and missing:
         raise QuorumError(
@@ -88,7 +88,7 @@ def _ca_key_pairs(local_etcd: bool) -> list[tuple[str, str]]:
 
 def _derived_files(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
     """The files that kubeadm regenerates from its CAs, and incomplete CAs, on which no data depends yet."""
-    leaves = [*paths.LEAVES, *(paths.LOCAL_ETCD_LEAVES if local_etcd else ())]
+    leaves = [*paths.LEAF_CERTIFICATES, *(paths.LOCAL_ETCD_LEAF_CERTIFICATES if local_etcd else ())]
     derived = [f"{paths.PKI}/{name}{suffix}" for name in leaves for suffix in (".crt", ".key")]
     derived += [*paths.CONTROL_PLANE_CONFS, paths.SUPER_ADMIN_CONF, paths.KUBELET_CONF, paths.BOOTSTRAP_CONF]
     for pair in _ca_key_pairs(local_etcd):

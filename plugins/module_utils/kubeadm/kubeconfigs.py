@@ -78,6 +78,6 @@ def differences(servers: Mapping[str, str], cluster: Mapping[str, object]) -> di
     }
 
 
-def moves(lines: Iterable[str]) -> bool:
+def changes_server(lines: Iterable[str]) -> bool:
     """Whether these diff lines change a server."""
     return any(line.startswith(_NEW_SERVER) for line in lines)

@@ -16,7 +16,7 @@ _ASSIGNMENT = re.compile(
 _SECRET = re.compile(r"(--manifest-url-header|--storage-driver-password)[=\s](?:(?!\s--).)*", re.S)
 
 
-def words(text: str) -> list[str]:
+def extra_args(text: str) -> list[str]:
     """Split KUBELET_EXTRA_ARGS in the file's text into words, omitting the values of flags that hold credentials."""
     assignments = _ASSIGNMENT.findall(text)
     value = _SECRET.sub(r"\1=", assignments[-1].replace("\\\n", "")) if assignments else ""

@@ -163,7 +163,7 @@ def etcd_directories(settings: Sequence[str]) -> tuple[str, str]:
     mounts = {one.path: one.host_path for one in map(drift.parse_mount, settings) if one and one.host_path}
     data = drift.flag_value(settings, "data-dir") or paths.ETCD_DATA
     wal = drift.flag_value(settings, "wal-dir") or f"{data}/{data_guard.WAL}"
-    return data_guard.on_host(data, mounts), data_guard.on_host(wal, mounts)
+    return data_guard.to_host_path(data, mounts), data_guard.to_host_path(wal, mounts)
 
 
 def is_default_flag(setting: str) -> bool:

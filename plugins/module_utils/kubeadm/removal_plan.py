@@ -25,7 +25,7 @@ ORDER = (NOTHING, WORKER, DEAD_CONTROL_PLANE, CONTROL_PLANE)
 
 
 @dataclass(frozen=True)
-class Leaving:
+class HostToRemove:
     """A host to remove. `name` and `address` belong to its node, and `installed` refers to Kubernetes."""
 
     host: str
@@ -54,7 +54,7 @@ class Removal:
 
 
 def plan(
-    leaving: Sequence[Leaving],
+    leaving: Sequence[HostToRemove],
     nodes: Sequence[NodeSummary],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
@@ -71,7 +71,7 @@ def plan(
     return removals
 
 
-def _removal(host: Leaving, node: NodeSummary | None, members: Sequence[MemberView]) -> Removal:
+def _removal(host: HostToRemove, node: NodeSummary | None, members: Sequence[MemberView]) -> Removal:
     member = _member(host, members) is not None
     # The node of a host that was reset a moment ago is still Ready, but it has no kubelet that could stop the pods.
     ready = bool(node and node["ready"]) and (host.installed or not host.reachable)
@@ -85,12 +85,12 @@ def _removal(host: Leaving, node: NodeSummary | None, members: Sequence[MemberVi
     return Removal(host.host, kind, ready, member, reset, node is not None)
 
 
-def _member(host: Leaving, members: Sequence[MemberView]) -> MemberView | None:
+def _member(host: HostToRemove, members: Sequence[MemberView]) -> MemberView | None:
     return find_member(members, host.name) or (find_member(members, host.peer_url) if host.address else None)
 
 
 def _require_control_plane(
-    leaving: Sequence[Leaving],
+    leaving: Sequence[HostToRemove],
     removals: Sequence[Removal],
     nodes: Sequence[NodeSummary],
     control_planes: Sequence[ControlPlane],
@@ -109,7 +109,7 @@ def _require_control_plane(
 
 
 def _check_quorum(
-    hosts: dict[str, Leaving],
+    hosts: dict[str, HostToRemove],
     removals: Sequence[Removal],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],

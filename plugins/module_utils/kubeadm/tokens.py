@@ -93,12 +93,12 @@ def managed_ids(kubectl: Kubectl) -> list[str]:
     token_ids = []
     for line in kubectl.checked(arguments).stdout.splitlines():
         name, _separator, encoded = line.partition("\t")
-        if name.startswith(SECRET_PREFIX) and is_ours(decode(encoded)):
+        if name.startswith(SECRET_PREFIX) and is_managed(decode(encoded)):
             token_ids.append(name[len(SECRET_PREFIX) :])
     return token_ids
 
 
-def is_ours(description: str) -> bool:
+def is_managed(description: str) -> bool:
     """Whether a token with this description was created by a run of this collection."""
     return description.split(" ")[0] == TOKEN_DESCRIPTION or description == CERTIFICATES_PROXY
 

@@ -16,23 +16,27 @@ from ..kubeadm.sans import endpoint_host
 from .endpoint_move import stored_sans
 
 #: The kubelet setting that requests a serving certificate from the cluster CA.
-SIGNED = "serverTLSBootstrap"
+SERVER_TLS_BOOTSTRAP = "serverTLSBootstrap"
 _TLS_BOOTSTRAP_FLAG = "rotate-server-certificates"
 
 
-def chosen(inventory: Inventory) -> dict[str, Mapping[str, object]]:
+def enabled_addons(inventory: Inventory) -> dict[str, Mapping[str, object]]:
     """The definitions of the add-ons in kube_addons. A check reports unknown names."""
     return {name: inventory.addons[name] for name in inventory.strings("kube_addons") if name in inventory.addons}
 
 
 def kubelet_settings(inventory: Inventory) -> dict[str, object]:
     """The kubelet settings that the enabled add-ons need."""
-    return {SIGNED: True} if any(addon.get("checks_kubelets") for addon in chosen(inventory).values()) else {}
+    return (
+        {SERVER_TLS_BOOTSTRAP: True}
+        if any(addon.get("checks_kubelets") for addon in enabled_addons(inventory).values())
+        else {}
+    )
 
 
 def requests_certificates(inventory: Inventory) -> bool:
     """Whether kubelets request serving certificates: for an add-on, or by a setting or flag in the inventory."""
-    if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SIGNED) is True:
+    if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SERVER_TLS_BOOTSTRAP) is True:
         return True
     flags = (flag for host in inventory.nodes for flag in inventory.records("kube_kubelet_extra_args", host))
     return any(flag.get("name") == _TLS_BOOTSTRAP_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)
@@ -57,7 +61,7 @@ def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_fir
     }
 
 
-def kubelets(
+def allowed_kubelet_ips(
     inventory: Inventory, first: HostFacts | None, addresses: Callable[[str], list[str]]
 ) -> dict[str, list[str]]:
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.

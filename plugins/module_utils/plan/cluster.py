@@ -233,7 +233,7 @@ class _Planner:
         self.first = first = first_control_plane(inventory, facts)
         self.replaced = replaced_control_planes(inventory, facts)
         self.needs_repair = builds and bool(repair.objects(inventory, facts, first))
-        self.images = plan_images.wanted(inventory)
+        self.images = plan_images.required_images(inventory)
         self.addresses = addresses = first_addresses(inventory, facts)
         self.networks = proxy.networks(addresses.values())
         self.endpoint = endpoint = plan_endpoint.decide(inventory, addresses, next(iter(inventory.control_planes), ""))
@@ -259,8 +259,10 @@ class _Planner:
         self.changing: Collection[str] = () if self.replaced or cannot_store else self.changes
 
         keeps_old = initialized and endpoint_move.keeps_old(inventory, facts, endpoint)
-        before = endpoint_move.before(inventory, facts, endpoint.kind) if self.former_endpoints or keeps_old else {}
-        unneeded = endpoint_move.unneeded(inventory, facts, endpoint.kind)
+        before = (
+            endpoint_move.old_listeners(inventory, facts, endpoint.kind) if self.former_endpoints or keeps_old else {}
+        )
+        unneeded = endpoint_move.unneeded_services(inventory, facts, endpoint.kind)
         self.load_balancer = load_balancer.settings(inventory, facts, addresses, before, unneeded)
         self.haproxy_hosts = set(self.load_balancer["hosts"])
         self.rollout = Rollout(inventory, facts, addresses, self.haproxy_hosts, before)
@@ -300,7 +302,7 @@ class _Planner:
             "versions": plan_images.component_versions(inventory),
             "nodes": nodes,
             "left_to_hand_over": remaining if self.builds else {},
-            "kubelets": addons.kubelets(inventory, first, self._node_ips),
+            "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
             "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
             "hosts": {host: self._host(host) for host in inventory.hosts},
             "rollout_order": self.rollout.order(),
@@ -347,7 +349,7 @@ class _Planner:
             if host_facts
             else {},
             "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
-            "packages": packages.wanted(inventory, self.haproxy_hosts, host),
+            "packages": packages.extra_packages(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
             "allow_downgrade": packages.allows_downgrade(host_facts),
             "sysctls": packages.sysctls(inventory, self.facts, host),

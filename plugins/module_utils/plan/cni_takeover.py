@@ -42,7 +42,7 @@ def changes(inventory: Inventory, cni: UnmanagedCni) -> list[Change]:
     return found
 
 
-def described(pending: list[Change]) -> str:
+def describe(pending: list[Change]) -> str:
     """The settings with their current values."""
     return ", ".join(f"{change.setting}={change.running}" for change in pending)
 

@@ -30,9 +30,13 @@ class File(NamedTuple):
 def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
     """All images. `manifests` are the contents of kube_network_manifests."""
     found = [
-        *plan_images.everything(inventory),
+        *plan_images.all_images(inventory),
         *(name for text in manifests for name in _IMAGE.findall(text)),
-        *(str(name) for addon in addons.chosen(inventory).values() for name in cast("list[object]", addon["images"])),
+        *(
+            str(name)
+            for addon in addons.enabled_addons(inventory).values()
+            for name in cast("list[object]", addon["images"])
+        ),
     ]
     return list(dict.fromkeys(map(parse_reference, found)))
 
@@ -49,7 +53,7 @@ def files(inventory: Inventory) -> list[File]:
     if chart:
         url = inventory.text(f"{chart}_url").replace("{version}", inventory.text(f"kube_{plugin}_version"))
         found.append(File(url, _sha256(url, inventory.text(f"{chart}_checksum"))))
-    for addon in addons.chosen(inventory).values():
+    for addon in addons.enabled_addons(inventory).values():
         if "manifest" in addon:
             url = f"{inventory.text('kube_addons_mirror') or 'https:/'}/{addon['manifest']}"
             found.append(File(url, _sha256(url, str(addon["checksum"]))))

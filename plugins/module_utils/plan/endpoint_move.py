@@ -54,7 +54,7 @@ def kubeconfigs(
     ]
 
 
-def before(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, Listeners]:
+def old_listeners(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, Listeners]:
     """The old ports and virtual IPs of each host with haproxy. They stay until the endpoint has moved."""
     port = haproxy_port(inventory, kind)
     vip = parse_address(inventory.text("kube_api_vip"))
@@ -133,7 +133,7 @@ def keeps_old(inventory: Inventory, facts: Mapping[str, HostFacts], desired: End
     return bool(still_resolved(inventory, facts, desired) or uninspected_nodes(inventory, facts))
 
 
-def unneeded(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, list[str]]:
+def unneeded_services(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, list[str]]:
     """The managed haproxy and keepalived services that the desired endpoint does not need, by host."""
     vip_hosts = inventory.load_balancers if inventory.text("kube_api_vip") else ()
     haproxy_hosts = set(load_balancer.hosts(inventory, kind))

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ..facts.model import Flannel, HostFacts
 from ..inventory.model import Inventory
 
-OWN_ADDRESS = "$(NODE_IP)"
+NODE_IP = "$(NODE_IP)"
 """Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
 
 
@@ -33,4 +33,4 @@ def interface(inventory: Inventory, addresses: Mapping[str, str], first: HostFac
     running = installed(first)
     public_ips = [node["flannel_ip"] for node in (first.cluster_nodes if first else ()) if node["flannel_ip"]]
     uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in running.arguments)
-    return "" if uses_default_route and len(public_ips) == len(set(public_ips)) else OWN_ADDRESS
+    return "" if uses_default_route and len(public_ips) == len(set(public_ips)) else NODE_IP

@@ -88,7 +88,7 @@ def _etcd(inventory: Inventory, components: versions.Components) -> str:
     return f"{registry}/etcd:{_setting(inventory, _CONFIGURATION, 'etcd.local.imageTag') or components.etcd}"
 
 
-def wanted(inventory: Inventory) -> Images:
+def required_images(inventory: Inventory) -> Images:
     """The images that control planes and workers need. All hosts pull them at the same time before kubeadm runs.
 
     CoreDNS and the CNI may run on any node. The lists are empty for an unknown Kubernetes version.
@@ -112,18 +112,18 @@ def wanted(inventory: Inventory) -> Images:
     return {"control_plane": control_plane + common, "worker": common}
 
 
-def everything(inventory: Inventory) -> list[str]:
+def all_images(inventory: Inventory) -> list[str]:
     """All Kubernetes and CNI images, without duplicates."""
-    found = [*wanted(inventory)["control_plane"], *_pod_network(inventory), *_on_demand_images(inventory)]
+    found = [*required_images(inventory)["control_plane"], *_pod_network(inventory), *_on_demand_images(inventory)]
     return list(dict.fromkeys(found))
 
 
-def unknown(inventory: Inventory) -> list[str]:
-    """Where to look up the images that `everything` lacks because their version is unknown."""
+def lookup_hints(inventory: Inventory) -> list[str]:
+    """Where to look up the images that `all_images` lacks because their version is unknown."""
     plugin, kubernetes = inventory.text("kube_network_plugin"), inventory.text("kube_version")
     calico, cilium = inventory.text("kube_calico_version"), inventory.text("kube_cilium_version")
     hints = []
-    if not wanted(inventory)["worker"]:
+    if not required_images(inventory)["worker"]:
         hints.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
     if plugin == "calico" and not calico.startswith("3.32."):
         hints.append(f"Calico {calico}: its manifest")

@@ -23,7 +23,7 @@ def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> 
     return {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {}
 
 
-def wanted(inventory: Inventory, haproxy_hosts: Collection[str], host: str) -> list[Package]:
+def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: str) -> list[Package]:
     """The additional packages of a host. reset.yml needs nftables to remove kube-proxy's tables."""
     needed = {
         "haproxy": host in haproxy_hosts,

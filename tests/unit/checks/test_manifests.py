@@ -10,7 +10,7 @@ import re
 import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN, RESTORE, UPGRADE
-from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.taken_over import (
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.takeover import (
     ALWAYS_PULL,
     EVENT_TTL,
     by_hand,

@@ -9,7 +9,10 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import re
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import accepted
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import CARRIERS, SETTINGS
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import (
+    COMPOUND_VARIABLES,
+    SETTINGS,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import GROUPS, VARIABLES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, living, world
@@ -54,7 +57,7 @@ VALUES = st.recursive(
     max_leaves=8,
 )
 NAMES = st.sampled_from(sorted(VARIABLES)) | st.from_regex(r"kube_[a-z_]{0,20}", fullmatch=True)
-PLAIN = ["ansible_host", "ansible_port", *CARRIERS]
+PLAIN = ["ansible_host", "ansible_port", *COMPOUND_VARIABLES]
 PLAIN += [name for table in SETTINGS.values() for names in table.values() for name in names.split()]
 HOSTS = ["cp1", "cp2", "w1", "W_1", "localhost", "-x", "10.0.0.9", "workers"]
 GROUP_NAMES = [*GROUPS, "kube-node", "workers", "other"]

@@ -15,7 +15,7 @@ HIDDEN = "(value not shown) Invalid IP address. Fix: correct the value."
 
 
 @pytest.mark.parametrize(
-    ("secret", "subject", "seen", "said"),
+    ("secret", "subject", "observed", "said"),
     [
         ("Hunter-2.example.com", "kube_node_ip", "hunter-2.example.com:1", HIDDEN),
         ("Hunter-2.example.com", "ansible_host", "hunter-2.example.com:1", HIDDEN),

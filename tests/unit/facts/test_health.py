@@ -186,7 +186,7 @@ def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch
 
 def test_a_node_tells_whom_it_does_not_reach_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
     state = {"own": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
-    monkeypatch.setattr(health.overlay, "reaches", lambda _runner, address: address != "10.244.1.0")
+    monkeypatch.setattr(health.overlay, "is_reachable", lambda _runner, address: address != "10.244.1.0")
     monkeypatch.setattr(health.overlay, "passes_full_mtu", lambda _runner, address, _mtu: address != "10.244.2.0")
     found = health.probe_overlay(FakeRunner(), state)
     assert (found["unreached"], found["only_small"]) == (["10.244.1.0"], ["10.244.2.0"])
@@ -232,6 +232,6 @@ def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(health.overlay, "reaches", lambda *_unused: 1 / 0)
+    monkeypatch.setattr(health.overlay, "is_reachable", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2710"):
         health.probe_overlay(FakeRunner(), {"own": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})

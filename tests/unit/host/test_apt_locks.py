@@ -59,6 +59,9 @@ def test_the_holder_of_a_lock_is_named(tmp_path: Path) -> None:
 def test_lock_timeout_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = str(tmp_path / "lock")
     monkeypatch.setattr(apt_locks, "LOCKS", (str(tmp_path / "free"), path))
-    with held(path) as pid, pytest.raises(QuorumError, match=rf"E2415 after 0 s: \S+ \(pid {pid}\) holds {path}\. Fix"):
+    with (
+        held(path) as pid,
+        pytest.raises(QuorumError, match=rf"E2415 timed out after 0 s: \S+ \(pid {pid}\) holds {path}\. Fix"),
+    ):
         apt_locks.wait_for_locks(0)
     apt_locks.wait_for_locks(0)

@@ -16,9 +16,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt, apt_sources
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal import (
+    PackageToRemove,
     Plan,
     Removal,
-    Unwanted,
     dependants,
     simulated_removals,
 )
@@ -28,8 +28,10 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 
 SOURCES = apt.sources_path("containerd")
 KEY = apt.key_path("containerd")
-CONTAINERD = Unwanted("containerd.io", SOURCES, apt.HEADER, "containerd", ("/etc/containerd", "/var/lib/containerd"))
-HAPROXY = Unwanted(
+CONTAINERD = PackageToRemove(
+    "containerd.io", SOURCES, apt.HEADER, "containerd", ("/etc/containerd", "/var/lib/containerd")
+)
+HAPROXY = PackageToRemove(
     "haproxy", "/etc/haproxy/haproxy.cfg", "backend kube_api", "haproxy", theirs=r"frontend\s+(?!kube_api$)"
 )
 HELD = Result(0, "containerd.io\thi \t2.3.7-1\n")

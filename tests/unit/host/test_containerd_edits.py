@@ -39,13 +39,13 @@ def written(config):
 
 
 def test_manual_settings_match_tomllib():
-    assert edits.manual(NVIDIA) == tomllib.loads(NVIDIA)
-    assert edits.names(edits.manual(NVIDIA)) == ["imports", "default_runtime_name", "runtimes.nvidia"]
+    assert edits.manual_settings(NVIDIA) == tomllib.loads(NVIDIA)
+    assert edits.names(edits.manual_settings(NVIDIA)) == ["imports", "default_runtime_name", "runtimes.nvidia"]
 
 
 def test_version_2_of_the_format_is_translated():
-    assert edits.manual(NVIDIA.replace("cri.v1.runtime", "grpc.v1.cri")) == tomllib.loads(NVIDIA)
-    zfs = edits.manual('[plugins."io.containerd.grpc.v1.cri".containerd]\nsnapshotter = "zfs"')
+    assert edits.manual_settings(NVIDIA.replace("cri.v1.runtime", "grpc.v1.cri")) == tomllib.loads(NVIDIA)
+    zfs = edits.manual_settings('[plugins."io.containerd.grpc.v1.cri".containerd]\nsnapshotter = "zfs"')
     assert zfs == {"plugins": {"io.containerd.cri.v1.images": {"snapshotter": "zfs"}}}
 
 
@@ -58,31 +58,31 @@ def test_version_2_of_the_format_is_translated():
     ],
 )
 def test_settings_that_affect_workloads_are_manual(text, name):
-    found = edits.manual(text)
+    found = edits.manual_settings(text)
     assert (found, edits.names(found)) == (tomllib.loads(text), [name])
 
 
 def test_defaults_are_ignored():
     text = f'root = "/var/lib/containerd"\noom_score = 0\n[{RUNTIMES}.runc.options]\nBinaryName = ""\nIoUid = 0'
-    assert edits.manual(text) == {}
+    assert edits.manual_settings(text) == {}
 
 
 @pytest.mark.parametrize("config", [{}, tomllib.loads(NVIDIA)])
 def test_only_additions_to_the_managed_file_are_manual(config):
-    assert edits.manual(written(config)) == {}
-    edited = edits.manual(f'{written(config)}\n[{RUNTIMES}.kata]\nruntime_type = "kata"')
-    assert edits.names(edits.dropped(edited, config)) == ["runtimes.kata"]
+    assert edits.manual_settings(written(config)) == {}
+    edited = edits.manual_settings(f'{written(config)}\n[{RUNTIMES}.kata]\nruntime_type = "kata"')
+    assert edits.names(edits.lost_settings(edited, config)) == ["runtimes.kata"]
 
 
 def test_the_proposed_inventory_keeps_everything():
-    found = edits.manual(NVIDIA)
-    assert (edits.dropped(found, {}), edits.dropped(found, found)) == (found, {})
+    found = edits.manual_settings(NVIDIA)
+    assert (edits.lost_settings(found, {}), edits.lost_settings(found, found)) == (found, {})
 
 
 def test_registry_is_reported_with_masked_credentials():
     auth = '[plugins."io.containerd.cri.v1.images".registry.configs."r.example.com".auth]\npassword = "hunter2"\n'
-    assert edits.names(edits.manual(auth)) == ["registry.configs.r.example.com"]
-    assert "hunter2" not in str(edits.manual(auth))
+    assert edits.names(edits.manual_settings(auth)) == ["registry.configs.r.example.com"]
+    assert "hunter2" not in str(edits.manual_settings(auth))
 
 
 def test_checksum_does_not_cover_credentials():
@@ -91,4 +91,4 @@ def test_checksum_does_not_cover_credentials():
         return written({"plugins": {"io.containerd.cri.v1.images": {"registry": registry}}})
 
     assert login("hunter2").replace("hunter2", "hunter3") == login("hunter3")
-    assert edits.manual(login("hunter2")) == {}
+    assert edits.manual_settings(login("hunter2")) == {}

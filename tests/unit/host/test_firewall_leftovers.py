@@ -62,7 +62,7 @@ def test_only_kubernetes_rules_are_removed_per_table() -> None:
 
 
 def test_kubernetes_chains_are_listed_with_their_tables() -> None:
-    assert firewall_leftovers.own_chains(SAVED) == [
+    assert firewall_leftovers.kube_chains(SAVED) == [
         "filter/FLANNEL-FWD",
         "filter/KUBE-FIREWALL",
         "filter/KUBE-FORWARD",
@@ -79,7 +79,7 @@ def test_host_without_kubernetes_rules_is_unchanged() -> None:
 
 def test_nftables() -> None:
     listed = "table ip filter\ntable ip kube-proxy\ntable ip6 kube-proxy\ntable ip flannel-ipv4\ntable inet mine\n"
-    assert firewall_leftovers.own_nft_tables(listed) == [
+    assert firewall_leftovers.kube_nft_tables(listed) == [
         ("ip", "kube-proxy"),
         ("ip6", "kube-proxy"),
         ("ip", "flannel-ipv4"),
@@ -88,7 +88,7 @@ def test_nftables() -> None:
 
 def test_nftables_tables_of_cni_plugins_are_removed() -> None:
     listed = "table ip cni_hostport\ntable ip6 cni_hostport\ntable inet cni_plugins_masquerade\ntable inet firewalld\n"
-    assert firewall_leftovers.own_nft_tables(listed) == [
+    assert firewall_leftovers.kube_nft_tables(listed) == [
         ("ip", "cni_hostport"),
         ("ip6", "cni_hostport"),
         ("inet", "cni_plugins_masquerade"),
@@ -100,7 +100,7 @@ def test_unrelated_ipvs_services_are_kept() -> None:
         "-A -t 10.96.0.1:443 -s rr\n-a -t 10.96.0.1:443 -r 10.0.0.11:6443 -m -w 1\n"
         "-A -u 10.96.0.10:53 -s rr\n-A -t 192.0.2.1:80 -s wlc\n-A -t [fd00::a]:443 -s rr\n"
     )
-    assert firewall_leftovers.own_ipvs_services(saved, ["10.96.0.1", "10.96.0.10", "fd00::a"]) == [
+    assert firewall_leftovers.kube_ipvs_services(saved, ["10.96.0.1", "10.96.0.10", "fd00::a"]) == [
         ["--delete-service", "-t", "10.96.0.1:443"],
         ["--delete-service", "-u", "10.96.0.10:53"],
         ["--delete-service", "-t", "[fd00::a]:443"],

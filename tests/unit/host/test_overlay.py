@@ -38,8 +38,8 @@ def test_any_tcp_response_means_reachable() -> None:
     silent = FakeRunner().on("ping", Result(1))
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
-        assert overlay.reaches(silent, "127.0.0.1", port)
-    assert overlay.reaches(silent, "127.0.0.1", port), "refused"
+        assert overlay.is_reachable(silent, "127.0.0.1", port)
+    assert overlay.is_reachable(silent, "127.0.0.1", port), "refused"
     assert silent.lines() == []
 
 
@@ -48,8 +48,8 @@ def test_tcp_timeout_falls_back_to_ping(monkeypatch: pytest.MonkeyPatch) -> None
         raise TimeoutError
 
     monkeypatch.setattr(overlay.socket, "create_connection", lost)
-    assert not overlay.reaches(FakeRunner().on("ping", Result(1)), "10.244.1.0")
-    assert overlay.reaches(FakeRunner().on("ping", Result(0)), "10.244.1.0")
+    assert not overlay.is_reachable(FakeRunner().on("ping", Result(1)), "10.244.1.0")
+    assert overlay.is_reachable(FakeRunner().on("ping", Result(0)), "10.244.1.0")
 
 
 def test_state_has_interfaces_and_routes(tmp_path: Path) -> None:

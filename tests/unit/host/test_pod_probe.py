@@ -42,7 +42,7 @@ def test_plugin_error_is_reported_and_cleaned_up(tmp_path: Path) -> None:
     refused = Result(1, json.dumps({"code": 11, "msg": "no IP addresses available in range set"}))
     runner = FakeRunner().on("/opt/cni/bin/flannel", refused).on("/opt/cni/bin/portmap")
     with (
-        pytest.raises(pod_probe.NoNetworkError, match="flannel says: no IP addresses"),
+        pytest.raises(pod_probe.NoNetworkError, match="flannel failed: no IP addresses"),
         pod_probe.network(runner, node(tmp_path).disk),
     ):
         pytest.fail("there is no network")

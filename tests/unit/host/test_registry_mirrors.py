@@ -57,7 +57,7 @@ def test_host_name_that_pulls_must_resolve(tmp_path: Path, sandbox: str, mirror:
     for file in registry_mirrors.hosts_files({"_default": [mirror]} if mirror else {}, "/etc/containerd/certs.d"):
         host.write(file["path"], file["content"])
     host.write("/etc/containerd/proxy.env", f"https_proxy={proxy}\n" if proxy else "")
-    assert registry_mirrors.source(host.disk) == name
+    assert registry_mirrors.pull_host(host.disk) == name
 
 
 @pytest.mark.parametrize(
@@ -69,4 +69,4 @@ def test_host_name_that_pulls_must_resolve(tmp_path: Path, sandbox: str, mirror:
     ],
 )
 def test_manifest_urls_follow_the_mirrors(mirrors: dict[str, list[str]], asked: str) -> None:
-    assert registry_mirrors.manifests(mirrors, "ghcr.io", "a/b", "1") == [asked]
+    assert registry_mirrors.manifest_urls(mirrors, "ghcr.io", "a/b", "1") == [asked]

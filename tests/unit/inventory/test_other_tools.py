@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import (
     SETTINGS,
-    matters,
-    meanings,
+    equivalents,
+    is_relevant,
     settings,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
@@ -32,7 +32,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROL
     ],
 )
 def test_what_a_variable_is_called_here(name: str, ours: str) -> None:
-    assert "".join(meanings(name)) == ours
+    assert "".join(equivalents(name)) == ours
 
 
 def test_the_tables_name_variables_of_this_collection_and_none_of_its_own() -> None:
@@ -41,7 +41,7 @@ def test_the_tables_name_variables_of_this_collection_and_none_of_its_own() -> N
     for table in SETTINGS.values():
         assert set(table) <= set(VARIABLES)
         assert {name for names in table.values() for name in names.split()} & (roles | set(VARIABLES)) == set()
-    assert [name for name in roles if matters(name)] == []
+    assert [name for name in roles if is_relevant(name)] == []
 
 
 @pytest.mark.parametrize(

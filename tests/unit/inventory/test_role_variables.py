@@ -20,7 +20,7 @@ MAX_PODS = {"name": "max-pods", "value": "50"}
 
 def read(made: World) -> World:
     role_variables.apply(made.raw)
-    own_variables.leave_out(made.raw)
+    own_variables.remove_listed(made.raw)
     return made
 
 

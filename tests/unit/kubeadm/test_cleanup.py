@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import c
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_firewall import SAVED
+from ansible_collections.quorum.kubernetes.tests.unit.host.test_firewall_leftovers import SAVED
 
 LINKS = json.dumps(
     [

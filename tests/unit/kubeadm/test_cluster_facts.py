@@ -29,11 +29,11 @@ MEMBERS = (
     ],
 )
 def test_this_hosts_member(name: str, address: str, member: str) -> None:
-    assert cluster_facts.own_member(list(MEMBERS), name, address) == member
+    assert cluster_facts.local_membership(list(MEMBERS), name, address) == member
 
 
 def test_without_an_answer_the_member_is_unknown() -> None:
-    assert cluster_facts.own_member([], "cp1", "10.0.0.11") == host_state.MEMBER_UNKNOWN
+    assert cluster_facts.local_membership([], "cp1", "10.0.0.11") == host_state.MEMBER_UNKNOWN
 
 
 def test_an_api_server_that_starts_is_awaited_and_no_longer() -> None:

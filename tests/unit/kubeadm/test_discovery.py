@@ -17,7 +17,7 @@ GET = 'Get "https://10.0.0.100:6443/api/v1/namespaces/kube-public/configmaps/clu
 @pytest.mark.parametrize("reason", ["dial tcp 10.0.0.100:6443: connect: no route to host", "context deadline exceeded"])
 def test_an_endpoint_that_does_not_respond_is_named(reason: str) -> None:
     error = with_endpoint_advice(ERROR, FAILED + GET + reason)
-    assert (error.code, error.problem) == (ERROR.code, ERROR.seen)
+    assert (error.code, error.problem) == (ERROR.code, ERROR.problem)
     assert "10.0.0.100:6443" in error.fix
     assert "kube_api_endpoint" in error.fix
 

@@ -26,11 +26,11 @@ def test_a_host_without_a_kubelet_has_none():
 
 def test_who_sets_one_limit_has_no_other():
     limits = disk_limits.configured("evictionHard:\n  memory.available: 100Mi\n")
-    assert disk_limits.least_mib(limits, KUBELET, 10000) == 0
+    assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 0
 
 
 def test_limits_are_shares_or_sizes():
     limits = disk_limits.configured(WRITTEN)
-    assert disk_limits.least_mib(limits, KUBELET, 10000) == 500
-    assert disk_limits.least_mib(limits, CONTAINERD, 10000) == 1024
-    assert disk_limits.least_mib(limits, "/var/lib/etcd", 10000) == 0
+    assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 500
+    assert disk_limits.threshold_mib(limits, CONTAINERD, 10000) == 1024
+    assert disk_limits.threshold_mib(limits, "/var/lib/etcd", 10000) == 0

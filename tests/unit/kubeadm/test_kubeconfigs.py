@@ -22,9 +22,9 @@ def test_nothing_but_the_server_of_a_kubeconfig_changes() -> None:
 def test_those_that_name_another_server_are_listed() -> None:
     found = kubeconfigs.differences({"admin.conf": OLD, "kubelet.conf": NEW, "kubeadm-config": ""}, WANTED)
     assert found == {"admin.conf": [f"- server: {OLD}", f"+ server: {NEW}"], "kubeadm-config": [f"+ server: {NEW}"]}
-    assert all(map(kubeconfigs.moves, found.values()))
+    assert all(map(kubeconfigs.changes_server, found.values()))
 
 
 def test_without_an_endpoint_nothing_moves() -> None:
     assert kubeconfigs.differences({"admin.conf": OLD}, {}) == {}
-    assert not kubeconfigs.moves(["+ --profiling=false"])
+    assert not kubeconfigs.changes_server(["+ --profiling=false"])

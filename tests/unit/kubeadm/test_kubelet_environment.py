@@ -26,6 +26,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import k
     ],
 )
 def test_flags(text: str, flags: list[tuple[str, str]]) -> None:
-    words = kubelet_environment.words(text)
+    words = kubelet_environment.extra_args(text)
     assert "hunter2" not in str(words)
     assert kubelet_environment.flags(tuple(words)) == flags

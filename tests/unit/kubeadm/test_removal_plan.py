@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import ControlPlane, MemberView
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import removal_plan
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.removal_plan import Leaving
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.removal_plan import HostToRemove
 
 Json = dict[str, Any]
 
@@ -27,12 +27,12 @@ class Cluster:
         ]
         self.control_planes = [ControlPlane(name, name not in dead) for name in names]
 
-    def plan(self, *hosts: str | Leaving) -> list[removal_plan.Removal]:
+    def plan(self, *hosts: str | HostToRemove) -> list[removal_plan.Removal]:
         """Plan the removal of these hosts."""
         leaving = [
             host
-            if isinstance(host, Leaving)
-            else Leaving(host, host, reachable=host not in self.dead, control_plane=host.startswith("cp"))
+            if isinstance(host, HostToRemove)
+            else HostToRemove(host, host, reachable=host not in self.dead, control_plane=host.startswith("cp"))
             for host in hosts
         ]
         return removal_plan.plan(leaving, self.nodes, self.members, self.control_planes)
@@ -85,7 +85,7 @@ def test_the_dead_one_may_leave_and_the_healthy_one_after_it() -> None:
 
 
 def test_what_is_gone_already_takes_nothing() -> None:
-    assert Cluster().plan(Leaving("w9", "w9", installed=False)) == [
+    assert Cluster().plan(HostToRemove("w9", "w9", installed=False)) == [
         removal_plan.Removal("w9", removal_plan.NOTHING, False, False, False, False)
     ]
 
@@ -101,11 +101,11 @@ def test_a_removal_that_was_interrupted_goes_on_with_what_is_left() -> None:
 def test_a_host_that_was_reset_a_moment_ago_is_not_drained() -> None:
     """Its Node stays Ready until the node lease expires."""
     cluster = Cluster()
-    assert cluster.plan(Leaving("w1", "w1", installed=False)) == [
+    assert cluster.plan(HostToRemove("w1", "w1", installed=False)) == [
         removal_plan.Removal("w1", removal_plan.WORKER, False, False, False, True)
     ]
     cluster.members.pop()
-    assert cluster.plan(Leaving("cp3", "cp3", installed=False, control_plane=True)) == [
+    assert cluster.plan(HostToRemove("cp3", "cp3", installed=False, control_plane=True)) == [
         removal_plan.Removal("cp3", removal_plan.DEAD_CONTROL_PLANE, False, False, False, True)
     ]
 
@@ -114,9 +114,9 @@ def test_a_member_that_never_started_is_found_by_its_address() -> None:
     cluster = Cluster()
     cluster.nodes = [node for node in cluster.nodes if node["name"] != "cp3"]
     cluster.members[2] = MemberView("id-cp3", "", ("https://10.0.0.3:2380",), responds=False)
-    planned = cluster.plan(Leaving("cp3", "cp3", "10.0.0.3", control_plane=True))
+    planned = cluster.plan(HostToRemove("cp3", "cp3", "10.0.0.3", control_plane=True))
     assert planned == [removal_plan.Removal("cp3", removal_plan.DEAD_CONTROL_PLANE, False, True, True, False)]
 
 
 def test_addresses_of_ipv6_are_in_brackets() -> None:
-    assert Leaving("a", "a", "fd00::1").peer_url == "https://[fd00::1]:2380"
+    assert HostToRemove("a", "a", "fd00::1").peer_url == "https://[fd00::1]:2380"

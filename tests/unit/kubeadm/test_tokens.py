@@ -27,4 +27,4 @@ def test_tokens_are_random_and_of_kubeadms_form() -> None:
     ],
 )
 def test_a_token_is_known_by_its_description(description: str, is_ours: bool) -> None:
-    assert tokens.is_ours(description) is is_ours
+    assert tokens.is_managed(description) is is_ours

@@ -6,10 +6,10 @@
 from dataclasses import fields
 
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal import Unwanted
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal import PackageToRemove
 from ansible_collections.quorum.kubernetes.plugins.modules import apt_packages
 
 
 def test_options_have_the_names_of_what_takes_them():
     documented = yaml.safe_load(apt_packages.DOCUMENTATION)["options"]["absent"]["suboptions"]
-    assert set(documented) == {field.name for field in fields(Unwanted)}
+    assert set(documented) == {field.name for field in fields(PackageToRemove)}

@@ -56,7 +56,7 @@ def test_the_plan_says_everything() -> None:
         ["control_plane", "worker", "worker"],
     )
     assert result["lines"][:2] == ["blocked: cannot drain cp1, w1, w2", "cp1  kubelet 1.36.3 -> 1.37.1"]
-    assert "w1   drain is currently blocked by default/web: kept by PodDisruptionBudget default/web" in "\n".join(
+    assert "w1   drain is currently blocked by default/web: blocked by PodDisruptionBudget default/web" in "\n".join(
         result["lines"]
     )
     assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 6 minutes"]

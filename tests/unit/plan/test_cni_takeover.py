@@ -86,7 +86,7 @@ def test_the_advised_lines_keep_the_settings(cni: UnmanagedCni, lines: dict[str,
 )
 def test_a_setting_without_a_variable_is_kept_by_not_taking_over(cni: UnmanagedCni, setting: str) -> None:
     found = cni_takeover.changes(world().set("kube_network_plugin", cni.plugin).inventory, cni)
-    assert cni_takeover.described(found) == setting
+    assert cni_takeover.describe(found) == setting
     assert "kube_network_plugin: none" in cni_takeover.advice(found)
 
 

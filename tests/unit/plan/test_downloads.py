@@ -48,7 +48,7 @@ def test_images_of_add_ons_and_of_ones_own_network() -> None:
     ],
 )
 def test_names_are_read_as_containerd_does(name: str, read: str) -> None:
-    assert str(downloads.image_of(name)) == read
+    assert str(downloads.parse_reference(name)) == read
 
 
 def test_only_hosts_know_their_architecture() -> None:
@@ -78,15 +78,15 @@ def test_the_pod_network_brings_its_manifest_or_chart() -> None:
 
 def test_what_is_not_known_is_said() -> None:
     made = world()
-    assert images.unknown(made.inventory) == []
+    assert images.lookup_hints(made.inventory) == []
     made.set("kube_version", "1.99.1").set("kube_network_plugin", "calico").set("kube_calico_version", "3.40.0")
-    assert images.unknown(made.inventory) == [
+    assert images.lookup_hints(made.inventory) == [
         "Kubernetes 1.99.1: kubeadm config images list --kubernetes-version 1.99.1",
         "Calico 3.40.0: its manifest",
     ]
     assert "quay.io/calico/node:v3.40.0" in names(made)
     made.set("kube_network_plugin", "cilium").set("kube_cilium_version", "1.21.0")
-    assert "Cilium 1.21.0: the values of its chart" in images.unknown(made.inventory)
+    assert "Cilium 1.21.0: the values of its chart" in images.lookup_hints(made.inventory)
 
 
 def test_manifests_of_add_ons_come_from_their_mirror() -> None:

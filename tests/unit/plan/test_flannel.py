@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.flannel import OWN_ADDRESS
+from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.flannel import NODE_IP
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
 
@@ -26,17 +26,17 @@ def running(arguments: list[str], *addresses: str) -> World:
 @pytest.mark.parametrize(
     ("made", "interface"),
     [
-        (world(), OWN_ADDRESS),
-        (ipv6(), OWN_ADDRESS),
-        (dual_stack(), OWN_ADDRESS),
+        (world(), NODE_IP),
+        (ipv6(), NODE_IP),
+        (dual_stack(), NODE_IP),
         (dual_stack().set("ansible_host", "fd00::1", "cp1"), ""),
         (world().set("kube_flannel_interface", "eth0"), "eth0"),
-        (living(), OWN_ADDRESS),
+        (living(), NODE_IP),
         (running(EARLIER, "10.0.0.11", "10.0.0.12"), ""),
         (running(EARLIER, "192.0.2.11", "192.0.2.12"), ""),
-        (running(EARLIER, "10.0.2.15", "10.0.2.15"), OWN_ADDRESS),
-        (running([*EARLIER, f"--iface={OWN_ADDRESS}"], "10.0.0.11", "10.0.0.12"), OWN_ADDRESS),
-        (running([*EARLIER, "--iface=eth1"], "10.0.0.11", "10.0.0.12"), OWN_ADDRESS),
+        (running(EARLIER, "10.0.2.15", "10.0.2.15"), NODE_IP),
+        (running([*EARLIER, f"--iface={NODE_IP}"], "10.0.0.11", "10.0.0.12"), NODE_IP),
+        (running([*EARLIER, "--iface=eth1"], "10.0.0.11", "10.0.0.12"), NODE_IP),
     ],
     ids=[
         "new",

@@ -32,7 +32,7 @@ def test_skipped_sources_become_a_warning(missing: str, tmp_path: Path, monkeypa
             task_vars["hostvars"]._inventory if "manager" in missing else task_vars["hostvars"], "_inventory"
         )
     [warning] = inventory_sources.unread(task_vars, DataLoader())
-    assert (warning.code[-4:], warning.is_fatal) == ("W0128", False)
+    assert (warning.code, warning.is_fatal) == ("W0128", False)
     assert inventory_sources.groups(task_vars) == task_vars["groups"]
 
 

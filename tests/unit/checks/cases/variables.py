@@ -288,7 +288,7 @@ WRONG = [
         for text in ("0", "all", "0%", "101%", "-1")
     ),
     Case("E0919", value("kube_api_port", Misread("06443", 3363)), "kube_api_port", "06443 is read as the number 3363"),
-    Case("E0919", value(KUBELET, {"maxPods": Misread("E0110", 72)}), KUBELET, "maxPods 0110 is read as the number 72"),
+    Case("E0919", value(KUBELET, {"maxPods": Misread("0110", 72)}), KUBELET, "maxPods 0110 is read as the number 72"),
     Case(
         "E0919", value("kube_cluster_name", Misread("1.30", 1.3)), "kube_cluster_name", "change it to '1.30' in quotes"
     ),
