@@ -105,7 +105,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             resolver_file=probe("resolver_file", lambda: network.resolver_file(runner)),
             resolver_files=probe("resolver_files", lambda: network.resolver_files(disk, options["resolver_file"])),
             resolved=probe("resolved", lambda: _resolve(options["resolve"])),
-            ports=probe("ports", lambda: network.listening(runner, disk, options["ports"])),
+            ports=probe("ports", lambda: network.listening(runner, disk, options["ports"], strict=True)),
             packet_filter=probe(
                 "packet_filter", lambda: {} if disk.has_content(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
             ),
@@ -113,7 +113,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             package_states=probe("packages", lambda: system.packages(runner)),
             images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
-            versions=probe("versions", lambda: system.versions(runner)),
+            versions=probe("versions", lambda: system.versions(runner, strict=True)),
             running_commands=probe(
                 "running", lambda: [long_command.UNIT] if long_command.is_unit_active(runner) else []
             ),

@@ -39,12 +39,16 @@ def _insecure_context() -> ssl.SSLContext:
     return context
 
 
+def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
+    """Where this host reaches the API of its kubelet."""
+    return "127.0.0.1" if ipaddress.ip_address(config.address).is_unspecified else config.address, config.port
+
+
 def pods(disk: Disk) -> list[Pod]:
     """The pods of this host's kubelet. Raises OSError, ValueError or HTTPException with the reason."""
     context = _insecure_context()
     context.load_cert_chain(disk.path(f"{CLIENT}.crt"), disk.path(f"{CLIENT}.key"))
-    config = kubelet_config.read(disk)
-    host, port = "127.0.0.1" if ipaddress.ip_address(config.address).is_unspecified else config.address, config.port
+    host, port = address(kubelet_config.read(disk))
     with contextlib.closing(
         http.client.HTTPSConnection(host, port, timeout=REQUEST_SECONDS, context=context)
     ) as connection:

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import NAMESPACE, Cluster, daemon_set
@@ -109,7 +110,7 @@ def test_a_node_without_a_pod_network_is_not_down(status: str, message: str, dow
     )
 
 
-class DeploymentApi:
+class DeploymentApi(Kubectl):
     """A Deployment with two replicas whose pods are (node, revision, ready). Node `dead` is down."""
 
     def __init__(self, *pods: tuple[str, int, bool], down: bool = False, strategy: str = "RollingUpdate") -> None:
@@ -119,7 +120,7 @@ class DeploymentApi:
         spec = {"replicas": 2, "selector": {}, "strategy": {"type": self.strategy}}
         return {"kind": "Deployment", "metadata": {"uid": "d", "namespace": NAMESPACE}, "spec": spec}
 
-    def list(self, resource: str, *_arguments: str) -> list[dict[str, Any]]:
+    def list(self, resource: str, *_arguments: str, **_options: str) -> list[dict[str, Any]]:
         def owned(name: str, owner: str, revision: int) -> dict[str, Any]:
             return {
                 "name": name,

@@ -85,3 +85,7 @@ def test_forwarding_is_probed_before_a_sandbox_can_turn_it_on_again(tmp_path):
     assert (first.name, first.run(0)) == ("IPv4 forwarding", "")
     sysctl.write_text("0\n")
     assert "ip_forward" in first.run(0)
+
+
+def test_the_renew_time_of_a_lease():
+    assert [probes.parse_renew_time(text) for text in ("1970-01-01T00:01:00.500000Z", "")] == [60.5, 0]

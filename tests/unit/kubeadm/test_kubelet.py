@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet, kubelet_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
 
@@ -59,7 +59,7 @@ def test_what_does_not_run_as_the_kubelet_wants_it(wanted: list[Json], running: 
     ],
 )
 def test_where_the_kubelet_listens(configuration: str, address: tuple[str, int]) -> None:
-    assert kubelet.address(configuration) == address
+    assert kubelet.address(kubelet_config.parse(configuration)) == address
 
 
 def test_a_component_works_with_its_settings_when_the_kubelet_knows_them_and_it_is_ready() -> None:

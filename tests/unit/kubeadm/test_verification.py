@@ -22,8 +22,3 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import v
 )
 def test_a_crash_loop(restarts: int, exit_code: int, reason: str, expected: bool) -> None:
     assert verification.is_crash_loop(restarts, exit_code, reason) is expected
-
-
-def test_the_time_of_a_lease() -> None:
-    assert verification.renewed_at({"spec": {"renewTime": "1970-01-01T00:01:00.500000Z"}}) == 60.5
-    assert verification.renewed_at(None) == 0

@@ -20,19 +20,19 @@ def repairs(made: World) -> bool:
 def test_there_is_no_play_unless_something_is_missing() -> None:
     assert not repairs(living())
     assert not any(repairs(make()) for make in unknown_facts.RIGHT.values())
-    assert repairs(changed(living, unknown_facts.deleted(unknown.COREDNS)))
+    assert repairs(changed(living, unknown_facts.deleted(unknown_facts.COREDNS)))
 
 
 def test_a_deleted_daemon_set_alone_is_not_a_removed_kube_proxy() -> None:
-    assert repairs(changed(living, value("kube_network_plugin", "none"), unknown_facts.deleted(unknown.PROXY[1])))
+    assert repairs(changed(living, value("kube_network_plugin", "none"), unknown_facts.deleted(unknown_facts.PROXY[1])))
 
 
 def test_a_join_needs_what_may_be_deleted_for_hardening() -> None:
-    assert repairs(changed(living, unknown_facts.deleted(unknown.ANONYMOUS), joins("w3")))
+    assert repairs(changed(living, unknown_facts.deleted(unknown_facts.ANONYMOUS), joins("w3")))
 
 
 def test_check_mode_does_not_query_a_cluster_that_refuses_it() -> None:
-    made = changed(living, unknown_facts.failed(nodes=unknown.FORBIDDEN))
+    made = changed(living, unknown_facts.failed(nodes=unknown_facts.FORBIDDEN))
     assert (repairs(made), made.plan()["can_check_cluster"]) == (True, False)
 
 
@@ -46,7 +46,12 @@ def test_a_deleted_kubeadm_config_lets_no_immutable_setting_change(name: str, ot
 
 @pytest.mark.parametrize("purpose", [MAINTAIN, RESTORE])
 @pytest.mark.parametrize(
-    "change", [unknown_facts.failed(nodes=unknown.FORBIDDEN), unknown.failed(nodes="x"), unknown.without_kubeadm_config]
+    "change",
+    [
+        unknown_facts.failed(nodes=unknown_facts.FORBIDDEN),
+        unknown_facts.failed(nodes="x"),
+        unknown_facts.without_kubeadm_config,
+    ],
 )
 def test_backup_and_restore_are_never_blocked(purpose: str, change: Change) -> None:
     made = changed(living, change)

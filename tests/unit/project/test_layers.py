@@ -26,6 +26,8 @@ TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {
 
 #: Files without logic of their own.
 WITHOUT_TESTS = {
+    "api/schema": "types",
+    "kubeadm/command": "shared options, which the tests of kubeadm_init, kubeadm_join and kubeadm_upgrade use",
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/codes": "a table, which project/test_errors_page.py compares with the page generated from it",

@@ -20,8 +20,8 @@ CALLS = {
     *("shutil.chown", "shutil.copy", "shutil.copyfile", "shutil.copytree", "shutil.move", "shutil.rmtree"),
 }
 #: Of Disk, HostConfig, pathlib and the like.
-METHODS = {"clear", "empty", "give", "remove", "remove_files", "remove_leftovers", "unlink", "write_text"}
-NO_FILES = {"etcd_client.remove", "self._membership.remove", "wanted.remove"}
+METHODS = {"clear", "empty", "create_for", "remove", "remove_files", "remove_leftovers", "unlink", "write_text"}
+NO_FILES = {"self._membership.remove", "required.remove"}
 COMMANDS = {"delete", "purge", "reset", "rmp", "swapoff", "umount", "useradd"}
 ACTIONS = re.compile(
     r"ansible\.builtin\.(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
@@ -40,7 +40,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open",),
     "The setting of the kubelet that this collection has written.": (
-        "module_utils/host/configuration.py HostConfig.let_swap_be: remove_files",
+        "module_utils/host/configuration.py HostConfig.allow_swap: remove_files",
     ),
     "Files that a role names, all of them listed below; what is no regular file is refused.": (
         "module_utils/host/configuration.py HostConfig.remove_files: os.unlink",
@@ -54,8 +54,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The probe's own sandbox, by the id that the runtime returned.": ("module_utils/host/probes.py sandbox: rmp",),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
-        "module_utils/kubeadm/cleanup.py _end_pods: rmp",
-        "module_utils/kubeadm/cleanup.py _end_pods_with_a_network: rmp",
+        "module_utils/kubeadm/cleanup.py _remove_remaining_pods: rmp",
+        "module_utils/kubeadm/cleanup.py _remove_networked_pods: rmp",
         "module_utils/kubeadm/cleanup.py _remove_cgroups: os.rmdir",
         "module_utils/kubeadm/cleanup.py _remove_network: delete",
         "module_utils/kubeadm/cleanup.py _stop_etcd: rmp",
@@ -68,18 +68,18 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "Only what etcd_data says is etcd's, and only while no process uses it.": (
         "modules/etcd_reset.py run: clear, os.rmdir, remove",
-        "modules/etcd_service.py LocalMember._forget_bootstrap: remove",
+        "modules/etcd_service.py LocalMember._remove_bootstrap_file: remove",
         "module_utils/etcd/data_directory.py set_aside: clear, os.rename, shutil.move",
-        "modules/etcd_restore.py put_in_place: give, os.rename, remove_leftovers, shutil.rmtree",
+        "modules/etcd_restore.py restore_member: create_for, os.rename, remove_leftovers, shutil.rmtree",
     ),
     "A directory in which others have files, and one of the system, is refused.": (
-        "module_utils/etcd/data_directory.py give: os.chmod, os.chown",
-        "modules/etcd_release.py Host.make_home: give, useradd",
+        "module_utils/etcd/data_directory.py create_for: os.chmod, os.chown",
+        "modules/etcd_release.py create_user_and_directory: create_for, useradd",
     ),
     "Packages that came with this collection, by its own list of repositories; dpkg refuses what others need.": (
-        "module_utils/host/apt_removal.py Removal._needed_by_these_alone: purge",
+        "module_utils/host/apt_removal.py Removal._orphaned_dependencies: purge",
         "module_utils/host/apt_removal.py Removal._purge: purge",
-        "module_utils/host/apt_removal.py Removal.carry_out: clear, open, remove",
+        "module_utils/host/apt_removal.py Removal.apply: clear, open, remove",
         "modules/apt_packages.py main: remove",
     ),
     "The copy of the administrator's kubeconfig, whose name the inventory knows.": (
@@ -87,20 +87,21 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "Files whose names carry the cluster's and a time, and directories whose names begin with .quorum-.": (
         "module_utils/etcd/backups.py bundle: open",
-        "module_utils/etcd/snapshots.py prove: remove_leftovers, shutil.rmtree",
+        "module_utils/etcd/snapshots.py trial_restore: remove_leftovers, shutil.rmtree",
         "module_utils/etcd/snapshots.py remove_leftovers: shutil.rmtree",
         "module_utils/etcd/snapshots.py save: open",
-        "module_utils/etcd/snapshot_job.py prune: os.unlink",
-        "module_utils/etcd/snapshot_job.py save: open, os.replace, remove_leftovers",
-        "modules/cluster_backup.py run: os.replace, os.unlink, remove_leftovers",
+        "module_utils/etcd/backups.py prune: os.unlink",
+        "module_utils/etcd/snapshot_job.py save: open",
+        "module_utils/etcd/backups.py assemble: os.replace",
+        "module_utils/etcd/snapshots.py prepare_directory: remove_leftovers",
     ),
     "Folders with a name of tempfile's, in which lies a snapshot and nothing but what the first release put there.": (
-        "module_utils/etcd/snapshots.py remove_earlier_leftovers: shutil.rmtree",
+        "module_utils/etcd/snapshots.py remove_legacy_leftovers: shutil.rmtree",
     ),
     "In a directory that this run made, or one that is this collection's by its name.": (
         "module_utils/kubeadm/journal.py Journal.end: remove",
         "modules/kubeadm_config.py Host._generate: remove",
-        "module_utils/api/charts.py _unpacked: open, os.fchmod",
+        "module_utils/api/charts.py _extract: open, os.fchmod",
         "module_utils/api/charts.py obtain: os.replace",
         "module_utils/api/charts.py patched: open, shutil.copyfile",
         "module_utils/etcd/backups.py _extract: open",
@@ -112,11 +113,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/long_command.py write_private: remove_files",
         "module_utils/core/run_lock.py LockFile.release: remove_files",
         "module_utils/core/run_lock.py LockFile.take: open",
-        "module_utils/host/sealed.py _memory: shutil.rmtree",
+        "module_utils/host/sealed.py _tmpfs_directory: shutil.rmtree",
         "module_utils/host/sealed.py _openssl: open",
         "modules/cluster_restore.py open_snapshot: os.replace",
         "modules/cluster_restore.py run: os.replace",
-        "modules/etcd_restore.py own_everything: os.chmod, os.chown",
+        "modules/etcd_restore.py chown_tree: os.chmod, os.chown",
     ),
     "Programs, units, keys and settings that this collection installed under names of its own.": (
         "module_utils/etcd/release.py unpack: open, os.fchmod, os.replace",
@@ -125,7 +126,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "modules/etcd_certificates.py secure_key: os.chmod, os.chown",
         "modules/etcd_snapshot_timer.py remove: remove_files",
         "modules/etcd_snapshot_timer.py run: remove",
-        "modules/kubeadm_reset.py clean: remove, remove_files",
+        "modules/kubeadm_reset.py reset: remove, remove_files",
         "module_utils/api/tools.py install: os.chmod, remove",
         "module_utils/api/tools.py remove: remove",
         "modules/host_tools.py converge: remove",
@@ -145,7 +146,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/api/kubectl.py Kubectl.delete: delete",
     ),
     "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
-        "module_utils/kubeadm/static_pods.py Containers.hurry: rmp",
+        "module_utils/kubeadm/static_pods.py Containers.reset_backoff: rmp",
     ),
     "Objects recorded for an add-on, a chart or a change, without volumes, namespaces and definitions.": (
         "module_utils/api/objects.py delete: delete",
@@ -158,21 +159,21 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "On the controller: a folder that is there keeps its mode, and backups have names of their own.": (
         "backup/fetch.yml: Fetch | Fetch the backup",
-        "backup/fetch.yml: Fetch | Make it readable only for its owner",
+        "backup/fetch.yml: Fetch | Make the fetched backup readable only by its owner",
         "backup/fetch.yml: Fetch | Create the directory for backups on the controller",
     ),
     "A temporary file that the task before has made.": (
-        "backup/fetch.yml: Fetch | Fill it",
-        "backup/fetch.yml: Fetch | Remove the copy",
+        "backup/fetch.yml: Fetch | Copy the backup to the temporary file",
+        "backup/fetch.yml: Fetch | Remove the temporary file",
     ),
     "A folder of its own in the directory of backups.": (
-        "restore/clean.yml: Clean | Remove the opened backup",
+        "restore/clean.yml: Clean | Remove the unpacked backup",
         "restore/open.yml: Open | Create a directory for the backup",
-        "restore/open.yml: Open | Open and verify it",
+        "restore/open.yml: Open | Unpack and verify the backup",
         "restore/open.yml: Open | Copy the backup to the host",
     ),
     "The folder in which the first release opened backups, only where one was opened and nothing else lies there.": (
-        "restore/earlier.yml: Earlier | Remove it",
+        "restore/earlier.yml: Earlier | Remove the leftover directory",
     ),
     "Names of this collection's or of Kubernetes' own.": (
         "addons/certificates.yml: Certificates | Configure the approver of kubelet serving certificates",
@@ -180,7 +181,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "node/main.yml: Configure kernel modules, sysctls and swap",
     ),
     "Refused, or left alone, where the program serves others.": (
-        "etcd/configure.yml: Configure | Write certificates, settings and the unit",
+        "etcd/configure.yml: Configure | Write the certificates, the configuration and the systemd unit",
         "load_balancer/absent.yml: Absent | Stop load balancer services that are no longer needed",
         "load_balancer/main.yml: Configure the API server load balancer",
         "reset/load_balancer.yml: Load balancer | Stop keepalived and remove its configuration",
@@ -198,10 +199,10 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "etcd/install.yml: Install | Install etcd",
         "etcd/reset.yml: Reset | Remove etcd from the host",
         "kube_packages/absent.yml: Absent | Purge the packages, their leftovers and their repositories",
-        "kube_packages/removable.yml: Removable | Check that no other package depends on those to remove",
+        "kube_packages/removable.yml: Removable | Check that no other package depends on the packages to remove",
         "reset/main.yml: Remove the etcd snapshot timer",
         "reset/main.yml: Remove Kubernetes",
-        "restore/ca.yml: CA | Restore the CA of external etcd if no host has it",
+        "restore/ca.yml: CA | Restore the external etcd CA if no host has it",
         "restore/data.yml: Data | Restore this member from the snapshot",
         "restore/open.yml: Open | Install etcdutl, which restores the snapshot",
         "restore/secrets.yml: Secrets | Restore the private keys",

@@ -32,7 +32,7 @@ w1 ansible_host=192.0.2.21 kube_containerd_version=2.2.*
 lb1 ansible_host=192.0.2.5
 """
 TABLE = """\
-Packages, with what they depend on
+Packages (their dependencies are needed too)
   containerd.io   2.4.*
   kubeadm         1.37.1-*
   kubelet         1.37.1-*
@@ -43,7 +43,7 @@ Packages, with what they depend on
   haproxy
   openssl
 
-Repositories beside those of the distribution, and their keys
+Additional package repositories and their signing keys
   https://mirror.example.com/v1.37/ /                         https://mirror.example.com/key
   https://download.docker.com/linux/debian {codename} stable  https://download.docker.com/linux/debian/gpg
   https://download.docker.com/linux/ubuntu {codename} stable  https://download.docker.com/linux/ubuntu/gpg

@@ -128,7 +128,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     """Without a virtual address keepalived is somebody else's."""
     given = {"kube_api_vip": vip} if vip else {}
     asked = [
-        {name: render("reset", value.strip("{} ")) for name, value in task["quorum.kubernetes.host_config"].items()}
+        task["quorum.kubernetes.host_config"]
         for task in load(ROOT / "roles/reset/tasks/load_balancer.yml")
         if render("reset", task.get("when", "true"), **given)
     ]

@@ -128,7 +128,7 @@ WRONG = [
         "E0313",
         both(value("kube_pod_subnet", "fd00:10:244::/56"), value("kube_service_subnet", "fd00:10:96::/112")),
         "cp1, cp2, cp3 and 2 more",
-        "no IPv6 address",
+        "is IPv6 only",
         fix="the hosts have no IPv6 address, as in a network without one",
     ),
     Case("E0314", value(KUBELET, {"clusterDNS": ["10.95.0.10"]}), KUBELET, "clusterDNS 10.95.0.10 is outside"),
