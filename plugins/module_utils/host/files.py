@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from ..core.errors import QuorumError
 
 HIDDEN = "(hidden)"
-CREDENTIAL_KEYS = "password|token|authorization|api.?key"
+CREDENTIAL_KEYS = "password|passwd|passphrase|secret|token|authorization|api.?key|access.?key"
 """A key that ends with one of these words holds a credential, and so does the key `auth`."""
 
 _URL_USERINFO = re.compile(r"(?<=://)[^/\s]+(?=@)")

@@ -7,9 +7,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
+from ..host.files import CREDENTIAL_KEYS
+
 HIDDEN = "(hidden)"
 
-_NAME = r"(?:[\w.-]*(?:password|passwd|passphrase|secret|token|authorization|api.?key|access.?key)|auth)"
+_NAME = rf"(?:[\w.-]*(?:{CREDENTIAL_KEYS})|auth)"
 _KEY = re.compile(_NAME, re.IGNORECASE)
 # In a string, such as TOML or JSON given instead of a dict, everything after the first secret key is hidden.
 _IN_TEXT = re.compile(rf"""((?<![\w.-]){_NAME}["']?\s*(?:=|:(?=[\s"']))\s*).+""", re.IGNORECASE | re.DOTALL)

@@ -70,6 +70,8 @@ def test_unmanaged_config_is_matched_at_the_start_of_a_line(content: str, others
         'identitytoken="hunter2"',
         'X-Api-Key = [\n "hunter2",\n]',
         'password = """\nhunter2\n"""',
+        'client_secret = "hunter2"',
+        'access_key = "hunter2"',
     ],
 )
 def test_credentials_of_a_registry_are_not_in_a_diff(setting):

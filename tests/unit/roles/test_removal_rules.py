@@ -134,7 +134,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     ]
     assert [service["name"] for one in asked for service in one["services"]] == programs
     for one, program in zip(asked, programs):
-        assert [theirs["path"] for theirs in one["theirs"]] == one["absent"][:1]
+        assert [file["path"] for file in render("reset", one["theirs"].strip("{} "))] == one["absent"][:1]
         assert all(path.startswith(f"/etc/{program}/") for path in one["absent"] if path != HOST_CHECKPOINT)
 
 
