@@ -159,7 +159,7 @@ def unmet_conditions(module: AnsibleModule, view: ClusterView) -> list[str]:
     reasons = disagreements(view) if module.params["healthy"] else []
     reasons += missing_members(view, module.params["members"])
     decision = step_decision(module, view)
-    return reasons if decision is None or decision.allowed else [*reasons, decision.why]
+    return reasons if decision is None or decision.allowed else [*reasons, decision.reason]
 
 
 def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_client.Gateway) -> None:
@@ -190,7 +190,7 @@ def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
     )
     decision = step_decision(module, view)
     require_only_nodes(params["only_nodes"], view, gateway)
-    return {"changed": False, **view.as_dict(), **({"decision": decision.why} if decision else {})}
+    return {"changed": False, **view.as_dict(), **({"decision": decision.reason} if decision else {})}
 
 
 def main() -> None:

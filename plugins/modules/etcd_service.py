@@ -307,7 +307,7 @@ class LocalMember:
     def _wait_until_restart_is_safe(self) -> None:
         def blockers(view: ClusterView) -> list[str]:
             decision = decide(view.for_quorum(), Step("restart", self._peer_url), self._membership.control_planes)
-            return [] if decision.allowed else [decision.why]
+            return [] if decision.allowed else [decision.reason]
 
         wait_until(self._membership.query, blockers, self._params["timeout"], "E2307", "repair the other members first")
 

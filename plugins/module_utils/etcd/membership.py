@@ -148,7 +148,7 @@ class Membership:
     def _check_quorum(self, view: ClusterView, step: Step) -> None:
         decision = decide(view.for_quorum(), step, self.control_planes)
         if not decision.allowed:
-            raise QuorumError("E2307", decision.why, decision.fix)
+            raise QuorumError("E2307", decision.reason, decision.fix)
 
     def _retry(
         self, view: ClusterView, request: Callable[[ClusterView], object], is_applied: Callable[[ClusterView], bool]

@@ -123,6 +123,6 @@ def _check_quorum(
             continue
         decision = decide(remaining, Step("remove", member.member_id), healthy)
         if not decision.allowed:
-            raise QuorumError("E1003", f"{removal.host} cannot be removed: {decision.why}", decision.fix)
+            raise QuorumError("E1003", f"{removal.host} cannot be removed: {decision.reason}", decision.fix)
         remaining = [one for one in remaining if one != member]
         healthy = [one for one in healthy if one.name != member.name]

@@ -140,7 +140,7 @@ def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch
     monkeypatch.setattr(service_path.pods, "refused", lambda *_unused: refused)
     found = examine(monkeypatch, service())
     assert str(found["wrong"]).endswith("shop/web: exceeded quota: small")
-    assert "API server" in str(found["fix"])
+    assert "rejection" in str(found["fix"])
 
 
 def test_a_policy_that_may_keep_clients_away_is_named(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -155,7 +155,7 @@ def test_the_oracle_finds_a_broken_rule(broken: Callable[[list[MemberView], Step
     ],
 )
 def test_decision_messages(kinds: list[str], step: Step, why: str) -> None:
-    assert decide(build(kinds), step).why == why
+    assert decide(build(kinds), step).reason == why
 
 
 def test_every_refusal_has_a_fix() -> None:
@@ -173,19 +173,19 @@ def test_every_refusal_has_a_fix() -> None:
 def test_a_dead_member_is_removed_before_its_replacement_is_added(step: Step) -> None:
     decision = decide(build(["voter", "voter", "dead voter", "voter", "voter"]), step)
     assert not decision.allowed
-    assert "already" in decision.why
+    assert "already" in decision.reason
     assert decision.fix == "remove the old member first, then add its replacement"
 
 
 @pytest.mark.parametrize("wanted", ["id2", "m2", "https://10.0.0.2:2380"])
 def test_a_member_is_found_by_id_name_or_peer_url(wanted: str) -> None:
-    assert decide(build(["voter", "voter", "voter"]), Step("remove", wanted)).why.startswith("removing m2 is safe")
+    assert decide(build(["voter", "voter", "voter"]), Step("remove", wanted)).reason.startswith("removing m2 is safe")
 
 
 def test_unstarted_member_is_labelled_with_its_peer_url() -> None:
     members = [*build(["voter", "voter", "voter"]), MemberView("id9", "", ("https://10.0.0.9:2380",), True, False)]
     decision = decide(members, Step("add", "cp5"))
-    assert decision.why == (
+    assert decision.reason == (
         "etcd has a learner that was neither promoted nor removed: (unstarted, https://10.0.0.9:2380)."
     )
     assert decide(members, Step("remove", "https://10.0.0.9:2380")).allowed
@@ -209,7 +209,7 @@ def test_one_healthy_control_plane_must_remain(healthy: tuple[bool, ...], action
     decision = decide(build(["voter"] * 3), step, hosts)
     assert decision.allowed is allowed
     if not allowed:
-        assert "control plane" in decision.why
+        assert "control plane" in decision.reason
 
 
 def test_step_on_external_etcd_does_not_affect_control_planes() -> None:
@@ -220,4 +220,4 @@ def test_step_on_external_etcd_does_not_affect_control_planes() -> None:
 def test_the_only_member_may_restart() -> None:
     decision = decide(build(["voter"]), Step("restart", "m0"), [ControlPlane("m0", True)])
     assert decision.allowed
-    assert "unavailable while it restarts" in decision.why
+    assert "unavailable while it restarts" in decision.reason

@@ -527,7 +527,7 @@ def test_an_endpoint_that_is_not_this_clusters_is_refused_before_anything_names_
     [
         ("container", (SCHEDULER, {}), r"E2574 kube-scheduler is in CrashLoopBackOff .*unknown flag: --v"),
         ("unit", ({}, {"maxPods": -1}), r"E2574 the kubelet crashed: .*invalid maxPods"),
-        ("lease", ({}, {"maxPods": 50}), r"E2572 .*has not renewed the node's lease"),
+        ("lease", ({}, {"maxPods": 50}), r"E2572 .*has not renewed the node's Lease"),
     ],
 )
 def test_a_failure_is_rolled_back_and_has_the_components_reason(fake, broken, change, error) -> None:

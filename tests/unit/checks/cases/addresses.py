@@ -154,7 +154,7 @@ WRONG = [
         "E0834",
         value("kube_flannel_interface", "eth1"),
         "kube_flannel_interface",
-        "eth1 is not an interface with an address on cp1 (has eth0",
+        "eth1 is not an interface with an address on cp1 (found: eth0",
     ),
     Case(
         "E0847",

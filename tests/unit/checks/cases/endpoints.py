@@ -48,14 +48,14 @@ WRONG = [
         behind_a_vip,
         fix=value("kube_api_vip", "10.0.0.100"),
     ),
-    Case("E0407", value("kube_api_endpoint", "10.0.0.11:6443"), "kube_api_endpoint", "at cp1"),
+    Case("E0407", value("kube_api_endpoint", "10.0.0.11:6443"), "kube_api_endpoint", "to cp1"),
     Case(
         "E0407",
         value("kube_api_endpoint", "10.0.0.12:6443"),
         "kube_api_endpoint",
         "set kube_allow_single_endpoint: true",
     ),
-    Case("E0407", value("kube_api_endpoint", "cp3:6443"), "kube_api_endpoint", "at cp3"),
+    Case("E0407", value("kube_api_endpoint", "cp3:6443"), "kube_api_endpoint", "to cp3"),
     Case(
         "E0408",
         value("kube_api_vip", "10.0.0.5"),

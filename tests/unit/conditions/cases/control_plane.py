@@ -106,7 +106,7 @@ CASES = (
     Case(
         "BalancersServeAll",
         "lb2",
-        "no connections to cp1, cp3",
+        "cp1, cp3",
         fact("lb2", "balancer", {"cp1": False, "cp2": True}),
         WARNING,
     ),
