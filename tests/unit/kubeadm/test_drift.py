@@ -164,7 +164,7 @@ def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kept", "changes"),
+    ("stored", "changes"),
     [
         ({"maxPods": 50}, ["- maxPods: 50"]),
         ({"failSwapOn": False}, ["- failSwapOn: false"]),

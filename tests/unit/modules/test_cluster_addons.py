@@ -218,7 +218,7 @@ def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, unman
         ({"available": 0}, "metrics has 0 of 1 replicas available"),
         ({"measured": "w2"}, f"{METRICS_PATH} has no metrics for w1"),
         (
-            {"judged": Result(1, "", "failed calling webhook: refused")},
+            {"verified": Result(1, "", "failed calling webhook: refused")},
             "its admission webhook is not ready: failed calling",
         ),
     ],

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import importlib
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -40,4 +41,6 @@ def _read(loader: DataLoader, path: Path) -> dict[str, Any]:
 
 @cache
 def _load_plugins() -> None:
+    # Ansible's loader cannot import into packages that were imported without it, so resolve the lazy import first.
+    importlib.import_module("ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.kubernetes")
     init_plugin_loader()
