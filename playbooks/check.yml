@@ -19,7 +19,7 @@
     - role: quorum.kubernetes.check
       check_control_planes: "{{ groups['kube_control_plane'] | default([]) }}"
 
-# Like upgrade.yml --tags plan, but in check mode, which takes no lock.
+# The next two plays do the same as upgrade.yml --tags plan. They run in check mode so that they do not take the cluster lock.
 - name: Run the preflight checks of an upgrade
   hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_older' in groups else [] }}"
   gather_facts: false

@@ -42,7 +42,7 @@
     - role: quorum.kubernetes.control_plane
       control_plane_action: init
 
-# Right after init, so that nodes become Ready as soon as they join.
+# The pod network is installed right after kubeadm init, so that nodes become Ready as soon as they join.
 - name: Install the pod network
   hosts: "{{ groups['quorum_first'] | default([]) }}"
   gather_facts: false
@@ -52,7 +52,7 @@
     - role: quorum.kubernetes.network
       when: not ansible_check_mode or quorum_plan.can_check_cluster
 
-# All at once, because a new cluster has no data to protect. Only the etcd members are added one at a time.
+# These nodes join in parallel, because a new cluster has no data to protect. Their etcd members are still added one at a time.
 - name: Join the other nodes of a new cluster
   hosts: "{{ groups['quorum_join_together'] | default([]) }}"
   gather_facts: false
@@ -63,8 +63,8 @@
     - role: quorum.kubernetes.control_plane
       control_plane_action: join_control_plane
 
-# One at a time: copying the etcd data may take minutes, and etcd must be healthy before the next member is added.
-# A host with a stale member or learner goes first, because etcd is unhealthy until that is replaced.
+# Control planes join one at a time: copying the etcd data may take minutes, and etcd must be healthy before the next member is added.
+# A host with a stale etcd member or learner joins first, because etcd is unhealthy until that member is replaced.
 - name: Join the other control planes
   hosts: >-
     {{ (groups['quorum_replaced'] | default([]) + groups['quorum_join_control_plane'] | default([])) | unique

@@ -63,8 +63,8 @@
       vars:
         remove_node_speakers: "{{ groups['quorum_speaker'] }}"
 
-# One at a time, so that evicted pods fit on the other nodes. Failed control planes go before healthy ones, because they
-# count against etcd's quorum.
+# Nodes are removed one at a time, so that evicted pods fit on the other nodes. Failed control planes are removed before
+# healthy ones, because their etcd members raise the quorum size but cannot vote.
 - name: Remove the workers and the failed control planes
   hosts: "{{ groups['quorum_remove_worker'] | default([]) + groups['quorum_remove_dead_control_plane'] | default([]) }}"
   gather_facts: false
@@ -100,6 +100,6 @@
         name: quorum.kubernetes.remove_node
         tasks_from: report
 
-# The plan's first control plane holds the lock, even if it was removed.
+# The lock is released on the control plane on which it was acquired, even if that host has just been removed.
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

@@ -24,8 +24,8 @@
         name: quorum.kubernetes.renew_certs
         tasks_from: report
 
-# One at a time: static pods restart, including etcd, and the others must stay healthy. Control planes with expired
-# certificates come first, because the others wait for a healthy etcd, which may need these members.
+# Renewal restarts the static pods, including etcd, so it runs on one control plane at a time. Control planes with expired
+# certificates come first: renewal on the others requires a healthy etcd, and etcd may need the expired members for quorum.
 - name: Renew the certificates
   hosts: "{{ __control_planes | select('in', __expired) | list + __control_planes | select('in', __due) | list }}"
   gather_facts: false
@@ -42,7 +42,7 @@
 - name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/balance.yml
 
-# If all certificates had expired, etcd has only just regained quorum.
+# If all certificates had expired, etcd has only just regained quorum and the API server may not be ready yet.
 - name: Wait for the API server
   hosts: quorum_first
   gather_facts: false

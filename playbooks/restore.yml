@@ -51,7 +51,7 @@
         etcd_hosts: "{{ groups['etcd'] }}"
         etcd_members: "{{ quorum_plan.etcd.members }}"
 
-# From here on the API is unavailable. All members stop at once: one that kept running would keep the old data.
+# From here on the API is unavailable. All etcd members stop at once, because a running member would keep its pre-restore data.
 - name: Stop the control planes
   hosts: kube_control_plane
   gather_facts: false
@@ -83,7 +83,7 @@
         restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
       when: __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
 
-# If all control planes were lost, the first one starts alone and the others join it, as in a first build.
+# If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd
   hosts: kube_control_plane
   gather_facts: false
@@ -115,7 +115,7 @@
     etcd_hosts: "{{ groups['etcd'] }}"
     etcd_members: "{{ quorum_plan.etcd.members }}"
     etcd_version: "{{ quorum_plan.etcd.version }}"
-    etcd_in_use: false  # its data is lost, or replaced by this play
+    etcd_in_use: false  # the existing etcd data is either lost or replaced by this play
   tasks:
     - name: Stop the etcd members
       ansible.builtin.import_role:
@@ -144,7 +144,7 @@
         name: quorum.kubernetes.etcd
         tasks_from: start
 
-# A control plane that had lost its data starts only if it is the first one, which was restored. The others rejoin.
+# Of the control planes that lost their data, only the first is restored and started here. The others rejoin in cluster.yml.
 - name: Start the control planes
   hosts: kube_control_plane
   gather_facts: false
@@ -179,8 +179,8 @@
         name: quorum.kubernetes.restore
         tasks_from: done
 
-# Lost control planes join, nodes are checked, the kubeconfig is fetched. If no node is missing and a setting is invalid,
-# the plan sets restore_only, and the rest is skipped.
+# cluster.yml rejoins lost control planes, checks the nodes and fetches the kubeconfig. If the inventory has an invalid
+# setting and no node needs to rejoin, the plan sets restore_only, which skips the rest of cluster.yml.
 - name: Rejoin missing nodes and apply the settings
   ansible.builtin.import_playbook: cluster.yml
   vars:

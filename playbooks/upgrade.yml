@@ -43,8 +43,8 @@
         name: quorum.kubernetes.upgrade
         tasks_from: group
 
-# Before the upgrade, so that no host waits for downloads while it is out of service. Control planes one at a time, because
-# unpacking competes with etcd for the disk. Then all workers at once.
+# Download in advance, so that no host waits for downloads while it is out of service. Control planes download one at a time,
+# because unpacking competes with etcd for disk I/O. Then all workers download in parallel.
 - name: Download packages and images
   hosts: "{{ __control_planes + groups['quorum_upgrade_worker'] | default([]) }}"
   gather_facts: false
@@ -70,7 +70,7 @@
         name: quorum.kubernetes.upgrade
         tasks_from: snapshot
 
-# One at a time: the API server and the etcd member restart, and the others must stay healthy.
+# One at a time: the API server and the etcd member restart, and the other control planes must stay healthy.
 - name: Upgrade the control planes
   hosts: "{{ groups['kube_control_plane'] | default([]) | select('in', groups['quorum_upgrade_control_plane'] | default([])) }}"
   gather_facts: false
@@ -83,7 +83,7 @@
         name: quorum.kubernetes.upgrade
         tasks_from: control_plane
 
-# In batches, so that the pods of drained workers fit on the others.
+# Workers are upgraded in batches, so that the pods of drained workers fit on the others.
 - name: Upgrade the workers
   hosts: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
   gather_facts: false

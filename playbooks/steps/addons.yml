@@ -1,6 +1,6 @@
 ---
-# Install the add-ons and tools that the inventory lists, and remove the others. If `__has_cluster` is set, check mode
-# queries the cluster for what would change.
+# Install the add-ons and tools that the inventory lists, and remove the others. A playbook sets `__has_cluster` if the
+# cluster is known to exist, so that check mode can query it for pending changes.
 
 - name: Install and remove add-ons
   hosts: "{{ groups['quorum_addons'] | default([]) }}"

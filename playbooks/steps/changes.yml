@@ -1,7 +1,7 @@
 ---
 # Applies changed settings to existing nodes, before new ones join.
 
-# Check mode skips the canary, because the play for all workers shows the same change.
+# The first play tests kubelet settings on a canary worker. Check mode skips it, because the last play shows the same change.
 - name: Try new kubelet settings on one worker
   hosts: >-
     {{ hostvars[groups['quorum_change_worker'][0]].quorum_plan.kubelet_canary | select('in', groups['quorum_change_worker'])
@@ -40,7 +40,8 @@
   vars:
     __required_hosts: "{{ groups['quorum_change_control_plane'] | default([]) }}"
 
-# Runs after the control planes, which need the old ConfigMap to find removed settings, and before joins, which read it.
+# The ConfigMaps are updated after the control planes, which need the old values to detect removed settings.
+# They are updated before new nodes join, because kubeadm join reads them.
 - name: Store the configuration in the cluster
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_change_control_plane'] | default([]) else [] }}"
   gather_facts: false
@@ -69,7 +70,7 @@
       vars:
         control_plane_documents: "{{ quorum_plan.configuration }}"
 
-# In batches, so that a setting that breaks a kubelet stops the run before it reaches all workers.
+# Workers are changed in batches, so that a setting that breaks a kubelet stops the run before it reaches all workers.
 - name: Reconfigure existing workers
   hosts: "{{ groups['quorum_change_worker'] | default([]) }}"
   gather_facts: false

@@ -1,7 +1,7 @@
 ---
-# etcd on dedicated hosts. These plays have no hosts unless the inventory has the group etcd.
+# Runs etcd on dedicated hosts. These plays are skipped unless the inventory has the group etcd.
 
-# Control planes get the API server's etcd client certificate.
+# This play also runs on the control planes, to issue the API server's etcd client certificate.
 - name: Prepare etcd
   hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_planned' in groups and groups['etcd'] | default([]) else [] }}"
   gather_facts: false

@@ -1,7 +1,8 @@
 ---
 # Sets `quorum_plan`, `quorum_host` and the `quorum_*` groups. `__purpose` is the purpose option of cluster_plan.
 
-# Ansible iterates over a play's hosts regardless of --tags. With no hosts here there is no plan, so later plays are empty too.
+# With --tags inventory this play gets no hosts, because Ansible spends time on each host even if all tasks are skipped.
+# The `quorum_*` groups are then not created, so the later plays have no hosts either.
 - name: Gather facts and plan
   hosts: >-
     {{ [] if 'inventory' in ansible_run_tags else __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}
@@ -12,11 +13,11 @@
     - name: Run the preflight checks and compute the plan
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
-        # The inventory is already validated, and this would fork a process for each host.
+        # The inventory is already validated, and argument validation would fork a process for each host.
         rolespec_validate: false
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"
-        # With --limit w3, cluster.yml gathers the cluster's facts by delegation.
+        # If --limit excludes all control planes, cluster.yml gathers the cluster's facts by delegation.
         __preflight_delegates: "{{ __servers if __must_delegate and preflight_purpose == 'build' else [] }}"
         __must_delegate: "{{ ansible_limit is defined and not groups['kube_control_plane'] | select('in', ansible_play_hosts_all) | list }}"
         __servers: >-

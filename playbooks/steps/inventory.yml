@@ -2,8 +2,8 @@
 # Runs before any host is contacted. `__confirmations` are variables that must come from the command line. `__warnings` says
 # whether warnings are printed. `__operation` decides which errors stop the playbook (module_utils/checks/scope.py).
 
-# The play has one host, because Ansible collects the variables of every host in a play. localhost stands in for an empty
-# inventory, which must fail too. With --limit it is unknown which hosts remain, so the play has all of them.
+# For speed the play targets a single host, because Ansible collects the variables of every host in a play. It falls back to
+# localhost so that an empty inventory is reported too. With --limit it targets all hosts, because any one may be excluded.
 - name: Validate the inventory
   hosts: "{{ 'all:localhost' if ansible_limit is defined else (groups['all'] + ['localhost'])[:1] }}"
   gather_facts: false

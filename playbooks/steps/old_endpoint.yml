@@ -1,5 +1,5 @@
 ---
-# The old API endpoint is served until this point, when every node uses the new one.
+# After an endpoint change, the load balancers serve both API endpoints. Remove the old one now that all nodes use the new one.
 
 - name: Keep the old API endpoint if a host became unreachable
   ansible.builtin.import_playbook: together.yml

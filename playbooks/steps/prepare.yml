@@ -1,6 +1,7 @@
 ---
-# New hosts are prepared all at once. Hosts in service only validate what would change, and are changed by the next play.
-# Argument validation is off for roles that run on all hosts: it costs as much as a task, and the modules validate too.
+# New hosts are prepared all at once. On hosts that are already in the cluster, this play only validates the pending
+# changes; the next play applies them.
+# rolespec_validate is off because it would add a task for every host, and the modules validate their arguments anyway.
 - name: Prepare the hosts
   hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
   gather_facts: false
@@ -25,8 +26,8 @@
         tasks_from: group
         rolespec_validate: false
 
-# Broken hosts, one worker as a canary, load balancers and control planes go one at a time. The other workers follow in
-# batches. A host that fails is rolled back, and the run stops.
+# Changes are applied to one host at a time in this order: unhealthy hosts, a canary worker, then load balancers and control
+# planes. The other workers follow in batches. If a host fails, its change is rolled back and the run stops.
 - name: Roll out changed host settings
   hosts: "{{ __one_by_one + __workers[1:] }}"
   gather_facts: false
@@ -47,7 +48,7 @@
       vars:
         host_rollout: apply
 
-# Last, after everything else has succeeded: peers with different settings could both claim the virtual IP.
+# keepalived starts only after all other hosts are configured, because peers with different settings could both claim the virtual IP.
 - name: Start keepalived now that its peers are configured
   hosts: "{{ groups['quorum_keepalived'] | default([]) }}"
   gather_facts: false

@@ -1,7 +1,7 @@
 ---
 # Recreate objects that kubeadm installed and that were deleted. Both plays have hosts only if something is missing.
 
-# The group has all hosts of the run and the task is delegated, so that it also runs under --limit.
+# The first play targets all hosts and delegates its task to a control plane, so that it works even if --limit excludes that host.
 - name: Restore kubeadm's objects
   hosts: "{{ groups['quorum_repair'] | default([]) }}"
   gather_facts: false
@@ -10,7 +10,7 @@
   roles:
     - role: quorum.kubernetes.repair
 
-# Without API access or kubeadm's ConfigMaps, the first plan could not detect changed settings or run all checks.
+# Without API access or kubeadm's ConfigMaps, the first plan could not detect changed settings or run all checks, so plan again.
 - name: Gather facts and plan again
   ansible.builtin.import_playbook: hosts.yml
   vars:

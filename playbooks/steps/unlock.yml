@@ -1,5 +1,5 @@
 ---
-# Delegated from any host of the run, because --limit may exclude the control plane that holds the lock.
+# The task is delegated, because --limit may exclude the control plane that holds the lock.
 - name: Release the cluster lock
   hosts: "{{ groups['quorum_planned'] | default([]) }}"
   gather_facts: false

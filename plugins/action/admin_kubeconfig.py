@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Fetches the admin kubeconfig to the controller. An up-to-date copy costs no round trip."""
+"""Fetches the admin kubeconfig to the controller. The host is not contacted if the local copy is up to date."""
 
 from __future__ import annotations
 

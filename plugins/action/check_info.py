@@ -19,14 +19,14 @@ from ..module_utils.core import log_lines
 from ..module_utils.core.module import Result
 from ..plugin_utils.ansible_types import TaskVars
 
-#: A persistent SSH connection needs a minute to detect that the host is down.
+#: Without this limit, a persistent SSH connection would take a minute to detect that the host is down.
 TIMEOUT_SECONDS = 25
 #: The prefix that ssh and Ansible put before the actual error.
 _ERROR_PREFIX = re.compile(r"^.*(?:port \d+: |via ssh: )", re.DOTALL)
 
 
 class DeadlineError(BaseException):
-    """Not an Exception, so that Ansible's own handlers do not catch it."""
+    """The deadline has passed. Derives from BaseException so that Ansible's handlers do not catch it."""
 
 
 @contextmanager

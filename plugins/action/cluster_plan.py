@@ -40,7 +40,7 @@ class ActionModule(ControllerAction):
         }
         items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
         delegated = {str(info["item"]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
-        # Without a cluster, the hosts that --limit excludes would have to build one first.
+        # Facts from hosts that --limit excludes are only usable if those hosts already form a cluster.
         if not cluster.existing_control_planes(inventory, delegated):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
@@ -50,7 +50,7 @@ class ActionModule(ControllerAction):
             for host, info in results.items()
             if host in in_play and host not in gathered
         }
-        # With --limit it is unknown which hosts the play would have had.
+        # Hosts that are missing from the play count as skipped, unless --limit may have excluded them.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
         check_report = report.check_hosts(context)

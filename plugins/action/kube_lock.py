@@ -17,7 +17,7 @@ MODULE = "quorum.kubernetes.kube_lock"
 
 
 class ActionModule(ActionBase):
-    """Runs the module, and a second time if the run that holds the lock has ended."""
+    """Runs the module, and retries to take over the lock if its holder is no longer running."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         """See ActionBase.run."""

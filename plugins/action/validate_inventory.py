@@ -36,7 +36,7 @@ class ActionModule(ControllerAction):
             raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations)
             source_problems += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
-        raw.unread, raw.deferred = source_problems, {}  # discard what an earlier playbook of this run deferred
+        raw.unread, raw.deferred = source_problems, {}  # ignore findings deferred by an earlier playbook
         check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])
         result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:

@@ -84,11 +84,11 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_play_start(self, play: Play) -> None:
         """End the current phase and start the next."""
-        self._progress(self._timeline.start_phase(play.get_name().strip()))
+        self._print_progress(self._timeline.start_phase(play.get_name().strip()))
 
     def v2_playbook_on_task_start(self, task: Task, is_conditional: bool) -> None:
         """Start a task."""
-        self._progress(self._timeline.start_task(_task_id(task), task.get_name()))
+        self._print_progress(self._timeline.start_task(_task_id(task), task.get_name()))
         if task.action in ("pause", "ansible.builtin.pause"):
             self._status.pause()
 
@@ -102,7 +102,7 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_ok(self, result: CallbackTaskResult) -> None:
         """Record a result; show the message of a debug task."""
-        self._finish(result, CHANGED if result.result.get("changed") else OK)
+        self._record_result(result, CHANGED if result.result.get("changed") else OK)
         if result.task.action in DEBUG_ACTIONS and not result.result.get("_ansible_no_log"):
             self._base_helper("_clean_results", result.result, result.task.action)
             message = result.result.get("msg") or self._base_helper("_dump_results", result.result)
@@ -111,22 +111,22 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_skipped(self, result: CallbackTaskResult) -> None:
         """Record a skipped task."""
-        self._finish(result, SKIPPED)
+        self._record_result(result, SKIPPED)
 
     def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
         """Show the message of the failure."""
-        self._finish(result, OK if ignore_errors else FAILED)
+        self._record_result(result, OK if ignore_errors else FAILED)
         if not (result.task.loop and "results" in result.result):
-            self._failure(result, FAILED)
+            self._report_failure(result, FAILED)
 
     def v2_runner_on_unreachable(self, result: CallbackTaskResult) -> None:
         """Show which host cannot be reached."""
-        self._finish(result, UNREACHABLE)
-        self._failure(result, UNREACHABLE)
+        self._record_result(result, UNREACHABLE)
+        self._report_failure(result, UNREACHABLE)
 
     def v2_runner_item_on_failed(self, result: CallbackTaskResult) -> None:
         """Show which item of a loop failed and why."""
-        self._failure(result, FAILED, f" (item {self._base_helper('_get_item_label', result.result)})")
+        self._report_failure(result, FAILED, f" (item {self._base_helper('_get_item_label', result.result)})")
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
         """Show that a task will be retried."""
@@ -142,7 +142,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_stats(self, stats: AggregateStats) -> None:
         """Show the summary, the failures, the time of each phase, and the totals of each host."""
-        self._progress(self._timeline.end_phase())
+        self._print_progress(self._timeline.end_phase())
         self._status.stop()
         if self._quiet:
             return
@@ -167,7 +167,7 @@ class CallbackModule(CallbackBase):
             color = C.COLOR_ERROR if failed else C.COLOR_CHANGED if changed else C.COLOR_OK
             self._print([text.recap_line(host, width, totals)], color)
 
-    def _finish(self, result: CallbackTaskResult, state: str) -> None:
+    def _record_result(self, result: CallbackTaskResult, state: str) -> None:
         """Record a result, print its warnings, and with -v the result itself."""
         host = result.host.get_name()
         self._timeline.finish(host, _task_id(result.task), state)
@@ -177,10 +177,10 @@ class CallbackModule(CallbackBase):
         if self._display.verbosity >= 1 and state not in (FAILED, UNREACHABLE):
             line = f"          {state}: {self.host_label(result)}: {text.task_title(result.task_name)}"
             if self._display.verbosity >= 2 and state != SKIPPED:
-                line += f" {self._values(result)}"
+                line += f" {self._format_result(result)}"
             self._print([line], COLORS[state])
 
-    def _failure(self, result: CallbackTaskResult, state: str, item: str = "") -> None:
+    def _report_failure(self, result: CallbackTaskResult, state: str, item: str = "") -> None:
         """Show a failure immediately, and record it for the final summary."""
         lines = text.failure_lines(result.result)
         title = f"{text.task_title(result.task_name)}{item}"
@@ -188,15 +188,15 @@ class CallbackModule(CallbackBase):
         self._timeline.fail(host, title, lines)
         self._print([text.labelled(f"  {state.upper()} {host}: {title}: ", lines)], COLORS[state])
         if self._display.verbosity >= 1:
-            self._print([f"          {self._values(result)}"], COLORS[state])
+            self._print([f"          {self._format_result(result)}"], COLORS[state])
 
-    def _values(self, result: CallbackTaskResult) -> str:
+    def _format_result(self, result: CallbackTaskResult) -> str:
         """Return the values of a result without the module's arguments. Ansible has censored secrets."""
         shown = {name: value for name, value in result.result.items() if name != "invocation"}
         return self._base_helper("_dump_results", shown, indent=2)
 
     def _base_helper(self, name: str, *args: object, **kwargs: object) -> str:
-        """Call a private method of CallbackBase. If this Ansible lacks it, only its part of the output is lost."""
+        """Call a private method of CallbackBase. Return "" if this ansible-core version does not have it."""
         return str(getattr(self, name)(*args, **kwargs)) if hasattr(self, name) else ""
 
     def _print_failures(self) -> None:
@@ -206,7 +206,7 @@ class CallbackModule(CallbackBase):
         for (title, lines), hosts in self._timeline.failures.items():
             self._print([text.labelled(f"  {text.host_list(hosts)}: {title}: ", lines)], C.COLOR_ERROR)
 
-    def _progress(self, lines: Iterable[str]) -> None:
+    def _print_progress(self, lines: Iterable[str]) -> None:
         """Print progress lines, unless the playbook prints its own report."""
         if not self._quiet:
             self._print(lines)

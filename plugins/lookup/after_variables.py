@@ -50,7 +50,7 @@ class LookupModule(LookupBase):
 
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
-        workers.tune()  # here, because every playbook of this collection runs this lookup before its first task
+        workers.tune()  # called here because every playbook runs this lookup before its first task
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:
             output.report_findings(report.check_inventory(RawInventory(unread=errors), date.today()), "the inventory")

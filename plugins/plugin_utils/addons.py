@@ -14,7 +14,7 @@ DIRECTORY = Path(__file__).resolve().parents[2] / "roles" / "addons" / "vars" / 
 
 @cache
 def known() -> dict[str, dict[str, object]]:
-    """The definition of each add-on by name. Templates are not rendered, because the checks read none."""
+    """The definition of each add-on by name. Templates are not rendered, because no check needs them."""
     files = {path.stem: yaml.safe_load(path.read_text(encoding="utf-8")) for path in sorted(DIRECTORY.glob("*.yml"))}
     return {name: content[variable(name)] for name, content in files.items()}
 

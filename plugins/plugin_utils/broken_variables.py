@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds files in group_vars and host_vars that Ansible cannot parse. Its own error names neither file nor line."""
+"""Finds files in group_vars and host_vars that Ansible cannot parse. Ansible's error omits the file and line."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a
 
 def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
     """The variable files that Ansible would fail to load."""
-    for path, name in _files(task_vars, loader):
+    for path, name in _variable_files(task_vars, loader):
         try:
             content = loader.load_from_file(path, cache="none")
         except AnsibleError as error:
@@ -37,10 +37,10 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
 
 def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
     """Lines on which a Unicode space, used in place of an ASCII one, has become part of a variable's name."""
-    for path, name in _files(task_vars, loader):
+    for path, name in _variable_files(task_vars, loader):
         try:
             content = loader.load_from_file(path, unsafe=True, trusted_as_template=True)  # from Ansible's cache
-        except AnsibleError:  # the file of a group without hosts; otherwise Ansible would have aborted
+        except AnsibleError:  # only possible for a group without hosts, whose files Ansible does not load
             continue
         if not isinstance(content, Mapping) or all(str(key).isprintable() for key in content):
             continue
@@ -51,7 +51,7 @@ def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Un
                 yield Unread(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
 
 
-def _files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:
+def _variable_files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:
     """Each variable file that applies to a group or host: its path, and its name for messages."""
     sources = [str(source) for source in task_vars.get("ansible_inventory_sources") or () if os.path.exists(source)]
     directories = [source if os.path.isdir(source) else os.path.dirname(source) for source in sources]

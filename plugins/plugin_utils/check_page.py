@@ -48,7 +48,7 @@ summary { cursor: pointer }
 .bar i { display: block; height: 100%; background: currentColor; border-radius: 3px }
 @media (max-width: 34rem) { .time { grid-template-columns: 1fr auto } .bar { display: none } }
 """
-# The browser loads and runs nothing, even if some text was not escaped.
+# Blocks scripts and external resources, in case some text was not escaped.
 CONTENT_SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'"
 
 
@@ -65,13 +65,13 @@ def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[s
         f"<title>{escape(name)}: {heading}</title>\n<style>{STYLE}</style>",
         f'<h1>{escape(name)}: <span class="{state}">{heading}</span></h1>',
         f'<p class="soft">Checked on {checked_at}. {fault_tolerance(cluster)}</p>',
-        *map(_problem, problems),
+        *map(_problem_html, problems),
         "<h2>Cluster topology</h2>",
-        *_topology(cluster, problems),
+        *_topology_html(cluster, problems),
         "<h2>Certificate expiry</h2>",
-        *_certificates(cluster),
+        *_certificates_html(cluster),
         "<h2>All conditions</h2>",
-        *(_condition(entry, by_condition.get(entry.name), accepted) for entry in diagnosis.CONDITIONS),
+        *(_condition_html(entry, by_condition.get(entry.name), accepted) for entry in diagnosis.CONDITIONS),
         "</html>",
     ]
     return "\n".join(parts) + "\n"
@@ -88,40 +88,40 @@ def fault_tolerance(cluster: Cluster) -> str:
     return f"{responding} of {len(voters)} etcd members respond, {consequence}."
 
 
-def _problem(problem: Problem) -> str:
+def _problem_html(problem: Problem) -> str:
     effects = "".join(f"<li>{escape(report.clause(effect))}</li>" for effect in problem.effects)
     impact = f"<p>Impact:</p><ul>{effects}</ul>" if effects else ""
     detail = f"<p>{escape(problem.fault.detail)}</p>" if problem.fault.detail else ""
-    advice = _advice(problem.condition.why, problem.fix)
-    return _details(
+    advice = _advice_html(problem.condition.why, problem.fix)
+    return _details_html(
         problem.condition.name, problem.fault.state, report.clause(problem), detail + advice + impact, " open"
     )
 
 
-def _details(name: str, state: str, summary: str, body: str, attributes: str = "") -> str:
+def _details_html(name: str, state: str, summary: str, body: str, attributes: str = "") -> str:
     return f'<details class="{state}"{attributes}><summary><b>{name}</b> {escape(summary)}</summary>{body}</details>'
 
 
-def _advice(why: str, fix: str) -> str:
+def _advice_html(why: str, fix: str) -> str:
     return f"<p>{escape(why)}</p><p><b>Fix:</b> {escape(fix)}.</p>"
 
 
-def _topology(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[str]:
-    """The hosts by tier along the path of a request, with the etcd leader and the holder of the virtual IP."""
+def _topology_html(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[str]:
+    """One row of hosts per role, with badges for the etcd leader and the host that has the virtual IP."""
     workers = tuple(host for host in cluster.nodes if host not in cluster.control_planes)
     tiers = {"load balancer": cluster.load_balancers, "control plane": cluster.control_planes}
     tiers |= {"etcd": cluster.etcd_hosts, "worker": workers}
     leader = next((cluster.host_of(member["name"]) for member in voting_members(cluster) if member["is_leader"]), ())
     affected = {host for problem in problems for effect in problem.effects for host in effect.fault.hosts}
     states = {host: problem.fault.state for problem in reversed(problems) for host in problem.fault.hosts}
-    vip_holders = {host for host, facts in cluster.facts.items() if cluster.vip in (facts.addresses or ())}
+    vip_hosts = {host for host, facts in cluster.facts.items() if cluster.vip in (facts.addresses or ())}
     rows = []
     for role, hosts in tiers.items():
         cards = []
         for host in hosts:
             state = states.get(host, WARNING if host in affected else "ok")
             status = states.get(host, "affected" if host in affected else "ok")
-            badges = [cluster.vip] * (host in vip_holders) + ["etcd leader"] * (host in leader)
+            badges = [cluster.vip] * (host in vip_hosts) + ["etcd leader"] * (host in leader)
             spans = "".join(f"<span>{escape(badge)}</span>" for badge in badges)
             cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{spans}<i>{status}</i></li>')
         if cards:
@@ -129,7 +129,7 @@ def _topology(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[str]:
     yield '\n<div class="link"></div>\n'.join(rows)
 
 
-def _certificates(cluster: Cluster) -> Iterator[str]:
+def _certificates_html(cluster: Cluster) -> Iterator[str]:
     """A bar for each certificate, sorted by expiry. The scale is logarithmic to fit both days and years."""
     expiry: dict[tuple[int, str], list[str]] = {}
     for host, facts in cluster.facts.items():
@@ -149,7 +149,7 @@ def _certificates(cluster: Cluster) -> Iterator[str]:
     yield "</div>"
 
 
-def _condition(condition: Condition, problem: Problem | None, accepted: Collection[str]) -> str:
+def _condition_html(condition: Condition, problem: Problem | None, accepted: Collection[str]) -> str:
     state = problem.fault.state if problem else "ok"
     summary = report.clause(problem) if problem else "accepted" if condition.name in accepted else "ok"
-    return _details(condition.name, state, summary, _advice(condition.why, condition.fix))
+    return _details_html(condition.name, state, summary, _advice_html(condition.why, condition.fix))

@@ -32,7 +32,7 @@ class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyp
 
     @abstractmethod
     def execute(self, task_vars: TaskVars) -> Result:
-        """Do the work and return the task's result. The validated arguments are in `self.arguments`."""
+        """Run the action and return the task's result. The validated arguments are in `self.arguments`."""
 
 
 def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:

@@ -68,5 +68,5 @@ class Expressions:
 
 
 def _cache_key(value: object) -> Hashable:
-    """Plain strings compare by value. Numbers compare by id, because 010 and 8 are equal but spelt differently."""
+    """The value of a literal string, otherwise the object's id, so that equal numbers such as 010 and 8 differ."""
     return value if isinstance(value, str) and not has_template(value) else id(value)

@@ -20,7 +20,7 @@ _QUOTED_YAML = re.compile(r""" ['"]\S*\w.*""")  # a tag or alias may be an unquo
 
 def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str]) -> Unread | None:
     """Run an inventory plugin on a file that Ansible rejected. None if the plugin accepts it."""
-    # The file may refer to groups of other files. If it only fails without them, those files were read too late.
+    # Parse with the groups of all files, then without. The second pass fails if the file uses a group of a later file.
     for known_groups in (groups, ()):
         inventory = InventoryData()
         for group in known_groups:
@@ -51,7 +51,7 @@ def describe(path: str, error: Exception, line: int = 0) -> Unread:
 
 
 def _record_failing_line(plugin: object) -> list[int]:
-    """A list that receives the line at which the INI plugin fails. The plugin drops it before raising its error."""
+    """A list that receives the line at which the INI plugin fails. The plugin's error does not include it."""
     lines: list[int] = []
     parse = getattr(plugin, "_parse", None)
     if parse is None:  # a private method: without it the message has no line number

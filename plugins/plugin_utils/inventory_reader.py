@@ -51,9 +51,9 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
     )
     origins = Origins(str(task_vars.get("inventory_dir") or ""), loader)
     extra_vars = load_extra_vars(loader)  # includes the answers to AWX surveys
-    not_passed = [name for name in confirmations if name not in extra_vars]
+    confirmations_not_passed = [name for name in confirmations if name not in extra_vars]
     by_host = {host: hostvars.raw_get(host) for host in raw.groups.get("all", [])}
-    # Hosts share the values of their groups.
+    # Hosts share the value objects of their groups, so inspect each object only once.
     unique = {(str(key), id(value)): (key, value) for variables in by_host.values() for key, value in variables.items()}
     secrets = {name for (name, _id), (key, value) in unique.items() if origins.is_encrypted(value, key)}
     kube_vars = {name: pair for (name, _id), pair in unique.items() if name in VARIABLES}
@@ -74,11 +74,11 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
             name: correction for name, correction in host_typos.items() if _affects_connection(variables[name], host)
         }
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
-        raw.stored_confirmations[host] = _files_of(not_passed, variables, origins)
+        raw.stored_confirmations[host] = _defining_files(confirmations_not_passed, variables, origins)
     role_variables.apply(raw)
     own_variables.remove_listed(raw)
     # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
-    raw.stored_confirmations[""] = _files_of(not_passed, task_vars, origins)
+    raw.stored_confirmations[""] = _defining_files(confirmations_not_passed, task_vars, origins)
     results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
     raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
     raw.missing_files = _missing_files(raw)
@@ -93,13 +93,13 @@ def _affects_connection(value: object, host: str) -> bool:
     return not isinstance(value, (list, Mapping)) and value != host
 
 
-def _files_of(names: Iterable[str], variables: Mapping[str, object], origins: Origins) -> dict[str, str]:
-    """The file of each of these variables that is set."""
+def _defining_files(names: Iterable[str], variables: Mapping[str, object], origins: Origins) -> dict[str, str]:
+    """Map each of these variables that is set to the file that sets it."""
     return {name: origins.file_of(name, variables[name]) for name in names if variables.get(name)}
 
 
 def _error_message(error: Exception, value: object) -> str:
-    """Ansible's reason on one line, with the expression if there is one."""
+    """Ansible's error message on one line, with the expression if there is one."""
     reason = " ".join(str(error).split()).rstrip(".")
     return f"{reason} in {show(value)}" if has_template(value) else reason
 
@@ -147,7 +147,7 @@ def _read_host(
 ) -> None:
     def render(name: str, value: object) -> object:
         if has_template(value):
-            # In a role, the defaults of the kube_* variables are defined.
+            # Role variables may refer to kube_* defaults, which are defined when the role runs.
             available = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
             value = templar.copy_with_new_env(available_variables=available).template(value)
         converted, variable = _to_builtin(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
@@ -159,8 +159,8 @@ def _read_host(
     files: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
-        is_foreign = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
-        is_relevant = is_foreign or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
+        is_other_tools_variable = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
+        is_relevant = is_other_tools_variable or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
         target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:
             continue
@@ -168,7 +168,7 @@ def _read_host(
         try:
             target[name] = expressions.evaluate(value, variables, partial(render, name, value), name)
         except Exception as error:  # templates and vaults may raise anything
-            if is_foreign and name not in role_variables.NAMES:  # it may use variables of another playbook
+            if is_other_tools_variable and name not in role_variables.NAMES:  # it may need another playbook's vars
                 continue
             errors[name] = _error_message(error, value)
     raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, other_values, errors, files
@@ -203,7 +203,7 @@ def _to_builtin(value: object, name: str, origins: Origins) -> object:
 
 
 def _as_written(value: int | float | date, text: str) -> object:
-    """The number, or a Misread if the file spells it differently. No variable takes a date."""
+    """The number, or a Misread if parsing changed its text (1.30 to 1.3). A date is always a Misread."""
     if isinstance(value, date):
         return Misread(text or str(value))
     number = float(value) if isinstance(value, float) else int(value)

@@ -26,13 +26,13 @@ from .ansible_types import TaskVars
 # File types. The first three are the names of Ansible's inventory plugins, the next two of Python's codecs.
 INI, TOML, YAML, UTF_8_BOM, UTF_16, SCRIPT, BINARY = "ini", "toml", "yaml", "utf-8-sig", "utf-16", "script", "binary"
 
-_HEAD_BYTES = 1 << 16  # enough to detect the type; a backup next to the inventory may have gigabytes
+_HEAD_BYTES = 1 << 16  # enough to detect the type; a backup next to the inventory may be very large
 _NO_HOSTS = "has no hosts"
 _NOT_AN_INVENTORY = re.compile(r"(^|/)README[^/]*$|\.j2$")
 
 
 def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
-    """Everything that Ansible skipped, or a warning if the private attributes needed to find it are gone."""
+    """Find the files and entries that Ansible skipped. Only warns if ansible-core lacks a required attribute."""
     sources = [
         str(source) if "," in source else unfrackpath(str(source), follow=False)
         for source in task_vars.get("ansible_inventory_sources") or ()
@@ -64,7 +64,7 @@ def groups(task_vars: TaskVars) -> dict[str, list[str]]:
         parsed = (None, *inventory._inventory.processed_sources)
         ungrouped = inventory.groups["ungrouped"].hosts
         stray = {host.name for host in ungrouped if host.vars.get("inventory_file") not in parsed}
-    except AttributeError:  # `unread` reports it
+    except AttributeError:  # unread() reports the missing attribute
         stray = set()
     return {name: [host for host in members if host not in stray] for name, members in task_vars["groups"].items()}
 

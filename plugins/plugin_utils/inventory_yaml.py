@@ -20,7 +20,7 @@ _NULL, _STRING = "tag:yaml.org,2002:null", "tag:yaml.org,2002:str"
 
 
 def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Unread]:
-    """All problems, ordered by line. `defined_groups` exist regardless of this file."""
+    """All problems, ordered by line. `defined_groups` are the groups already known to be defined."""
     if text.lstrip().startswith("{"):  # JSON may be indented with tabs, YAML may not
         text = text.replace("\t", " ")
     try:
@@ -66,7 +66,7 @@ class _Checker:
                 self._check_group(name, value)
 
     def check_children(self) -> None:
-        """A child group without hosts is valid, but may be a misplaced host."""
+        """Warn about child groups without hosts. They are valid, but are often misplaced hosts."""
         for name, key in self._children.items():
             if name not in self._defined_groups:
                 fix = f"list a host under hosts:, or define an empty group as {name}: {{hosts: {{}}}}"

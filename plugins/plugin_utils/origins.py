@@ -21,7 +21,7 @@ except ImportError:
     Origin = None
 
 _NUMBER = r"([-+.]?[0-9][\w.:+-]*)"
-_IN_YAML = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # after an optional anchor or tag
+_YAML_NUMBER = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # after an optional anchor or tag
 
 
 class _Origin(NamedTuple):
@@ -31,7 +31,7 @@ class _Origin(NamedTuple):
 
 
 def _origin(value: object) -> _Origin | None:
-    """Origin is private to Ansible. If it has moved or changed, messages name no file."""
+    """The file position of a value. None if it is unknown, or if Ansible's private Origin API has changed."""
     try:
         tag = Origin.get_tag(value)
         return None if tag is None else _Origin(tag.path, tag.line_num or 0, tag.col_num)
@@ -40,7 +40,7 @@ def _origin(value: object) -> _Origin | None:
 
 
 class Origins:
-    """Reads the origin tags that Ansible attaches to values. A file is "" if it is unknown."""
+    """Reads the origin tags that Ansible attaches to values. An unknown file is returned as ""."""
 
     def __init__(self, inventory_dir: str, loader: DataLoader) -> None:
         self._roots = [root for root in (inventory_dir, os.getcwd()) if root]
@@ -67,25 +67,25 @@ class Origins:
     def is_repeated(self, key: object, value: object) -> bool:
         """Whether a variable is defined twice in its YAML file. Ansible uses the last definition."""
         path = self._path(value, key)
-        return sum(line.startswith(f"{key}:") for line in (self._text(path) if path else ())) > 1
+        return sum(line.startswith(f"{key}:") for line in (self._read_lines(path) if path else ())) > 1
 
     def exposed_mode(self, value: object) -> str:
         """The file's mode if the value is stored in plain text in a world-readable file, else ""."""
         path = self._path(value) if isinstance(value, str) and value else ""
         try:
-            mode = os.stat(path).st_mode & 0o7777 if path and not self._is_encrypted(path) else 0
+            mode = os.stat(path).st_mode & 0o7777 if path and not self._is_file_encrypted(path) else 0
         except OSError:
             return ""
         return f"{mode:04o}" if mode & 0o004 else ""
 
     def is_encrypted(self, value: object, key: object = "") -> bool:
         """Whether the value or a part of it is encrypted, alone or with its whole file."""
-        if isinstance(value, EncryptedString) or self._is_encrypted(self._path(value, key)):
+        if isinstance(value, EncryptedString) or self._is_file_encrypted(self._path(value, key)):
             return True
         parts = value.values() if isinstance(value, Mapping) else value if isinstance(value, list) else ()
         return any(self.is_encrypted(part) for part in parts)
 
-    def _is_encrypted(self, path: str) -> bool:
+    def _is_file_encrypted(self, path: str) -> bool:
         if path not in self._encrypted:
             try:
                 with open(path, "rb") as stream:
@@ -103,12 +103,12 @@ class Origins:
         if tag is None or not tag.line_num:
             return ""
         if tag.path:
-            return _number_at(self._text(tag.path), tag, name)
+            return _number_at(self._read_lines(tag.path), tag, name)
         options = context.CLIARGS.get("extra_vars") or ()
         candidates = (_number_at(str(option).splitlines(), tag, name) for option in options)
         return next((text for text in candidates if text and str(yaml.safe_load(text)) == str(value)), "")
 
-    def _text(self, path: str) -> list[str]:
+    def _read_lines(self, path: str) -> list[str]:
         if path not in self._lines:
             try:
                 self._lines[path] = self._loader.get_text_file_contents(path).splitlines()
@@ -120,7 +120,7 @@ class Origins:
 def _number_at(lines: list[str], tag: _Origin, name: str) -> str:
     line = lines[tag.line_num - 1] if tag.line_num <= len(lines) else ""
     if tag.col_num:
-        match = _IN_YAML.match(line, tag.col_num - 1)
+        match = _YAML_NUMBER.match(line, tag.col_num - 1)
     else:
         match = re.search(rf"(?<!\S){re.escape(name)}\s*=\s*[\"']?{_NUMBER}", line)
     return match[1] if match else ""

@@ -45,11 +45,11 @@ def find(task_vars: TaskVars, groups: Collection[str], hosts: Collection[str]) -
 
 def _relevant_variables(path: Path) -> set[str]:
     files = [file for file in (path.rglob("[!.]*") if path.is_dir() else [path]) if file.suffix in _VARS_SUFFIXES]
-    names = {name for file in files if file.is_file() for name in _names(file)}
+    names = {name for file in files if file.is_file() for name in _variable_names(file)}
     return {name for name in names if name in VARIABLES or other_tools.is_relevant(name) or name.startswith("ansible_")}
 
 
-def _names(path: Path) -> Iterator[str]:
+def _variable_names(path: Path) -> Iterator[str]:
     """The variable names in a file. The values are not loaded, because they may be encrypted."""
     try:
         document = yaml.compose(path.read_text(encoding="utf-8"))
@@ -66,12 +66,12 @@ def _is_used_elsewhere(owner: str, sources: Collection[Path], is_shared: bool) -
         candidates |= {path for source in sources for path in source.parent.parent.glob(f"*/{source.name}")}
     pattern = re.compile(rf"(?<![\w.-]){re.escape(owner)}(?![\w-])")
     return any(
-        pattern.search(_text(path))
+        pattern.search(_read_text(path))
         for path in sorted(candidates.difference(sources))
         if path.suffix in _INVENTORY_SUFFIXES and path.is_file() and path.stat().st_size < _MAX_INVENTORY_BYTES
     )
 
 
 @lru_cache(maxsize=64)
-def _text(path: Path) -> str:
+def _read_text(path: Path) -> str:
     return path.read_text(encoding="utf-8", errors="replace")

@@ -18,14 +18,14 @@ from ..module_utils.plan import packages as plan_packages
 from .ansible_types import HostVars
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
-_PER_HOST = (
+_HOST_VARS = (
     *("kube_package_repository", "kube_package_key_url"),
     *("kube_containerd_version", "kube_containerd_repository", "kube_containerd_key_url"),
 )
 
 
 class Packages(NamedTuple):
-    """`versions` has (name, version or "" for any); `repositories` has (apt source line, key URL)."""
+    """Packages as (name, version), where "" means any version, and repositories as (apt source line, key URL)."""
 
     versions: list[tuple[str, str]]
     repositories: list[tuple[str, str]]
@@ -53,7 +53,7 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
 
 def _distinct_nodes(inventory: Inventory) -> Iterable[str]:
     """One node for each distinct combination of package settings."""
-    return {str([inventory.host_value(host, name) for name in _PER_HOST]): host for host in inventory.nodes}.values()
+    return {str([inventory.host_value(host, name) for name in _HOST_VARS]): host for host in inventory.nodes}.values()
 
 
 def _role_variables(role: str, host_variables: Mapping[str, object], loader: DataLoader) -> dict[str, Any]:

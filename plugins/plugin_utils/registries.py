@@ -38,15 +38,15 @@ def _first_digest(urls: Sequence[str]) -> str:
 def _digest(url: str) -> str:
     try:
         try:
-            return _head(url)
+            return _request_digest(url)
         except urllib.error.HTTPError as error:
-            token = _token(url, error.headers.get("WWW-Authenticate") or "") if error.code == 401 else ""
-            return _head(url, {"Authorization": f"Bearer {token}"}) if token else ""
+            token = _anonymous_token(url, error.headers.get("WWW-Authenticate") or "") if error.code == 401 else ""
+            return _request_digest(url, {"Authorization": f"Bearer {token}"}) if token else ""
     except (OSError, ValueError, http.client.HTTPException):
         return ""
 
 
-def _head(url: str, authorization: dict[str, str] | None = None) -> str:
+def _request_digest(url: str, authorization: dict[str, str] | None = None) -> str:
     headers = {"Accept": ", ".join(_MEDIA_TYPES), **(authorization or {})}
     with open_url(
         url, method="HEAD", headers=headers, timeout=TIMEOUT, unredirected_headers=["Authorization"]
@@ -54,7 +54,7 @@ def _head(url: str, authorization: dict[str, str] | None = None) -> str:
         return str(response.headers.get("Docker-Content-Digest") or "")
 
 
-def _token(url: str, challenge: str) -> str:
+def _anonymous_token(url: str, challenge: str) -> str:
     """An anonymous token from the challenge's realm, unless the realm and the registry use different schemes."""
     parts = dict(_CHALLENGE_PARAMETER.findall(challenge))
     realm = parts.pop("realm", "")

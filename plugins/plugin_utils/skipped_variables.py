@@ -27,7 +27,7 @@ def find(
     searched = {path if os.path.isdir(path) else os.path.dirname(path) for path in sources if os.path.exists(path)}
     # In an inventory directory Ansible parses subdirectories too, but only reads the variables at the top.
     nested = {os.path.dirname(path) for path in parsed} - {*searched, ""}
-    # Variables in the working or parent directory may be for other inventories, so only kube_version counts there.
+    # Files in the working or parent directory may be for other inventories. Report them only if they set kube_version.
     outer = {parent for path in searched for parent in (os.getcwd(), os.path.dirname(path))} - searched - nested
     owners = {"group_vars": task_vars["groups"], "host_vars": {host: [host] for host in task_vars["groups"]["all"]}}
     for vars_path in sorted(path for directory in searched | nested | outer for path in Path(directory).glob("[gh]*")):

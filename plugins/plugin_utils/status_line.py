@@ -22,7 +22,7 @@ class Terminal(Protocol):
 
 
 class StatusLine:
-    """Shows the line that `text` returns. Does nothing without a terminal.
+    """Shows the status that the callback `text` returns. Does nothing without a terminal.
 
     The line is written to the file descriptor, because Ansible forks its workers while the thread runs: a child could
     inherit a locked stream.
@@ -33,7 +33,7 @@ class StatusLine:
         self._stream: Terminal = stream or sys.stdout
         self._interval = interval
         self._lock = threading.Lock()
-        self._wake = threading.Event()
+        self._stopped = threading.Event()
         self._thread: threading.Thread | None = None
         self._paused = False
         self.enabled = self._stream.isatty() and os.environ.get("TERM", "dumb") != "dumb"
@@ -46,7 +46,7 @@ class StatusLine:
 
     def stop(self) -> None:
         """Remove the line permanently."""
-        self._wake.set()
+        self._stopped.set()
         self.pause()
         self.enabled = False
 
@@ -64,12 +64,12 @@ class StatusLine:
         self._draw()
 
     def _run(self) -> None:
-        while not self._wake.wait(self._interval):
+        while not self._stopped.wait(self._interval):
             self._draw()
 
     def _draw(self) -> None:
         with self._lock:
-            if self.enabled and not self._paused and not self._wake.is_set():
+            if self.enabled and not self._paused and not self._stopped.is_set():
                 width = shutil.get_terminal_size().columns - 1
                 self._write(f"{CLEAR}{self._text()[:width]}\r")  # so that other output starts at the left
 

@@ -16,7 +16,7 @@ GC_THRESHOLD = 100_000
 
 @cache
 def tune() -> None:
-    """Preload the filters, collect garbage less often, and let workers skip the objects that they inherit."""
+    """Preload the filters, collect garbage less often, and exclude inherited objects from collection in workers."""
     filter_loader.get("quorum.kubernetes.to_toml")  # loading one filter compiles all filters of the collection
     gc.set_threshold(GC_THRESHOLD)
     os.register_at_fork(after_in_child=gc.freeze)

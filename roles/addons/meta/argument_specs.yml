@@ -16,11 +16,11 @@ argument_specs:
         description: Unused IP ranges for Services of type LoadBalancer.
       addons_control_planes_answer:
         type: bool
-        description: Whether control planes also announce these IPs, because they run workloads.
+        description: Whether control planes also announce LoadBalancer IPs. Enable this if they run workloads.
       addons_measured_nodes:
         type: list
         elements: str
-        description: The nodes for which metrics-server must report metrics. If empty, all Ready nodes.
+        description: The nodes for which metrics-server must report metrics. If empty, it must report them for all Ready nodes.
       addons_wait:
         type: bool
         description: Whether to wait until the add-ons are ready, which requires a pod network.
@@ -32,7 +32,7 @@ argument_specs:
     options:
       addons_kubelets:
         type: dict
-        description: IP addresses by node name. If empty, the approver is removed.
+        description: The IP addresses that each kubelet's serving certificate may contain, by node name. If empty, the approver is removed.
   tools:
     short_description: Install the selected command-line tools and remove all others
     options:
@@ -49,4 +49,4 @@ argument_specs:
         description: URL of the Helm release archive. C({version}) and C({arch}) are substituted.
       addons_helm_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.
+        description: Checksum of that archive as C(sha256:HEX). Optional if the collection includes the checksum of this version.

@@ -1,11 +1,11 @@
 ---
-# A list from an INI file or -e is a comma-separated string.
+# A list that is set in an INI file or with -e arrives as a comma-separated string.
 __addons_names: >-
   {{ addons_names | split(',') | map('trim') | select | list if addons_names is string else addons_names }}
 __addons_addresses: >-
   {{ addons_load_balancer_addresses | split(',') | map('trim') | select | list
   if addons_load_balancer_addresses is string else addons_load_balancer_addresses }}
-# Each file in vars/known has one variable.
+# The names of the variables that define the selected add-ons. Each file in vars/known sets one.
 __addons_variables: "{{ __addons_names | map('replace', '-', '_') | map('regex_replace', '^', '__addons_') | list }}"
 
 # The systemd service that approves kubelet serving certificates.

@@ -1,6 +1,7 @@
 ---
-# With become, fetch holds several copies of the file in memory. Without it, the file is streamed, so fetch a copy that
-# the remote user can read. Set `ansible_become`, because an inventory may set it and it overrides the keyword `become`.
+# With become, the fetch module loads the whole file into memory; without become, it streams the file. So these tasks
+# make a copy that the remote user can read, and fetch that copy without become.
+# They set the variable `ansible_become`, because an inventory that sets this variable would override the keyword `become`.
 
 - name: Fetch | Create the directory for backups on the controller
   ansible.builtin.file:
@@ -10,15 +11,15 @@
   delegate_to: localhost
   vars: &unprivileged
     ansible_become: false
-  when: backup_fetch_directory is not ansible.builtin.exists  # an existing one may have a wider mode on purpose
+  when: backup_fetch_directory is not ansible.builtin.exists  # keep the permissions of an existing directory
 
 - name: Fetch | Create a temporary file that the remote user can read
   ansible.builtin.tempfile:
-    path: /var/tmp  # /tmp may be in memory
+    path: /var/tmp  # /tmp may be a tmpfs
     prefix: quorum-backup.
   vars: *unprivileged
   register: __backup_copy
-  changed_when: false  # a temporary file
+  changed_when: false  # the temporary file is not a lasting change
 
 - name: Fetch | Copy the backup to the controller
   block:
@@ -29,7 +30,7 @@
         dest: "{{ __backup_copy.path }}"
         owner: "{{ __backup_copy.uid }}"
         mode: "0600"
-      changed_when: false  # a temporary file
+      changed_when: false  # the temporary file is not a lasting change
     - name: Fetch | Fetch the backup
       ansible.builtin.fetch:
         src: "{{ __backup_copy.path }}"
@@ -41,7 +42,7 @@
       ansible.builtin.file:
         path: "{{ __backup_copy.path }}"
         state: absent
-      changed_when: false  # a temporary file
+      changed_when: false  # the temporary file is not a lasting change
 
 - name: Fetch | Make the fetched backup readable only by its owner
   ansible.builtin.file:

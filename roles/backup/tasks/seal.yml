@@ -15,8 +15,8 @@
     quiet: true
   run_once: true
 
-# Unreachable hosts may be excluded with --limit.
+# Not every etcd host contributes an archive: the user may exclude unreachable ones with --limit.
 - name: Encrypt | Record the hosts that contributed to the backup
   ansible.builtin.group_by:
     key: quorum_sealed
-  changed_when: false  # a group exists in this run only
+  changed_when: false  # only changes the in-memory inventory

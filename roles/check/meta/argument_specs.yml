@@ -19,7 +19,7 @@ argument_specs:
         description: All control planes. The first one in the play runs the cluster-wide queries.
       check_accept:
         type: raw
-        description: Names of conditions that are not reported, as a list or separated by commas.
+        description: Names of conditions to ignore, as a list or separated by commas.
       check_strict:
         type: bool
         description: Whether the role fails on warnings too.

@@ -26,7 +26,7 @@ argument_specs:
         description: Whether the host is already a node. If so, the role starts a stopped kubelet.
       container_runtime_mirrors:
         type: dict
-        description: Mirror URLs for each registry name. They are tried in this order, and the registry itself last.
+        description: Mirror URLs for each registry name. containerd tries the mirrors in order, then the registry itself.
       container_runtime_config:
         type: dict
-        description: Your settings for containerd. They are merged over the defaults.
+        description: Additional containerd settings, which override the defaults.

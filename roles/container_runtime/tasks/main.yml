@@ -5,4 +5,4 @@
     images: "{{ __container_runtime_pulls }}"
     rollout: "{{ __container_runtime_probes | combine({'step': 'apply'}) if quorum_host.state | default('') == 'complete' else {} }}"
     hidden: "{{ __container_runtime_secrets }}"
-    proxy: "{{ quorum_proxy }}"  # to hide its password
+    proxy: "{{ quorum_proxy }}"  # passed so that the module can mask the proxy password

@@ -20,7 +20,7 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
-# host/containerd_edits.py detects manual changes by this checksum. It appears in diffs, so it excludes credentials.
+# host/containerd_edits.py detects manual changes by this checksum. The checksum is shown in diffs, so it omits credentials.
 __container_runtime_checksum: >-
   {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
 # Registry passwords and tokens.
@@ -32,7 +32,7 @@ __container_runtime_crictl:
   runtime-endpoint: "{{ container_runtime_socket }}"
   image-endpoint: "{{ container_runtime_socket }}"
   timeout: 10
-# Inline content, because a template lookup copies all variables, including the plans of all hosts.
+# The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
 __container_runtime_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
 __container_runtime_files:
   - path: /etc/containerd/config.toml

@@ -23,7 +23,7 @@ argument_specs:
       control_plane_schedulable:
         type: bool
         default: false
-        description: Whether ordinary pods may run on the node. Then it gets no control-plane taint.
+        description: Whether workloads may run on the node. If true, the node does not get the control-plane taint.
       control_plane_restarts:
         type: bool
         description: >-
@@ -65,18 +65,18 @@ argument_specs:
         elements: dict
         default: []
         description: >-
-          The cluster's kubeadm configuration. Differences are applied to a running control plane. An init or join uses
-          it only if it contains an InitConfiguration or JoinConfiguration.
+          The cluster's kubeadm configuration. C(tasks_from=change) applies it to a running control plane. An init or join uses
+          it if it contains an InitConfiguration or JoinConfiguration, and otherwise builds one from the role's variables.
       control_plane_load_balancers: &load_balancers
         type: list
         elements: str
         default: []
-        description: Hosts that run haproxy in front of this control plane. It is drained from them during a change.
+        description: Hosts that run haproxy in front of this control plane. Its API server is drained from haproxy during a change.
       control_plane_etcd_endpoints:
         type: list
         elements: str
         default: []
-        description: Client URLs of external etcd. Empty means stacked etcd.
+        description: Client URLs of external etcd. If empty, the cluster uses stacked etcd.
       control_plane_version:
         type: str
         description: Kubernetes version as C(MAJOR.MINOR.PATCH).
@@ -162,7 +162,7 @@ argument_specs:
       control_plane_return_timeout: &return_timeout
         type: int
         default: 60
-        description: Seconds to wait until the load balancers route to this control plane again. 0 does not wait.
+        description: Seconds to wait until the load balancers route to this control plane again. With 0, the role does not wait.
       control_plane_gate_timeout: *gate_timeout
   come_back:
     short_description: Return a control plane to service

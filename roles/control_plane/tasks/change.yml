@@ -1,6 +1,6 @@
-# If static pods restart, the other control planes must be healthy, and load balancers send no requests here meanwhile.
+# If the change restarts static pods, leave.yml first checks the other control planes and drains this API server.
 ---
-# This precedes leave.yml, whose health checks would fail if an interrupted change broke a component.
+# This task runs before leave.yml, whose health checks would fail if an interrupted change broke a component.
 - name: Change | Verify an interrupted change, or roll it back
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"

@@ -23,7 +23,7 @@
         - __control_plane_current_facts.host.kubeadm.state == 'complete'
       register: __control_plane_members
 
-    # This precedes the health check, which fails on a learner or on a member that never started.
+    # The member is removed before the health check, because that check fails on a learner or on a member that never started.
     - name: Join | Remove the stale etcd member left by an interrupted join or a lost disk
       quorum.kubernetes.etcd_member:
         name: "{{ control_plane_node_name }}"
@@ -43,7 +43,7 @@
       run_once: true
       when:
         - not ansible_check_mode
-        - not quorum_plan.is_new | default(false)  # in a new cluster, this run has just started them
+        - not quorum_plan.is_new | default(false)  # in a new cluster, this run has just started both
 
     - name: Join | Create a bootstrap token and a certificate key
       ansible.builtin.import_tasks: secrets.yml
@@ -61,7 +61,7 @@
         endpoint: "{{ control_plane_endpoint }}"
         ignore_preflight_errors: "{{ __control_plane_join_options.ignore_preflight_errors }}"
         clean: "{{ control_plane_clean }}"
-        # Rejoin despite complete files if etcd no longer lists this host.
+        # If etcd no longer lists this host, rejoin even though its kubeadm files are complete.
         forgotten: "{{ __control_plane_removed_from_etcd }}"
         # The control planes to wait for, because etcd adds one member at a time.
         after: "{{ __control_plane_join_options.after }}"

@@ -1,4 +1,4 @@
-# Takes a control plane out of service, and rolls back if that fails. Run come_back.yml after the work on it.
+# Takes a control plane out of service, and rolls back if that fails. come_back.yml returns it to service.
 ---
 - name: Out of service | Wait until another API server is ready
   quorum.kubernetes.api_server_info:
@@ -34,14 +34,14 @@
         state: follower
         endpoints: "{{ __control_plane_api_server.etcd_endpoints if __control_plane_is_repair else omit }}"
       when: control_plane_local_etcd | bool
-      changed_when: false  # the leader is not part of the configuration
+      changed_when: false  # a new etcd leader is not a configuration change
   rescue:
     - name: Out of service | Return the control plane to service
       ansible.builtin.include_tasks: come_back.yml
 
     - name: Out of service | Report the failure
       ansible.builtin.fail:
-        # After the loop over the load balancers, each item has its own message.
+        # If the loop over the load balancers failed, the error messages are in its items.
         msg: >-
           {{ ansible_failed_result.results | default([ansible_failed_result])
              | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') | unique | join('; ')

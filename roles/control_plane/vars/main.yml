@@ -1,5 +1,5 @@
 ---
-# The parts of this host that change. Without a plan, assume that all do. A new apiserver.crt needs no restart.
+# The components to reconfigure on this host, or all of them if there is no plan. A new apiserver.crt needs no restart.
 __control_plane_changes: "{{ quorum_plan.changes[inventory_hostname] | default(['all']) }}"
 # The other control planes. The node IP of an unreachable one may be unknown.
 __control_plane_others: >-
@@ -8,7 +8,7 @@ __control_plane_others: >-
 __control_plane_other_addresses: >-
   {{ __control_plane_others | map(attribute='value.node_ip') | select | list
      + __control_plane_others | rejectattr('value.node_ip') | map(attribute='key') | list }}
-# A change may repair a control plane whose API server is down, and then its etcd member may be down too.
+# Whether the change repairs a control plane whose API server is down. In that case its etcd member may be down too.
 __control_plane_is_repair: "{{ __control_plane_may_repair | default(false) and not __control_plane_api_server.ready | default(true) }}"
 
 __control_plane_replaces_member: >-
@@ -16,7 +16,7 @@ __control_plane_replaces_member: >-
 __control_plane_url_host: "{{ '[' ~ control_plane_node_ip ~ ']' if ':' in control_plane_node_ip else control_plane_node_ip }}"
 # A member that never started has no name, so it is identified by its peer URL.
 __control_plane_peer_url: "https://{{ __control_plane_url_host }}:2380"
-# Whether the etcd cluster agrees that this host is not a member, although its files are complete.
+# Whether this host was removed from etcd although its kubeadm files are complete. The members must agree on that.
 __control_plane_removed_from_etcd: >-
   {{ __control_plane_members.agreement | default(false) and __control_plane_members.members | length > 0
   and control_plane_node_name not in __control_plane_members.members | map(attribute='name')
@@ -37,7 +37,8 @@ __control_plane_join_options_by_type:
     after: >-
       {{ [quorum_plan.hosts[quorum_plan.first_control_plane].node_ip] + __control_plane_join_earlier
          if __control_plane_join_earlier else [] }}
-# The control planes before this one in play order. With few forks, any other order could deadlock.
+# The IPs of the control planes that join before this one. They join in play order: with few forks, a host could otherwise
+# wait forever for one that Ansible has not started yet.
 __control_plane_join_earlier: >-
   {{ ansible_play_batch[:ansible_play_batch.index(inventory_hostname)] | map('extract', quorum_plan.hosts)
      | selectattr('action', 'equalto', 'join_control_plane') | map(attribute='node_ip') | list

@@ -14,7 +14,7 @@ argument_specs:
       etcd_leave_cluster:
         type: bool
         default: true
-        description: Whether the other members keep running when C(reset) removes this one. If so, remove it from the member list first.
+        description: Whether the other members keep running after C(reset). If true, this member must already be removed from etcd.
       etcd_name:
         type: str
         description: Name of the member.
@@ -31,7 +31,7 @@ argument_specs:
       etcd_in_use:
         type: bool
         default: false
-        description: Whether a Kubernetes cluster already uses this etcd. If so, an empty cluster is never bootstrapped.
+        description: Whether a Kubernetes cluster already uses this etcd. If true, the role never bootstraps an empty etcd cluster.
       etcd_token:
         type: str
         description: etcd's C(initial-cluster-token).
@@ -40,7 +40,7 @@ argument_specs:
         description: The etcd version, as C(MAJOR.MINOR.PATCH).
       etcd_archive_url:
         type: str
-        description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
+        description: URL of etcd's release archive. C({version}) and C({arch}) are substituted.
       etcd_archive_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
@@ -68,7 +68,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: The role fails if etcd already stores Kubernetes nodes other than these. Empty allows any.
+        description: The role fails if etcd already stores Kubernetes nodes other than these. If empty, this check is skipped.
       etcd_timeout:
         type: int
         default: 180

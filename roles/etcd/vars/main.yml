@@ -2,11 +2,11 @@
 # Backups also need openssl.
 __etcd_packages:
   - name: openssl
-# Not in /etc/kubernetes, because kubeadm reset empties that.
+# The PKI is outside /etc/kubernetes, where kubeadm reset would delete it.
 __etcd_pki: /etc/etcd/pki
 __etcd_this_member: "{{ etcd_members | selectattr('name', 'equalto', etcd_name) | first }}"
 
-# A host that was not checked counts as having data.
+# A host that was not inspected is assumed to have data, so that an empty cluster is never bootstrapped by mistake.
 __etcd_data_present: "{{ etcd_hosts | map('extract', hostvars, ['__etcd_release', 'has_data']) | map('default', true) }}"
 __etcd_nobody_has_data: "{{ __etcd_data_present | select | length == 0 }}"
 

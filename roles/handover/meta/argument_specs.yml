@@ -7,10 +7,10 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: The nodes that this run reached, each with C(name), C(labels), C(taints) and C(control_plane_taint).
+        description: The nodes to label and wait for, each with C(name), C(labels), C(taints) and C(control_plane_taint).
       handover_dns_disabled:
         type: bool
-        description: Whether kubeadm's CoreDNS is disabled, so that the role does not wait for it.
+        description: Whether kubeadm's CoreDNS add-on is disabled. If true, the role does not wait for CoreDNS.
       handover_endpoint:
         type: str
         default: ""
@@ -26,7 +26,7 @@ argument_specs:
         description: Endpoint in the admin kubeconfig.
       handover_admin_host:
         type: str
-        description: Control plane from which the admin kubeconfig is fetched. It is the same one in every run.
+        description: Control plane from which the admin kubeconfig is fetched. The playbooks always choose the same host.
       handover_timeout:
         type: int
         default: 600

@@ -4,7 +4,7 @@
     nodes: "{{ __handover_nodes_to_patch }}"
   when: __handover_nodes_to_patch | length > 0
 
-# Before the health check, so that the administrator can investigate if that fails.
+# The kubeconfig is saved before the health check, so that the administrator can use it to investigate a failure.
 - name: Save the admin kubeconfig on the controller
   quorum.kubernetes.admin_kubeconfig:
     path: "{{ handover_kubeconfig_path }}"
@@ -26,7 +26,7 @@
     timeout: "{{ handover_timeout }}"
   register: __handover_health
 
-# kubeadm init always leaves a token, and so does a run that was killed while hosts joined.
+# kubeadm init always leaves a bootstrap token behind, and so does a run that was killed during a join.
 - name: Delete leftover bootstrap tokens
   quorum.kubernetes.kubeadm_token:
     state: cleanup
@@ -39,7 +39,7 @@
     aggregate: false
   when: __handover_kubeconfig.exists
 
-# The timeline callback prints the recorded summary. Other callbacks need a task.
+# The timeline callback prints the recorded summary. With any other callback, this task prints it.
 - name: Show the cluster summary
   ansible.builtin.debug:
     msg: "{{ __handover_lines }}"

@@ -12,7 +12,7 @@ __handover_remaining: "{{ quorum_plan.left_to_hand_over | default({}) }}"
 __handover_changed: "{{ __handover_names | select('in', __handover_remaining.changed | default(__handover_names)) }}"
 __handover_nodes_to_patch: >-
   {{ __handover_remaining.nodes | default(handover_nodes) if handover_nodes == quorum_plan.nodes | default([]) else handover_nodes }}
-# Nodes with an old version, because an upgrade could not drain them.
+# Nodes that still run an older version, for example because an upgrade could not drain them.
 __handover_outdated: >-
   {{ __handover_health.nodes | default([]) | selectattr('name', 'in', __handover_names)
      | rejectattr('version', 'equalto', handover_version) | map(attribute='name') }}
@@ -23,10 +23,10 @@ __handover_summary:
   kubeconfig: "{{ handover_kubeconfig_path }}"
   nodes: "{{ __handover_health.nodes | default([]) }}"
   next: >-
-    {{ (['run upgrade.yml: ' ~ __handover_outdated | join(', ') ~ ' not at ' ~ handover_version ~ ' yet'] if __handover_outdated else [])
+    {{ (['run upgrade.yml to upgrade ' ~ __handover_outdated | join(', ') ~ ' to ' ~ handover_version] if __handover_outdated else [])
        + (['distribute the new kubeconfig to everyone whose copy points to ' ~ handover_former_endpoints | join(' or ')]
           if handover_former_endpoints else [])
-       + (['install a cluster DNS unless you have one: dns.disabled is set'] if handover_dns_disabled | bool else [])
+       + (['install a cluster DNS if you have none: dns.disabled turns off CoreDNS'] if handover_dns_disabled | bool else [])
        + __handover_health.next | default([])
        + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path ~ ' get nodes'] }}
 __handover_lines: >-

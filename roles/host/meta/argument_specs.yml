@@ -16,9 +16,9 @@ argument_specs:
         choices: [none, stage, apply]
         default: none
         description: >-
-          The step of a rollout. C(stage) only validates a change, C(apply) verifies it and rolls it back on failure.
-          The playbooks set it.
+          How a change is rolled out. C(stage) validates the change without applying it. C(apply) applies the change, verifies
+          the host and rolls back on failure. The playbooks set this variable.
       host_rollout_timeout:
         type: int
         default: 15
-        description: Seconds for each probe to pass again after a change, before the host is rolled back.
+        description: Seconds to wait for each health probe after a change. If a probe still fails, the change is rolled back.

@@ -11,7 +11,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Distribution packages that the cluster needs on this host, such as haproxy. The playbooks set it.
+        description: Distribution packages that the cluster needs on this host, such as haproxy. The playbooks set this variable.
       kube_packages_allow_downgrade:
         type: bool
         default: false
@@ -22,16 +22,16 @@ argument_specs:
         elements: dict
         default: []
         description: >-
-          Additional distribution packages, each with a C(name) and an optional C(version). They may pin a required package.
+          Additional distribution packages, each with a C(name) and an optional C(version). Use this to pin a required package.
       kube_packages_only:
         type: list
         elements: str
         default: []
-        description: The node packages to install. Empty installs all of them.
+        description: The node packages to install. If empty, all node packages are installed.
       kube_packages_fetch:
         type: bool
         default: false
-        description: Whether the other packages are downloaded now, to be installed later.
+        description: Whether to download, without installing, the node packages that are not in O(kube_packages_only).
       kube_packages_os:
         type: dict
         default: {}
@@ -39,29 +39,30 @@ argument_specs:
       kube_packages_lock_timeout: &lock_timeout
         type: int
         default: 300
-        description: Seconds to wait while another process locks the package database. The playbooks wait 900 on hosts that are not nodes.
+        description: Seconds to wait for the dpkg lock. On hosts that are not nodes yet, the playbooks wait 900 seconds.
       kube_packages_version:
         type: str
         description: Version of kubeadm, kubelet and kubectl, such as C(1.37.1).
       kube_packages_repository:
         type: str
-        description: Package repository of Kubernetes. C({minor}) is filled in.
+        description: Package repository of Kubernetes. C({minor}) is substituted.
       kube_packages_key_url:
         type: str
-        description: URL of the signing key of that repository. C({minor}) is filled in.
+        description: URL of the signing key of that repository. C({minor}) is substituted.
       kube_packages_key_fingerprint:
         type: str
         description: OpenPGP fingerprint that this key must have.
       kube_packages_containerd_version:
         type: str
         description: >-
-          Version of containerd.io. C(*) matches any suffix. Without C(kube_containerd_version) the playbooks keep a supported one.
+          Version of containerd.io. C(*) matches any suffix. If C(kube_containerd_version) is not set, the playbooks keep
+          the installed version as long as it is supported.
       kube_packages_containerd_repository:
         type: dict
-        description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are filled in.
+        description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are substituted.
       kube_packages_containerd_key_url:
         type: str
-        description: URL of the signing key of that repository. C({os}) is filled in.
+        description: URL of the signing key of that repository. C({os}) is substituted.
       kube_packages_containerd_key_fingerprint:
         type: str
         description: OpenPGP fingerprint that this key must have.

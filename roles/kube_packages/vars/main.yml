@@ -1,7 +1,7 @@
 ---
-# Ansible evaluates an expression again on every use and for every host, so each list is a single expression.
+# Ansible evaluates an expression again on every use and for every host, so for speed each list is built in a single expression.
 
-# A kubelet that is older than the cluster keeps its version, because only upgrade.yml drains the node.
+# A kubelet that is older than the cluster keeps its version, because upgrading it requires the drain in upgrade.yml.
 __kube_packages_version: "{{ quorum_host.version | default('') or kube_packages_version }}"
 __kube_packages_minor: "{{ __kube_packages_version.split('.')[:2] | join('.') }}"
 __kube_packages_os_id: "{{ kube_packages_os.id | default('debian') }}"
@@ -40,7 +40,8 @@ __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
 __kube_packages_settings: "{{ __kube_packages_desired | combine(__kube_packages_timeouts) }}"
 
-# These marker files show that this role installed the packages, and list the preinstalled packages, which are kept.
+# A package is removed only if its sources file exists (`proof`), which shows that this role installed it.
+# The file also lists the packages that were installed beforehand; those are never removed.
 __kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
 __kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources
 __kube_packages_node_absent:

@@ -12,18 +12,20 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Addresses on which haproxy listens. Empty means all, with IPv6 if an API server has an IPv6 address.
+        description: >-
+          Addresses on which haproxy listens. If empty, it listens on all IPv4 addresses, and also on all IPv6 addresses
+          if an API server has an IPv6 address.
       load_balancer_port:
         type: int
         description: Port on which haproxy listens.
       load_balancer_stats_port:
         type: int
         default: 8404
-        description: Port on 127.0.0.1 for statistics. keepalived checks haproxy there. 0 disables it.
+        description: Port of haproxy's statistics listener on 127.0.0.1, which keepalived uses for health checks. 0 disables the listener.
       load_balancer_vip:
         type: str
         default: ""
-        description: Virtual IP that keepalived moves between this host and its peers. Empty disables keepalived.
+        description: Virtual IP that keepalived moves between this host and its peers. If empty, keepalived is not configured.
       load_balancer_vip_prefix:
         type: int
         default: 32

@@ -29,7 +29,7 @@ __load_balancer_files: >-
   {{ __load_balancer_haproxy_files + (__load_balancer_keepalived_files if load_balancer_vip else []) }}
 __load_balancer_services: >-
   {{ __load_balancer_haproxy_services + (__load_balancer_keepalived_services if load_balancer_vip else []) }}
-# Sections that this collection never writes. If one is present, the service also has unmanaged configuration.
+# Patterns for configuration sections that this collection never writes. A match means that someone else also uses the service.
 __load_balancer_haproxy_theirs:
   - path: /etc/haproxy/haproxy.cfg
     pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
@@ -41,7 +41,7 @@ __load_balancer_unmanaged_patterns: >-
   {{ __load_balancer_haproxy_theirs + (__load_balancer_keepalived_theirs if load_balancer_vip else []) }}
 __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
-  # With a plan, the preflight check E1052 applies instead, because unmanaged sections may also serve this API.
+  # The playbooks rely on the preflight check E1052 instead, because unmanaged sections may also serve this cluster's API.
   theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_unmanaged_patterns }}"
   services: "{{ __load_balancer_services }}"
 __load_balancer_programs:

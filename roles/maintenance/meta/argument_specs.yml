@@ -11,17 +11,17 @@ argument_specs:
         description: Control plane on which kubectl runs.
       maintenance_hosts:
         type: raw
-        description: All hosts that go out of service in this run, as a list or separated by commas.
+        description: All hosts to drain in this run, as a list or separated by commas.
       maintenance_nodes:
         type: list
         elements: str
         default: []
-        description: All hosts that are nodes.
+        description: Inventory names of all control planes and workers.
       maintenance_control_planes:
         type: list
         elements: str
         default: []
-        description: All hosts that are control planes.
+        description: Inventory names of all control planes.
       maintenance_local_etcd:
         type: bool
         default: true

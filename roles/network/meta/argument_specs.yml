@@ -19,12 +19,12 @@ argument_specs:
         description: DNS domain of the cluster.
       network_mtu:
         type: int
-        description: MTU of the pod network. With 0 the plugin detects it.
+        description: MTU of the pod network. With 0, the CNI plugin detects the MTU.
       network_verify_traffic:
         type: bool
         default: true
         description: >-
-          Whether a change is rolled back if its canary node loses the pod network. Disable it for a change that
+          Whether to roll back a change if the first updated node loses pod connectivity. Set this to false for a change that
           works only once all nodes have it, such as a different tunnel protocol.
       network_flannel_version:
         type: str
@@ -47,13 +47,13 @@ argument_specs:
         description: Whether pod traffic is encapsulated in VXLAN between all nodes, or only across subnets.
       network_calico_ip_autodetection:
         type: str
-        description: Calico's IP_AUTODETECTION_METHOD. Empty means Calico's own default, first-found.
+        description: Calico's IP_AUTODETECTION_METHOD. If empty, Calico uses its default method, first-found.
       network_calico_manifest_url:
         type: str
         description: URL of the upstream C(calico-vxlan.yaml). C({version}) is substituted.
       network_calico_manifest_checksum:
         type: str
-        description: Checksum of that manifest as C(sha256:HEX), unless the collection knows this release.
+        description: Checksum of that manifest as C(sha256:HEX). Optional if the collection includes the checksum of this version.
       network_cilium_version:
         type: str
         description: Version of Cilium.
@@ -62,13 +62,13 @@ argument_specs:
         description: Whether to enable Hubble, Cilium's network observability.
       network_cilium_values:
         type: dict
-        description: Values for Cilium's chart, merged over those of the role.
+        description: Values for Cilium's chart, which override the role's values.
       network_cilium_chart_url:
         type: str
         description: URL of Cilium's chart archive. C({version}) is substituted.
       network_cilium_chart_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.
+        description: Checksum of that archive as C(sha256:HEX). Optional if the collection includes the checksum of this version.
       network_overwrite_manual_changes:
         type: bool
         description: Whether to overwrite the settings of a Cilium installation that another tool manages.
@@ -80,14 +80,14 @@ argument_specs:
         description: URL of the Helm release archive. C({version}) and C({arch}) are substituted.
       network_helm_archive_checksum:
         type: str
-        description: Checksum of that archive as C(sha256:HEX), unless the collection knows this release.
+        description: Checksum of that archive as C(sha256:HEX). Optional if the collection includes the checksum of this version.
       network_kubernetes_version:
         type: str
         description: Version of Kubernetes for which the chart is rendered.
       network_nodes:
         type: list
         elements: dict
-        description: All nodes of the cluster. With one node Cilium's operator has one pod, otherwise two.
+        description: All nodes of the cluster. The Cilium operator gets one replica on a single node, and two otherwise.
       network_api_endpoint:
         type: str
         description: Address of the API servers as C(host:port). Cilium needs it when there is no kube-proxy.

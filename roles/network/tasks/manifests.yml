@@ -5,5 +5,5 @@
     verify_traffic: "{{ network_verify_traffic }}"
     manifests: "{{ query('ansible.builtin.file', *__network_manifests) }}"
   vars:
-    # A list from an INI file or -e is a comma-separated string.
+    # A list that is set in an INI file or with -e arrives as a comma-separated string.
     __network_manifests: "{{ network_manifests | split(',') if network_manifests is string else network_manifests }}"

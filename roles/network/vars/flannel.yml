@@ -44,13 +44,13 @@ __network_flannel_environment:
     value: "5000"
   - name: CONT_WHEN_CACHE_NOT_READY
     value: "false"
-# Added only if the interface is $(NODE_IP), because it would restart the pods that an earlier release deployed.
+# NODE_IP is set only if the interface refers to $(NODE_IP). Always setting it would restart the pods of existing clusters.
 __network_flannel_address:
   - name: NODE_IP
     valueFrom:
       fieldRef:
         fieldPath: status.hostIP
-# Selectors are immutable, and differ between releases of the upstream manifest.
+# Keep the selector of an existing DaemonSet: selectors are immutable and differ between releases of the upstream manifest.
 __network_flannel_selector: "{{ quorum_plan.flannel_selector | default({}) or {'app': 'flannel', 'k8s-app': 'flannel'} }}"
 __network_flannel_labels: "{{ {'app': 'flannel', 'k8s-app': 'flannel', 'tier': 'node'} | combine(__network_flannel_selector) }}"
 __network_flannel_meta:
@@ -135,7 +135,7 @@ __network_flannel_objects:
                         operator: In
                         values: [linux]
           tolerations:
-            - operator: Exists  # every taint, like kube-proxy: other pods on the node need the network
+            - operator: Exists  # tolerate every taint, like kube-proxy, because all nodes need the pod network
           initContainers:
             - name: install-cni-plugin
               image: "{{ network_flannel_cni_plugin_image }}"
@@ -158,14 +158,14 @@ __network_flannel_objects:
               image: "{{ __network_flannel_image }}"
               command: [/opt/bin/flanneld]
               args: "{{ __network_flannel_arguments }}"
-              # Paces rolling updates. There is no livenessProbe: the port opens only after the API server has responded,
+              # The readinessProbe paces rolling updates. There is no livenessProbe: the port opens only after the API server has responded,
               # and flannel must not be restarted while the API server is down.
               readinessProbe:
                 httpGet:
                   host: 127.0.0.1
                   path: "{{ '/readyz' if __network_flannel_has_readyz else '/healthz' }}"
                   port: "{{ __network_flannel_health_port }}"
-                # flannel needs about a second. After a startupProbe the kubelet may still wait a whole period.
+                # flannel starts in about a second, so probe often. A startupProbe would not shorten the wait for the next probe.
                 periodSeconds: 1
                 failureThreshold: 30
               resources:

@@ -24,7 +24,7 @@ __node_all_sysctls: >-
                                    __node_kubelet_sysctls if node_kernel_defaults | bool else {},
                                    quorum_host.sysctls | default({}), node_sysctls) }}
 __node_header: "{{ ansible_managed | default('Ansible managed') | comment }}"
-# Inline content, because a template lookup copies all variables, including the plans of all hosts.
+# The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
 __node_files:
   - path: /etc/modules-load.d/90-kubernetes.conf
     content: |
@@ -38,7 +38,7 @@ __node_files:
       {% for name, value in __node_all_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}
-# A separate file: kubeadm_info reads these interfaces from it, because router advertisements may pause for a while.
+# kubeadm_info reads this file to remember the interfaces, which it could not detect while router advertisements are paused.
 __node_router_files:
   - path: /etc/sysctl.d/90-kubernetes-routers.conf
     content: |

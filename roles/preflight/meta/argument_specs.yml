@@ -22,7 +22,7 @@ argument_specs:
         description: Port of the local haproxy on nodes.
       preflight_endpoint:
         type: str
-        description: External load balancer as C(host:port). Empty means none.
+        description: External load balancer as C(host:port). Leave it empty if there is no external load balancer.
       preflight_resolver_file:
         type: str
         description: The resolv.conf for pods, if it is not the host's default.
@@ -45,4 +45,4 @@ argument_specs:
     options:
       preflight_downloads_directory:
         type: str
-        description: Directory on the controller to which the lists are written. Empty means none.
+        description: Directory on the controller to which the lists are written. If empty, the lists are only printed.

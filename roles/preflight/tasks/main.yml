@@ -21,7 +21,7 @@
   loop: "{{ __preflight_delegates | default([]) }}"
   register: __preflight_delegated
   run_once: true
-  ignore_unreachable: true  # one control plane is enough
+  ignore_unreachable: true  # the plan needs only one reachable control plane
 
 - name: Run preflight checks and compute the plan
   quorum.kubernetes.cluster_plan:
@@ -34,7 +34,8 @@
     quorum_plan: "{{ __preflight_plan.plan }}"
   run_once: true
 
-# add_host runs once, while group_by would run for each host. quorum_host avoids templating the whole plan per host.
+# add_host is faster than group_by, which would run once for each host. quorum_host holds the host's part of the plan,
+# so that roles need not template the whole plan for every host.
 - name: Group the hosts by their next step
   ansible.builtin.add_host:
     name: "{{ item }}"
@@ -43,7 +44,7 @@
   loop: "{{ ansible_play_hosts }}"
   changed_when: false
 
-# With run_once, a lock that another run holds stops this run on all hosts.
+# If another run holds the lock, run_once makes this task fail for all hosts.
 - name: Acquire the cluster lock
   quorum.kubernetes.kube_lock:
   delegate_to: "{{ quorum_plan.first_control_plane }}"

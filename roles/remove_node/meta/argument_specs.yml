@@ -13,7 +13,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: All hosts that are nodes.
+        description: Inventory names of all control planes and workers.
       remove_node_speakers:
         type: list
         elements: str
@@ -40,7 +40,7 @@ argument_specs:
       remove_node_timeout:
         type: int
         default: 300
-        description: Seconds that C(kubeadm reset) may take, and seconds to wait until the cluster is healthy after removing a control plane.
+        description: Timeout in seconds for C(kubeadm reset), and for the health check after a control plane is removed.
   check:
     short_description: Check that the hosts are in the inventory
     options: *options

@@ -2,7 +2,7 @@
 __remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
 __remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
 __remove_node_delegate: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
-# Null on workers, and empty on unreachable hosts.
+# The cluster facts that this host reported. Workers and unreachable hosts report none.
 __remove_node_api: "{{ (__preflight_info.host | default({})).cluster | default({}, true) }}"
 __remove_node_host_plans: "{{ hostvars[__remove_node_delegate].quorum_plan.hosts }}"
 __remove_node_removal_plan: "{{ hostvars[__remove_node_delegate].__remove_node_plan }}"

@@ -12,5 +12,5 @@
 - name: Report | Group the hosts that need a renewal or a restart
   ansible.builtin.group_by:
     key: "quorum_renew_{{ 'due' if __renew_certs_api_is_up else 'expired' }}"
-  changed_when: false  # a group exists in this run only
+  changed_when: false  # only changes the in-memory inventory
   when: (__renew_certs_report.renew + __renew_certs_report.restart) | length > 0

@@ -14,8 +14,8 @@ argument_specs:
       repair_unmanaged_network:
         type: bool
         default: false
-        description: Whether the CNI is not managed by this collection, and may replace kube-proxy.
+        description: Whether the cluster uses a CNI plugin that this collection does not manage. Such a plugin may replace kube-proxy.
       repair_joins:
         type: bool
         default: false
-        description: Whether a node is about to join, which needs all RBAC objects for bootstrap tokens.
+        description: Whether a node is about to join. A join requires all RBAC objects for bootstrap tokens.

@@ -12,15 +12,15 @@ argument_specs:
       reset_node:
         type: bool
         default: true
-        description: Whether the host is a node, or was to become one.
+        description: Whether the host is a Kubernetes node, including one whose join did not finish.
       reset_leave_cluster:
         type: bool
         default: true
-        description: Whether the cluster continues without this host. If so, the role fails on a voting etcd member.
+        description: Whether the rest of the cluster keeps running. If true, the role refuses to reset a voting etcd member.
       reset_load_balancer:
         type: bool
         default: true
-        description: Whether the host may run the cluster's haproxy and keepalived.
+        description: Whether to stop the cluster's haproxy and keepalived on this host and remove their configuration.
       reset_vip:
         type: str
         description: Virtual IP (VIP) of the cluster. Without one, keepalived is not touched.

@@ -1,4 +1,4 @@
-# Two tasks, because either service may also have unmanaged configuration.
+# Each service has its own task, so that unmanaged configuration in one does not prevent removing the other.
 ---
 - name: Load balancer | Stop keepalived and remove its configuration
   quorum.kubernetes.host_config:
@@ -11,6 +11,6 @@
   quorum.kubernetes.host_config:
     absent:
       - /etc/haproxy/haproxy.cfg
-      - /var/lib/quorum/host-checkpoint.json  # the next cluster would roll back to it
+      - /var/lib/quorum/host-checkpoint.json  # otherwise a new cluster on this host could roll back to this checkpoint
     theirs: "{{ __reset_haproxy_theirs }}"
     services: [{name: haproxy, state: stopped, enabled: false}]

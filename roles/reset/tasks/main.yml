@@ -11,7 +11,7 @@
     kube_packages_unwanted: "{{ __reset_load_balancer_packages if reset_load_balancer | bool else [] }}"
   when: reset_packages | bool
 
-# These two come first: they fail if the host's etcd member is still needed, before anything has been changed.
+# The next two tasks fail if the cluster still needs this host's etcd member, so they run before any other change.
 - name: Remove Kubernetes
   quorum.kubernetes.kubeadm_reset:
     leave_cluster: "{{ reset_leave_cluster }}"
@@ -27,7 +27,7 @@
     etcd_leave_cluster: "{{ reset_leave_cluster }}"
   when: reset_etcd | bool
 
-# This precedes the next task, because the haproxy configuration proves that this collection installed the package.
+# Packages are purged before haproxy.cfg is removed, because that file shows that this collection installed haproxy.
 - name: Purge the packages installed for Kubernetes
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages

@@ -13,7 +13,7 @@ argument_specs:
           snapshots.
       restore_keep_etcd:
         type: bool
-        description: Whether external etcd keeps its data. Then only keys and certificates are restored.
+        description: Whether external etcd keeps its data. If true, only keys and certificates are restored.
       restore_can_keep_etcd:
         type: bool
         default: false
@@ -34,7 +34,7 @@ argument_specs:
       restore_ca_cert_hash:
         type: str
         default: ""
-        description: Hash of the running cluster's CA. A backup with another CA is refused. Empty if no cluster is running.
+        description: Hash of the running cluster's CA. A backup with a different CA is rejected. If empty, the CA is not compared.
       restore_silent_hosts:
         type: list
         elements: str
@@ -66,7 +66,7 @@ argument_specs:
         description: Version of etcdutl, which restores the snapshot.
       restore_etcd_archive_url:
         type: str
-        description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
+        description: URL of etcd's release archive. C({version}) and C({arch}) are substituted.
       restore_etcd_archive_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.

@@ -3,4 +3,4 @@
 - name: Finish | Record that this host took part in the restore
   ansible.builtin.group_by:
     key: quorum_restored
-  changed_when: false  # a group exists in this run only
+  changed_when: false  # only changes the in-memory inventory

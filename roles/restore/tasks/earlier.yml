@@ -1,5 +1,6 @@
 ---
-# The first release unpacked backups in a directory that other tools may use too. Killed runs left etcd data there.
+# The first release of this collection could leave an unpacked backup behind if a restore was killed. Remove that directory,
+# unless it also contains files of other tools.
 - name: Earlier | Check for a backup that the first release unpacked
   ansible.builtin.stat:
     path: "{{ __restore_legacy_directory }}/opened/secrets.sealed"

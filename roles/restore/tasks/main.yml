@@ -22,7 +22,7 @@
   ansible.builtin.assert:
     that: restore_silent_hosts | length == 0
     fail_msg: >-
-      E2364 {{ restore_silent_hosts | join(', ') }} is unreachable or excluded by --limit, and would keep the old data.
+      E2364 {{ restore_silent_hosts | join(', ') }} is unreachable or excluded by --limit, so its data cannot be restored.
       Fix: make it reachable, or remove it from the inventory if it is lost
     quiet: true
   run_once: true
@@ -32,7 +32,7 @@
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-
       E2365 kube_restore_keep_etcd applies only if etcd is external, all control planes are lost and no snapshot is specified.
-      Fix: omit it to restore the data from a backup or snapshot
+      Fix: unset kube_restore_keep_etcd to restore the etcd data from the backup or snapshot
     quiet: true
   run_once: true
   when: restore_keep_etcd | bool

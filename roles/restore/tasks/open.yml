@@ -17,7 +17,7 @@
   block:
     - name: Open | Copy the backup to the host
       ansible.builtin.copy:
-        # Relative to the current directory. Ansible would search next to the playbook.
+        # Resolve a relative path against the current directory. Ansible would look for it next to the playbook.
         src: "{{ item | expanduser | realpath }}"
         dest: "{{ __restore_work_directory }}/{{ item | basename }}"
         mode: "0600"

@@ -1,5 +1,5 @@
 ---
-# A separate directory, because it is removed afterwards. Its parent holds backups and other files.
+# The restore works in its own subdirectory, which can be deleted afterwards without touching the backups.
 __restore_work_directory: "{{ restore_directory }}/.quorum-restore"
 __restore_legacy_directory: "{{ restore_directory }}/restore"
 __restore_file: "{{ __restore_work_directory }}/{{ restore_backup | basename }}"
@@ -8,7 +8,7 @@ __restore_missing: "{{ [restore_backup, restore_snapshot] | select | map('expand
 __restore_unpack_directory: "{{ __restore_work_directory }}/opened"
 __restore_ca_keys: "{{ ansible_play_hosts_all | map('extract', hostvars, '__restore_ca_key') }}"
 __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | select | length == 0 }}"
-# From one host, because all members must start with the same revision.
+# All hosts use the first host's value, because all members must start with the same revision.
 __restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_opened_backup.bump_revision }}"
-# A new token, so that old members cannot join.
+# A new cluster token prevents members with pre-restore data from joining.
 __restore_token: "{{ restore_cluster }}-{{ __restore_opened_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"

@@ -44,7 +44,7 @@ argument_specs:
       upgrade_drain_policy:
         type: str
         choices: [stop, continue]
-        description: Whether the run stops or continues with the other workers if a drain times out. That worker is not upgraded.
+        description: What to do if draining a worker times out. C(stop) ends the run; C(continue) skips that worker.
       upgrade_drain_timeout:
         type: int
         description: Timeout for draining a node, in seconds.
@@ -77,16 +77,16 @@ argument_specs:
         description: Whether an etcd snapshot is saved and verified before anything is changed.
       upgrade_snapshot_directory:
         type: path
-        description: Directory on the control plane for these snapshots. Scheduled snapshots use a different one.
+        description: Directory on the control plane for pre-upgrade snapshots. Scheduled snapshots use a different one.
       upgrade_snapshot_keep:
         type: int
-        description: Number of these snapshots to keep. 0 keeps all.
+        description: Number of pre-upgrade snapshots to keep. With 0, no snapshot is deleted.
       upgrade_etcd_version:
         type: str
         description: Version of etcdutl, which verifies the snapshot.
       upgrade_etcd_archive_url:
         type: str
-        description: URL of etcd's release archive. C({version}) and C({arch}) are filled in.
+        description: URL of etcd's release archive. C({version}) and C({arch}) are substituted.
       upgrade_etcd_archive_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX). The collection includes the checksums of some releases.

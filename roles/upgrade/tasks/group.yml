@@ -2,4 +2,4 @@
 - name: Group | Group the hosts by their remaining upgrade step
   ansible.builtin.group_by:
     key: "quorum_upgrade_{{ __upgrade_step.kind }}"
-  changed_when: false  # a group exists in this run only
+  changed_when: false  # only changes the in-memory inventory

@@ -1,5 +1,5 @@
 ---
-# Many batches of workers may outlast the lock's lease.
+# The lock is renewed for each batch, because upgrading many workers may take longer than its lease.
 - name: Renew the cluster lock
   quorum.kubernetes.kube_lock:
   delegate_to: "{{ upgrade_speaker }}"

@@ -164,7 +164,7 @@ def test_packages_of_kubernetes_have_exactly_the_wanted_version() -> None:
 @pytest.mark.parametrize(
     ("versions", "first"),
     [
-        ({"cp1": "1.37.1", "w1": "1.36.3", "w2": "1.36.3"}, "run upgrade.yml: w1, w2 not at 1.37.1 yet"),
+        ({"cp1": "1.37.1", "w1": "1.36.3", "w2": "1.36.3"}, "run upgrade.yml to upgrade w1, w2 to 1.37.1"),
         ({"cp1": "1.37.1", "w1": "1.37.1", "w2": "1.37.1", "other": "1.36.3"}, "kubectl --kubeconfig /k get nodes"),
     ],
 )

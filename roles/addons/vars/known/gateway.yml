@@ -75,7 +75,7 @@ __addons_gateway:
       spec:
         type: LoadBalancer
         ipFamilyPolicy: PreferDualStack
-        # Preserves client source IPs. Every node has a pod.
+        # Preserves client source IPs. This is safe because Traefik runs as a DaemonSet.
         externalTrafficPolicy: Local
         selector: *labels
         ports:
@@ -118,7 +118,7 @@ __addons_gateway:
                   - --ping=true
                   - --entrypoints.http.address=:80
                   - --entrypoints.https.address=:443
-                  # Allow long uploads. The default is one minute.
+                  # Allow long uploads. The default read timeout is one minute.
                   - --entrypoints.http.transport.respondingtimeouts.readtimeout=1h
                   - --entrypoints.https.transport.respondingtimeouts.readtimeout=1h
                   # On shutdown, accept requests until all nodes have removed the endpoint.

@@ -111,7 +111,7 @@ __addons_local_storage:
                     valueFrom:
                       fieldRef:
                         fieldPath: metadata.namespace
-                  # The helper pods use it too.
+                  # The provisioner runs its helper pods with this ServiceAccount.
                   - name: SERVICE_ACCOUNT_NAME
                     valueFrom:
                       fieldRef:
