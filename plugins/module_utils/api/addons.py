@@ -49,7 +49,7 @@ def record_of(addons: Mapping[str, Iterable[Reference]], record: str = RECORD, n
 
 
 def unmanaged_marker(kubectl: Kubectl, addon: Addon) -> str:
-    """The kind/name of an object that proves that another tool installed the add-on, or ""."""
+    """The kind/name of an object showing that another tool installed the add-on, or ""."""
     for marker in addon.get("signs", ()):
         kind, _slash, name = marker.partition("/")
         live = kubectl.get(kind, name, managed=True)
@@ -89,27 +89,27 @@ def _is_default(annotations: Mapping[str, str]) -> bool:
 
 
 def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, measured: Sequence[str] = ()) -> list[str]:
-    """Why an add-on is not ready. Metrics are required for `measured`, by default for all Ready nodes."""
+    """The reasons why an add-on is not ready. The nodes in `measured` (default: all Ready) must have metrics."""
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
     all_nodes = kubectl.nodes()
-    ready = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}
+    ready_nodes = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}
     live = {
         reference(item): item
         for namespace in {one.namespace for one in workloads}
         for item in kubectl.workloads("deployments,daemonsets", namespace)
     }
-    unmet = [f"{one} does not exist" for one in workloads if one not in live]
+    problems = [f"{one} does not exist" for one in workloads if one not in live]
     for one in (one for one in workloads if one in live):
         if one.kind == "Deployment":
-            unmet += health.deployment_missing(live[one], one.name)
+            problems += health.deployment_missing(live[one], one.name)
         else:
-            unmet += health.rollout_missing(live[one], len(all_nodes) - len(ready))
-    if "measures" in addon and not unmet:
+            problems += health.rollout_missing(live[one], len(all_nodes) - len(ready_nodes))
+    if "measures" in addon and not problems:
         result = kubectl.raw(addon["measures"])
         with_metrics = {item["metadata"]["name"] for item in json.loads(result.stdout)["items"]} if result.ok else set()
-        required = ready & set(measured or ready)
-        unmet = [f"{addon['measures']} has no metrics for {name} yet" for name in sorted(required - with_metrics)]
-    if "webhook" in addon and not unmet:
+        required = ready_nodes & set(measured or ready_nodes)
+        problems = [f"{addon['measures']} has no metrics for {name} yet" for name in sorted(required - with_metrics)]
+    if "webhook" in addon and not problems:
         result = kubectl.run(["create", "--dry-run=server", "-f", "-"], stdin=json.dumps(addon["webhook"]))
-        unmet = [] if result.ok else [f"its admission webhook is not ready: {result.reason()}"]
-    return unmet
+        problems = [] if result.ok else [f"its admission webhook is not ready: {result.reason()}"]
+    return problems

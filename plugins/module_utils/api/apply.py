@@ -18,7 +18,7 @@ from .schema import Workload, of_kind
 # kubectl diff exits with 1 if there are differences, and with a higher code on errors.
 RC_DIFFERENT = 1
 
-# A custom resource is served a few seconds after its definition was applied, and accepted once its webhook responds.
+# Temporary errors while a new CustomResourceDefinition or admission webhook is not available yet.
 NOT_SERVED_YET = (
     "no matches for kind",
     "the server could not find the requested resource",
@@ -34,22 +34,22 @@ SERVER_SIDE = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MA
 def stream(objects: Sequence[Mapping[str, object]], manifests: Sequence[str]) -> str:
     """Join the manifests (YAML or JSON) and then the objects into one YAML stream; "" if there are none."""
     parts = [text.strip("\n") for text in manifests if text.strip()]
-    # A List would make kubectl fetch all OpenAPI schemas, which takes seconds in a new cluster.
+    # Use separate documents: a `kind: List` would make kubectl fetch all OpenAPI schemas, which is slow.
     parts += [json.dumps(one) for one in objects]
     return "".join(f"---\n{part}\n" for part in parts)
 
 
-def difference(kubectl: Kubectl, text: str) -> str:
+def difference(kubectl: Kubectl, manifest: str) -> str:
     """How the cluster would change, as diff(1) prints it; "" if nothing would.
 
     kubectl cannot compare an object whose namespace or kind does not exist yet. Such an object is reported as new.
     """
-    result = kubectl.run(["diff", *SERVER_SIDE], stdin=text)
+    result = kubectl.run(["diff", *SERVER_SIDE], stdin=manifest)
     if result.rc == RC_DIFFERENT and result.stdout:
         return result.stdout
     if result.ok:
         return ""
-    if is_not_found(result) or _not_served(result):
+    if is_not_found(result) or _is_not_served_yet(result):
         return "+ objects in a namespace or of a kind that does not exist yet\n"
     raise QuorumError("E2201", f"kubectl diff failed: {result.reason()}")
 
@@ -67,7 +67,7 @@ def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
 
 def apply(
     kubectl: Kubectl,
-    text: str,
+    manifest: str,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
     patience: float = SERVED_TIMEOUT,
@@ -78,14 +78,14 @@ def apply(
     """
     deadline = clock() + patience
     while True:
-        result = kubectl.run(["apply", *SERVER_SIDE], stdin=text)
+        result = kubectl.run(["apply", *SERVER_SIDE], stdin=manifest)
         if result.ok:
             return result.stdout.splitlines()
-        if not _not_served(result) or clock() + PAUSE_SECONDS > deadline:
+        if not _is_not_served_yet(result) or clock() + PAUSE_SECONDS > deadline:
             raise QuorumError("E2202", f"kubectl apply failed: {result.reason()}", "correct the objects and run again")
         sleep(PAUSE_SECONDS)
 
 
-def _not_served(result: Result) -> bool:
+def _is_not_served_yet(result: Result) -> bool:
     text = result.stderr.lower()
     return any(error in text for error in NOT_SERVED_YET)

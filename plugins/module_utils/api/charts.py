@@ -34,7 +34,7 @@ KNOWN: dict[str, str] = {
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
 }
-#: The label of Secrets that Cilium's chart regenerates, with a new CA, unless `lookup` finds them.
+#: Marks Secrets that Cilium's chart regenerates with a new CA unless Helm's `lookup` finds them in the cluster.
 _NON_IDEMPOTENT_LABEL = "cilium.io/helm-template-non-idempotent"
 _DIGEST = re.compile(r"sha256:([0-9a-f]{64})")
 
@@ -60,7 +60,7 @@ def digest(archive: Archive) -> str:
     known = next((sha256 for suffix, sha256 in KNOWN.items() if archive.url.endswith(f"/{suffix}")), "")
     expected = match.group(1) if match else "" if archive.checksum else known
     if not expected:
-        malformed = f"the checksum {archive.checksum!r} is not sha256: followed by 64 hexadecimal digits"
+        malformed = f"the checksum {archive.checksum!r} is not in the format sha256:HEX (64 hexadecimal digits)"
         raise QuorumError(
             "E2750",
             malformed if archive.checksum else f"no checksum is known for {name}",
@@ -75,9 +75,9 @@ def stored_name(archive: Archive) -> str:
 
 
 def obtain(archive: Archive, directories: Sequence[str]) -> str:
-    """The path of the archive or its binary. If no directory has it, it is downloaded into the last one.
+    """The path of the archive or its binary. It is downloaded into the last directory if none has it.
 
-    The file appears there only after it has been verified.
+    The download goes to a temporary file, which is renamed only after its checksum has been verified.
     """
     expected, name = digest(archive), stored_name(archive)
     for directory in directories:
@@ -140,8 +140,8 @@ def api_versions(kubectl: Kubectl) -> list[str]:
 def render(runner: Runner, kubectl: Kubectl, program: str, chart: str, release: Json) -> str:
     """Render a chart to YAML. `release` holds the options of the kube_chart module.
 
-    Hooks are skipped, because their Jobs would run again each time. Helm queries the cluster only for a chart that
-    needs `lookup`, because that takes several times as long.
+    Hooks are skipped, because their Jobs would run again each time. Rendering against the cluster is several
+    times slower than offline, so it is done only for charts that need `lookup`.
     """
     argv = [program, "template", release["name"], chart, "--namespace", release["namespace"], "--no-hooks"]
     argv += ["--kube-version", release["kubernetes_version"], "--values", "-"]
@@ -168,18 +168,18 @@ def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> No
     for live in filter(objects.is_unmanaged, objects.existing(kubectl, list(map(objects.reference, config_maps)))):
         data = (objects.find(live, config_maps) or {}).get("data") or {}
         changed += [
-            f"{live['metadata']['name']} {_change(key, value, data[key] or '')}"
+            f"{live['metadata']['name']} {_describe_change(key, value, data[key] or '')}"
             for key, value in sorted((live.get("data") or {}).items())
             if key in data and (data[key] or "") != value
         ]
     if changed:
         raise QuorumError(
             "E2766",
-            f"{name} was not installed by this collection, and these settings would change: {'; '.join(changed)}",
+            f"{name} was installed by another tool; this run would overwrite its settings: {'; '.join(changed)}",
             "set the current values in the inventory, or run with -e kube_overwrite_manual_changes=true",
         )
 
 
-def _change(key: str, before: str, after: str) -> str:
-    """A changed key, with its values unless they are whole files."""
+def _describe_change(key: str, before: str, after: str) -> str:
+    """The key with its old and new value. Multi-line values are omitted."""
     return key if "\n" in before + after else log_lines.sanitized(f"{key}: {before!r} -> {after!r}")

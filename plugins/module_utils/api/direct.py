@@ -57,7 +57,7 @@ def login(kubeconfig: str) -> tuple[str, ssl.SSLContext]:
     ca, certificate, private_key = map(base64.b64decode, encoded)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=ca.decode())
-    # ssl loads keys only from files. This file exists only in memory, until it is closed.
+    # The ssl module loads keys only from files. An in-memory file keeps the private key off the disk.
     with os.fdopen(os.memfd_create("login"), "wb", buffering=0) as file:
         file.write(certificate + b"\n" + private_key)
         context.load_cert_chain(f"/proc/self/fd/{file.fileno()}")
@@ -69,12 +69,12 @@ class DirectKubectl(Kubectl):
 
     def get(self, resource: str, name: str, namespace: str = "", managed: bool = False) -> Json | None:
         with contextlib.suppress(*_FALLBACK_ERRORS):
-            return self._object(resource, name, namespace)
+            return self._get_object(resource, name, namespace)
         return super().get(resource, name, namespace, managed)
 
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
         with contextlib.suppress(*_FALLBACK_ERRORS):
-            return {name: found for name in names if (found := self._object(resource, name, namespace))}
+            return {name: found for name in names if (found := self._get_object(resource, name, namespace))}
         return super().get_each(resource, names, namespace)
 
     def get_all(self, objects: Sequence[Mapping[str, object]], managed: bool = False) -> builtins.list[Json]:
@@ -86,8 +86,8 @@ class DirectKubectl(Kubectl):
     def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
         if not (selector or fields):
             with contextlib.suppress(*_FALLBACK_ERRORS):
-                lists = [json.loads(self._read(_path(one, namespace))) for one in resource.split(",")]
-                return [item for one in lists for item in _items(one)]
+                lists = [json.loads(self._read(_resource_path(one, namespace))) for one in resource.split(",")]
+                return [item for one in lists for item in _items_with_kind(one)]
         return super().list(resource, namespace, selector, fields)
 
     def raw(self, path: str) -> Result:
@@ -96,11 +96,11 @@ class DirectKubectl(Kubectl):
         return super().raw(path)
 
     @cached_property
-    def _login(self) -> tuple[str, ssl.SSLContext]:
+    def _connection_settings(self) -> tuple[str, ssl.SSLContext]:
         return login(Disk().read(self._kubeconfig))
 
-    def _object(self, resource: str, name: str, namespace: str) -> Json | None:
-        path = f"{_path(resource, namespace)}/{quote(name, safe='')}"
+    def _get_object(self, resource: str, name: str, namespace: str) -> Json | None:
+        path = f"{_resource_path(resource, namespace)}/{quote(name, safe='')}"
         found: Json = json.loads(self._read(path, http.client.NOT_FOUND))
         return None if found["kind"] == "Status" else found
 
@@ -108,20 +108,20 @@ class DirectKubectl(Kubectl):
         return self._read_each([path], *allowed_statuses)[0]
 
     def _read_each(self, paths: Sequence[str], *allowed_statuses: int) -> builtins.list[str]:
-        """GET all paths on one connection, because the TLS handshake costs more than a request."""
-        server, context = self._login
+        """GET all paths on one connection, because a TLS handshake takes longer than a request."""
+        server, context = self._connection_settings
         url = urlsplit(self._server or server)
-        texts = []
+        bodies = []
         with contextlib.closing(
             http.client.HTTPSConnection(url.netloc, timeout=TIMEOUT_SECONDS, context=context)
-        ) as api:
+        ) as connection:
             for path in paths:
-                api.request("GET", url.path.rstrip("/") + path)
-                response = api.getresponse()
+                connection.request("GET", url.path.rstrip("/") + path)
+                response = connection.getresponse()
                 if response.status not in (http.client.OK, *allowed_statuses):
                     raise ValueError(f"status {response.status}")
-                texts.append(response.read().decode())
-        return texts
+                bodies.append(response.read().decode())
+        return bodies
 
 
 def _object_path(item: Object) -> str:
@@ -133,11 +133,11 @@ def _object_path(item: Object) -> str:
     return f"/{'apis' if '/' in version else 'api'}/{version}{namespace}/{resource}"
 
 
-def _path(resource: str, namespace: str) -> str:
+def _resource_path(resource: str, namespace: str) -> str:
     return PATHS[resource].format(quote(namespace or "default", safe=""))
 
 
-def _items(response: Json) -> list[Json]:
+def _items_with_kind(response: Json) -> list[Json]:
     """Add apiVersion and kind to each item, as kubectl does. The API states them only on the list."""
     kind = {"apiVersion": response["apiVersion"], "kind": response["kind"].removesuffix("List")}
     return [{**kind, **item} for item in response["items"] or ()]

@@ -48,25 +48,25 @@ class Drainer:
     sleep: Callable[[float], None] = time.sleep
     name: str = field(default_factory=lambda: uuid.uuid4().hex)
     steps: list[str] = field(default_factory=list)
-    _errors: dict[str, str] = field(default_factory=dict)
-    _expected: Cordon | None = None
+    _eviction_errors: dict[str, str] = field(default_factory=dict)
+    _expected_cordon: Cordon | None = None
 
     def cordon(self) -> None:
-        """Cordon the node. An existing cordon is taken over only if it has the same purpose or is from a killed run."""
+        """Cordon the node. An existing cordon is replaced only if it has the same purpose or a killed run left it."""
         if self.purpose == eviction.MAINTENANCE:
             self._refuse_second_control_plane()
-        self._expected = self._read_cordon()
-        if self._expected.unschedulable and self._expected.purpose not in (self.purpose, eviction.RUN):
+        self._expected_cordon = self._read_cordon()
+        if self._expected_cordon.unschedulable and self._expected_cordon.purpose not in (self.purpose, eviction.RUN):
             return
-        if not self._expected.unschedulable:
+        if not self._expected_cordon.unschedulable:
             self.steps.append(f"cordon {self.node}")
-        self._expected = Cordon(True, self.purpose, self.name)
+        self._expected_cordon = Cordon(True, self.purpose, self.name)
         self._patch(True, f"{self.purpose} {self.name}")
 
     def uncordon(self, own_only: bool) -> None:
         """Uncordon the node. With `own_only`, keep a cordon that has another purpose or belongs to another drain."""
         current = self._read_cordon()
-        set_by_this_drain = current.purpose == self.purpose and self._expected in (None, current)
+        set_by_this_drain = current.purpose == self.purpose and self._expected_cordon in (None, current)
         if current.unschedulable and (set_by_this_drain or not own_only):
             self.steps.append(f"uncordon {self.node}")
             self._patch(False, None)
@@ -106,7 +106,7 @@ class Drainer:
         evicted: dict[str, str] = {}
         initial_uids: frozenset[str] | None = None
         while True:
-            if self._read_cordon() != self._expected:
+            if self._read_cordon() != self._expected_cordon:
                 message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
                 raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
             pods = eviction.to_evict(self._pods(), initial_uids)
@@ -127,8 +127,8 @@ class Drainer:
             return False
         with ThreadPoolExecutor(min(PARALLEL_EVICTIONS, len(pods))) as threads:
             errors = list(threads.map(self._evict_one, pods))
-        self._errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
-        return bool(self._errors)
+        self._eviction_errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
+        return bool(self._eviction_errors)
 
     def _evict_one(self, pod: Pod) -> str:
         """Evict one pod, and return the error or ""."""
@@ -147,27 +147,27 @@ class Drainer:
         }
         drained = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
         if self.node in purposes and drained:
-            message = f"{', '.join(drained)} is in maintenance, and only one control plane may be out of service"
+            message = f"{', '.join(drained)} is in maintenance; only one control plane may be down at a time"
             raise QuorumError("E2504", message, "finish that maintenance first: run maintenance.yml with --tags end")
 
     def _enforce_policy(self, pods: Sequence[Pod]) -> None:
         violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))
         if violations:
-            fix = "move or delete these pods, or set the kube_drain_* variable shown, then run again"
+            fix = "move or delete these pods, or set the kube_drain_* variable named above, then run again"
             raise QuorumError("E2501", f"cannot drain {self.node}: {violations}", fix)
 
     def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
-        blockers = "; ".join(map(str, eviction.blockers(pods, self._errors, self._budgets())))
-        fix = "add replicas, lower the budget's minAvailable or raise kube_drain_timeout, then run again"
+        blockers = "; ".join(map(str, eviction.blockers(pods, self._eviction_errors, self._budgets())))
+        fix = "add replicas, lower the PodDisruptionBudget's minAvailable, or raise kube_drain_timeout, then run again"
         return QuorumError("E2502", f"{self.node} is not drained after {self.timeout:g} s: {blockers}", fix)
 
     def _pods(self) -> list[Pod]:
-        return self._items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)
+        return self._list_items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)
 
     def _budgets(self) -> list[PodDisruptionBudget]:
-        return self._items("/apis/policy/v1/poddisruptionbudgets", PodDisruptionBudget)
+        return self._list_items("/apis/policy/v1/poddisruptionbudgets", PodDisruptionBudget)
 
-    def _items(self, path: str, _schema: type[_Item]) -> list[_Item]:
+    def _list_items(self, path: str, _schema: type[_Item]) -> list[_Item]:
         arguments = ["get", "--raw", path]
         result = self.kubectl.checked(arguments)
         try:

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from .pods import is_finished, is_ready, is_terminating
 from .schema import Labels, Node, Object, Pod, PodDisruptionBudget, Requirement, Selector
 
-# Marks a cordon as this collection's, not an administrator's. Its value is "PURPOSE DRAIN_ID".
+# The annotation on nodes that this collection has cordoned. Its value is "PURPOSE DRAIN_ID".
 CORDONED = "quorum.kubernetes/cordoned"
 RUN = "run"
 MAINTENANCE = "maintenance"
@@ -42,7 +42,6 @@ class Cordon:
 
     @classmethod
     def of(cls, node: Node) -> Cordon:
-        """Read the cordon state of a Node."""
         annotations = (node.get("metadata") or {}).get("annotations") or {}
         unschedulable = bool((node.get("spec") or {}).get("unschedulable"))
         # kubectl uncordon leaves the annotation behind.
@@ -76,7 +75,7 @@ def _controller_kind(pod: Pod) -> str:
     return next((owner.get("kind", "") for owner in owners if owner.get("controller")), "")
 
 
-def _is_exempt(pod: Pod) -> bool:
+def _stays_on_node(pod: Pod) -> bool:
     """Whether this is a DaemonSet pod or the mirror pod of a static pod."""
     is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
     return is_mirror or (_controller_kind(pod) == "DaemonSet" and not is_finished(pod))
@@ -98,7 +97,7 @@ def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) ->
     return [
         pod
         for pod in pods
-        if not _is_exempt(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
+        if not _stays_on_node(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
     ]
 
 
@@ -116,7 +115,7 @@ def policy_violations(pods: Iterable[Pod], policy: Policy) -> list[Blocker]:
 
 
 def eviction(pod: Pod) -> Mapping[str, object]:
-    """The Eviction for exactly this pod, and not for a later one with the same name."""
+    """The Eviction object for a pod. Its UID precondition protects a newer pod with the same name."""
     return {
         "apiVersion": "policy/v1",
         "kind": "Eviction",
@@ -129,7 +128,7 @@ def blockers(pods: Sequence[Pod], errors: dict[str, str], budgets: Sequence[PodD
     """Why each pod is still on the node. `errors` has the last eviction error of each pod, by UID."""
     by_reason: dict[str, list[str]] = {}
     for pod in pods:
-        reason = _reason(pod, errors.get(uid(pod), ""), budgets_of(pod, budgets))
+        reason = _blocking_reason(pod, errors.get(uid(pod), ""), budgets_of(pod, budgets))
         by_reason.setdefault(reason, []).append(full_name(pod))
     return [Blocker(tuple(names), reason) for reason, names in by_reason.items()]
 
@@ -161,10 +160,10 @@ def _is_blocked(pod: Pod, budgets: Sequence[PodDisruptionBudget]) -> bool:
     return not status.get("disruptionsAllowed") and (is_ready(pod) or not evicts_unready)
 
 
-def _reason(pod: Pod, error: str, budgets: Sequence[PodDisruptionBudget]) -> str:
+def _blocking_reason(pod: Pod, error: str, budgets: Sequence[PodDisruptionBudget]) -> str:
     if is_terminating(pod):
         return "still terminating; check its finalizers, its grace period and the node's kubelet"
-    # Every error that a budget causes contains this word (registry/core/pod/storage/eviction.go).
+    # All PodDisruptionBudget errors contain "budget" (registry/core/pod/storage/eviction.go).
     if not budgets or (error and "budget" not in error.lower()):
         return error or "not evicted before the timeout"
     if len(budgets) > 1:

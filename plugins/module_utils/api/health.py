@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cluster health checks, without I/O. Each returns one message for every unmet requirement."""
+"""Cluster health checks, without I/O. Each check returns one message for every unmet requirement."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ class Requirements:
 
     apis: tuple[str, ...] = ()  # API servers as host:port
     nodes_ready: tuple[str, ...] = ()
-    nodes_changed: tuple[str, ...] = ()  # must send a heartbeat after the first observation
+    nodes_changed: tuple[str, ...] = ()  # reconfigured nodes, which must send a new heartbeat
     versions: tuple[tuple[str, str], ...] = ()  # node and kubelet version
     coredns: bool = False
-    spread: bool = False  # not a condition: it only adds the CoreDNS pods to the observation
+    spread: bool = False  # also read the CoreDNS pods, so that the caller can spread them over nodes
     daemon_sets: tuple[str, ...] = ()  # namespace/name
     pod_network: str = ""  # the CNI DaemonSet among `daemon_sets`, which must have pods
     etcd: bool = False
@@ -35,7 +35,6 @@ class Requirements:
 
     @property
     def needs_objects(self) -> bool:
-        """Whether Kubernetes objects must be read."""
         names = self.nodes_ready or self.nodes_changed or self.versions or self.daemon_sets
         return bool(names or self.coredns or self.spread)
 
@@ -51,7 +50,7 @@ class Observation:
     static_pods: tuple[str, ...] = ()  # problems of this host's static pods
     stale: frozenset[str] = frozenset()  # nodes without a recent heartbeat
     renewed: frozenset[str] = frozenset()  # nodes with a heartbeat since the first observation
-    daemon_pods: Mapping[str, Sequence[Pod]] = field(default_factory=dict)  # by DaemonSet, if its status is not enough
+    daemon_pods: Mapping[str, Sequence[Pod]] = field(default_factory=dict)  # by DaemonSet, read only when needed
 
     def workloads(self, kind: str) -> list[Workload]:
         """The Deployments or the DaemonSets."""
@@ -73,25 +72,25 @@ class Observation:
 
 
 def missing(required: Requirements, state: Observation) -> list[str]:
-    unmet = [f"the API server {name} is not ready: {reason}" for name, reason in state.apis.items() if reason]
-    unmet += [*state.static_pods, *state.etcd]
+    problems = [f"the API server {name} is not ready: {reason}" for name, reason in state.apis.items() if reason]
+    problems += [*state.static_pods, *state.etcd]
     if required.needs_objects and state.objects is None:
-        return [*unmet, f"the API query failed: {state.reason}"]
-    unmet += _unready_nodes(required.nodes_ready, state.nodes)
-    unmet += _missing_heartbeats(required, state)
-    unmet += _version_mismatches(required.versions, state.nodes)
+        return [*problems, f"the API query failed: {state.reason}"]
+    problems += _unready_nodes(required.nodes_ready, state.nodes)
+    problems += _missing_heartbeats(required, state)
+    problems += _version_mismatches(required.versions, state.nodes)
     if required.coredns and not _awaits_cloud_provider(state):
-        unmet += _dns_problems(state, ignored_nodes(required, state))
+        problems += _dns_problems(state, ignored_nodes(required, state))
     for daemon_set in state.workloads("DaemonSet"):
-        unmet += _daemon_set_problems(daemon_set, required, state)
-    return unmet
+        problems += _daemon_set_problems(daemon_set, required, state)
+    return problems
 
 
 def next_steps(required: Requirements, state: Observation) -> list[str]:
     """Instructions for the administrator about conditions that were skipped."""
     steps = []
     if required.coredns and _awaits_cloud_provider(state):
-        steps.append(f"install your cloud-controller-manager: CoreDNS stays Pending while nodes have {UNINITIALIZED}")
+        steps.append(f"install your cloud-controller-manager: the taint {UNINITIALIZED} keeps CoreDNS Pending")
     for one in state.workloads("DaemonSet"):
         if state.down and _has_rolling_update(one) and _status(one).get("updatedNumberScheduled", 0) < _desired(one):
             down = ", ".join(sorted(state.down))
@@ -105,15 +104,15 @@ def ignored_nodes(required: Requirements, state: Observation) -> set[str]:
 
 
 def _unready_nodes(names: Sequence[str], registered: Mapping[str, Node]) -> list[str]:
-    unmet = []
+    problems = []
     for name in names:
         if name not in registered:
-            unmet.append(f"{name} has no Node object")
+            problems.append(f"{name} has no Node object")
         elif not nodes.is_ready(registered[name]):
-            unmet.append(f"{name} is NotReady: {nodes.not_ready_reason(registered[name])}")
+            problems.append(f"{name} is NotReady: {nodes.not_ready_reason(registered[name])}")
         elif nodes.has_lifecycle_taint(registered[name]):
-            unmet.append(f"{name} is Ready, but still has a not-ready or unreachable taint")
-    return unmet
+            problems.append(f"{name} is Ready, but still has a not-ready or unreachable taint")
+    return problems
 
 
 def _missing_heartbeats(required: Requirements, state: Observation) -> list[str]:
@@ -142,9 +141,9 @@ def _awaits_cloud_provider(state: Observation) -> bool:
 
 
 def _dns_problems(state: Observation, ignored: set[str]) -> list[str]:
-    """Why the endpoints of the cluster DNS may still change. Pods on `ignored` nodes need not be ready."""
+    """The reasons why CoreDNS is not yet ready and stable. Pods on `ignored` nodes need not be ready."""
     terminating = [pod for pod in _all_dns_pods(state) if is_terminating(pod)]
-    unmet = [
+    problems = [
         f"the CoreDNS pod {pod['metadata']['name']} is terminating"
         for pod in terminating
         if node_name(pod) not in ignored | state.down
@@ -153,19 +152,19 @@ def _dns_problems(state: Observation, ignored: set[str]) -> list[str]:
     awaited = [pod for pod in pods if node_name(pod) not in ignored]
     deployment = coredns(state.workloads("Deployment"))
     if deployment is None or len(awaited) == len(pods):
-        return coredns_missing(state.workloads("Deployment")) + unmet
+        return coredns_missing(state.workloads("Deployment")) + problems
     # The Deployment's status counts the pods of a failed node as available until the node is NotReady.
     replicas = deployment["spec"].get("replicas", 1) - (len(pods) - len(awaited))
     status: WorkloadStatus = {**_status(deployment), "availableReplicas": sum(map(is_ready, awaited))}
-    unmet += deployment_missing({**deployment, "spec": {"replicas": replicas}, "status": status}, "CoreDNS")
+    problems += deployment_missing({**deployment, "spec": {"replicas": replicas}, "status": status}, "CoreDNS")
     has_ready_pod = any(is_ready(pod) and node_name(pod) not in state.down for pod in pods)
-    return unmet or ([] if has_ready_pod else ["no CoreDNS pod is ready on a node that is up"])
+    return problems or ([] if has_ready_pod else ["no CoreDNS pod is ready on a node that is up"])
 
 
 def _daemon_set_problems(daemon_set: Workload, required: Requirements, state: Observation) -> list[str]:
     """Why a DaemonSet is not ready on the nodes that are waited for.
 
-    A node that is down counts against maxUnavailable and blocks a rollout, so ready pods of any revision then suffice.
+    A node that is down uses up maxUnavailable and stalls the rollout. In that case, ready pods of any revision count.
     """
     name, status = daemon_set["metadata"]["name"], _status(daemon_set)
     is_pod_network = f"{daemon_set['metadata'].get('namespace')}/{name}" == required.pod_network
@@ -174,12 +173,12 @@ def _daemon_set_problems(daemon_set: Workload, required: Requirements, state: Ob
             f"the CNI DaemonSet {required.pod_network} has no pods (desiredNumberScheduled is {_desired(daemon_set)}): "
             "check its nodeSelector, affinity, tolerations and events"
         ]
-    unmet = rollout_missing(daemon_set, 0)
-    if not unmet or name not in state.daemon_pods or not _is_observed(daemon_set):
-        return unmet
+    problems = rollout_missing(daemon_set, 0)
+    if not problems or name not in state.daemon_pods or not _is_status_current(daemon_set):
+        return problems
     scheduled = status.get("currentNumberScheduled", 0) if state.down else status.get("updatedNumberScheduled", 0)
     if scheduled < _desired(daemon_set) - len(state.down):
-        return unmet
+        return problems
     ignored = ignored_nodes(required, state)
     pods = [pod for pod in state.daemon_pods[name] if node_name(pod) and node_name(pod) not in ignored]
     return [f"the {name} pod on {node_name(pod)} is not ready" for pod in pods if not is_ready(pod)]
@@ -198,7 +197,7 @@ def coredns_missing(deployments: Sequence[Workload]) -> list[str]:
 def deployment_missing(deployment: Workload, name: str) -> list[str]:
     """Why not all replicas of a Deployment are updated and available. `name` is used in the message."""
     status, replicas = _status(deployment), deployment["spec"].get("replicas", 1)
-    if not _is_observed(deployment):
+    if not _is_status_current(deployment):
         return [f"the rollout of {name} has not started yet"]
     ready = min(status.get("availableReplicas", 0), status.get("updatedReplicas", 0))
     return [] if ready >= replicas else [f"{name} has {ready} of {replicas} replicas available"]
@@ -209,7 +208,7 @@ def rollout_missing(daemon_set: Workload, nodes_down: int) -> list[str]:
     name, status, desired = daemon_set["metadata"]["name"], _status(daemon_set), _desired(daemon_set)
     if not _has_rolling_update(daemon_set):
         return []
-    if not _is_observed(daemon_set):
+    if not _is_status_current(daemon_set):
         return [f"the rollout of {name} has not started yet"]
     updated = min(status.get("updatedNumberScheduled", 0), status.get("numberAvailable", 0))
     return [] if updated >= desired - nodes_down else [f"{name} has {updated} of {desired} pods updated and available"]
@@ -228,7 +227,7 @@ def _desired(daemon_set: Workload) -> int:
     return _status(daemon_set).get("desiredNumberScheduled", 0)
 
 
-def _is_observed(workload: Workload) -> bool:
+def _is_status_current(workload: Workload) -> bool:
     """Whether the status describes the current spec."""
     return _status(workload).get("observedGeneration", 0) >= workload["metadata"].get("generation", 0)
 
@@ -247,8 +246,8 @@ def pod_to_move(state: Observation) -> str | None:
     """The CoreDNS pod to delete so that its replacement can start on another node, or None.
 
     A pod is moved if two or more replicas all run on one node and another node is schedulable. An unready pod is
-    preferred, otherwise the newest. The scheduler prefers another node but does not guarantee it. It may also choose a
-    node that has just failed and is still Ready, so nothing is moved while there is such a node.
+    preferred, otherwise the newest. The scheduler prefers another node but does not guarantee it. No pod is moved
+    while a Ready node has a stale heartbeat, because the replacement could be scheduled on that failed node.
     """
     pods = dns_pods(state)
     current_nodes = {node_name(pod) for pod in pods}

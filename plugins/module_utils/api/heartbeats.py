@@ -33,8 +33,8 @@ class Monitor:
     def __init__(self, kubectl: Kubectl, now: Callable[[], float] = time.time) -> None:
         self._kubectl = kubectl
         self._now = now
-        self._first: dict[str, tuple[str, str]] = {}
-        self._appeared: dict[tuple[str, tuple[str, str]], float] = {}
+        self._initial_heartbeats: dict[str, tuple[str, str]] = {}
+        self._first_seen_at: dict[tuple[str, tuple[str, str]], float] = {}
 
     def observe(self, nodes: Iterable[Node]) -> tuple[frozenset[str], frozenset[str]]:
         """Return the nodes without a recent heartbeat, and the nodes that sent one since the first observation.
@@ -47,9 +47,9 @@ class Monitor:
             lease = leases.get(name, {})
             beats = lease.get("renewTime") or "", condition(node.get("status"), "Ready").get("lastHeartbeatTime") or ""
             times: list[float] = [parse_time(beat) for beat in beats if beat]
-            if beats != self._first.setdefault(name, beats):
+            if beats != self._initial_heartbeats.setdefault(name, beats):
                 renewed.add(name)
-                times.append(self._appeared.setdefault((name, beats), self._now()))
+                times.append(self._first_seen_at.setdefault((name, beats), self._now()))
             max_age = lease.get("leaseDurationSeconds", LEASE_SECONDS) / RENEWALS_PER_LEASE + SLACK_SECONDS
             if self._now() - max(times, default=0.0) > max_age:
                 stale.add(name)

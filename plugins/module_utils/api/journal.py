@@ -47,10 +47,10 @@ class Journal:
             if found is None:
                 self.created.append(objects.reference(item))
             elif item["kind"] != "CustomResourceDefinition":  # an older schema would drop fields of stored objects
-                self.previous.append(_content(found))
+                self.previous.append(_without_server_fields(found))
 
 
-def _content(item: Json) -> Json:
+def _without_server_fields(item: Json) -> Json:
     """An object without its status and the metadata that the API server sets."""
     metadata = {key: value for key, value in item["metadata"].items() if key not in _SET_BY_SERVER}
     return {**{key: value for key, value in item.items() if key != "status"}, "metadata": metadata}
@@ -104,16 +104,16 @@ def restore(kubectl: Kubectl, journal: Journal) -> None:
     live = objects.existing(kubectl, [objects.reference(item) for item in journal.previous])
     for item in sorted(journal.previous, key=lambda item: objects.reference(item) in journal.workloads):
         found = objects.find(item, live)
-        if found and _content(found) != item:
-            # An apply would take over every field, and a replace conflicts with the controller's status updates.
-            # A patch takes ownership of the fields that it changes, so a second one restores managedFields.
-            _patch(kubectl, item, _operations(_content(found), item))
+        if found and _without_server_fields(found) != item:
+            # Use a patch: an apply would take ownership of every field, and a replace would conflict with status
+            # updates. The first patch makes kubectl the owner of the changed fields; the second restores the owners.
+            _patch(kubectl, item, _restore_operations(_without_server_fields(found), item))
             managers = item["metadata"].get("managedFields") or [{}]
             _patch(kubectl, item, [{"op": "add", "path": "/metadata/managedFields", "value": managers}])
     objects.delete(kubectl, [one for one in journal.created if one.kind not in objects.NEVER_DELETED])
 
 
-def _operations(live: Json, previous: Json) -> list[Json]:
+def _restore_operations(live: Json, previous: Json) -> list[Json]:
     """The JSON patch that gives an object its previous content, labels and annotations."""
 
     def fields(item: Json) -> Json:

@@ -61,7 +61,6 @@ def is_connection_error(result: Result) -> bool:
 
 
 def is_not_found(result: Result) -> bool:
-    """Whether the API server responded with NotFound."""
     return not result.ok and "(notfound)" in result.stderr.lower()
 
 
@@ -84,9 +83,9 @@ class Kubectl:
         self._runner = runner
         self._kubeconfig = kubeconfig
         self._server = server
-        self._prefix = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
+        self._base_command = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
         if server:
-            self._prefix += ["--server", server]
+            self._base_command += ["--server", server]
         self._process_timeout = request_timeout * 6.0
         self._retry_seconds = retry_seconds
         self._clock = clock
@@ -105,7 +104,7 @@ class Kubectl:
 
     def run_once(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Run kubectl exactly once, for calls that must not be repeated."""
-        return self._runner.run(self._prefix + list(arguments), stdin=stdin, timeout=self._process_timeout)
+        return self._runner.run(self._base_command + list(arguments), stdin=stdin, timeout=self._process_timeout)
 
     def checked(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Like `run`, but raise QuorumError if kubectl fails."""
@@ -116,23 +115,23 @@ class Kubectl:
 
     def get(self, resource: str, name: str, namespace: str = "", managed: bool = False) -> Json | None:
         """An object, or None if it does not exist. `managed` includes its managedFields."""
-        arguments = ["get", resource, name, "-o", "json", *_namespace(namespace)]
+        arguments = ["get", resource, name, "-o", "json", *_namespace_args(namespace)]
         arguments += ["--show-managed-fields"] if managed else []
         result = self.run(arguments)
         if is_not_found(result):
             return None
         if not result.ok:
             raise kubectl_error(arguments, result)
-        return _parse(result.stdout)
+        return _parse_object(result.stdout)
 
     def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
         """List objects by label `selector` or field selector. `fields` without a namespace searches all namespaces."""
-        arguments = ["get", resource, "-o", "json", *_namespace(namespace)]
+        arguments = ["get", resource, "-o", "json", *_namespace_args(namespace)]
         if selector:
             arguments += ["-l", selector]
         if fields:
             arguments += [f"--field-selector={fields}", *([] if namespace else ["--all-namespaces"])]
-        items = _parse(self.checked(arguments).stdout).get("items", [])
+        items = _parse_object(self.checked(arguments).stdout).get("items", [])
         return [item for item in items if isinstance(item, dict)]
 
     def node(self, name: str) -> Node | None:
@@ -167,9 +166,9 @@ class Kubectl:
 
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
         """Get two or more objects in one call, and return the existing ones by name."""
-        arguments = ["get", resource, *names, "-o", "json", "--ignore-not-found", *_namespace(namespace)]
+        arguments = ["get", resource, *names, "-o", "json", "--ignore-not-found", *_namespace_args(namespace)]
         text = self.checked(arguments).stdout
-        items = _parse(text).get("items", []) if text.strip() else []
+        items = _parse_object(text).get("items", []) if text.strip() else []
         return {item["metadata"]["name"]: item for item in items}
 
     def get_all(self, objects: Sequence[Mapping[str, object]], managed: bool = False) -> builtins.list[Json]:
@@ -187,24 +186,24 @@ class Kubectl:
         """Parse YAML documents with kubectl, because hosts have no YAML library. Works offline."""
         if not texts:
             return []
-        found = parse_stream(self.checked(TO_JSON, stdin="\n---\n".join(texts)).stdout)
-        if len(found) != len(texts):
-            raise QuorumError("E2013", f"kubectl found {len(found)} YAML documents instead of {len(texts)}")
-        return found
+        documents = parse_stream(self.checked(TO_JSON, stdin="\n---\n".join(texts)).stdout)
+        if len(documents) != len(texts):
+            raise QuorumError("E2013", f"kubectl found {len(documents)} YAML documents instead of {len(texts)}")
+        return documents
 
     def patch(
         self, resource: str, name: str, patch: Mapping[str, object], namespace: str = "", kind: str = "strategic"
     ) -> None:
         """Patch an object; `kind` is strategic, merge or json. The patch goes through standard input, not argv."""
         arguments = ["patch", resource, name, f"--type={kind}", f"--field-manager={FIELD_MANAGER}"]
-        self.checked([*arguments, "--patch-file=/dev/stdin", *_namespace(namespace)], stdin=json.dumps(patch))
+        self.checked([*arguments, "--patch-file=/dev/stdin", *_namespace_args(namespace)], stdin=json.dumps(patch))
 
     def delete(self, resource: str, names: Sequence[str], namespace: str = "", now: bool = False) -> None:
         """Delete objects by name without waiting for finalizers. Missing objects are ignored.
 
         With `now`, pods get a grace period of one second.
         """
-        options = ["--ignore-not-found", "--wait=false", *_namespace(namespace), *(["--now"] if now else [])]
+        options = ["--ignore-not-found", "--wait=false", *_namespace_args(namespace), *(["--now"] if now else [])]
         if names:
             self.checked(["delete", resource, *names, *options])
 
@@ -221,20 +220,20 @@ def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     return QuorumError("E2012", f"kubectl {command} failed: {result.reason()}")
 
 
-def _namespace(namespace: str) -> list[str]:
+def _namespace_args(namespace: str) -> list[str]:
     return ["-n", namespace] if namespace else []
 
 
-def _parse(text: str) -> Json:
-    found = parse_stream(text)
-    if len(found) != 1:
-        raise QuorumError("E2013", f"kubectl printed {len(found)} JSON objects instead of one")
-    return found[0]
+def _parse_object(text: str) -> Json:
+    documents = parse_stream(text)
+    if len(documents) != 1:
+        raise QuorumError("E2013", f"kubectl printed {len(documents)} JSON objects instead of one")
+    return documents[0]
 
 
 def parse_stream(text: str) -> list[Json]:
     """Parse concatenated JSON objects, which is how kubectl prints several documents."""
-    decoder, found, rest = json.JSONDecoder(), [], text.strip()
+    decoder, documents, rest = json.JSONDecoder(), [], text.strip()
     while rest:
         try:
             parsed, end = decoder.raw_decode(rest)
@@ -242,6 +241,6 @@ def parse_stream(text: str) -> list[Json]:
             raise QuorumError("E2013", f"kubectl's output is not JSON: {error}") from error
         if not isinstance(parsed, dict):
             raise QuorumError("E2013", "kubectl's output is not a JSON object")
-        found.append(parsed)
+        documents.append(parsed)
         rest = rest[end:].lstrip()
-    return found
+    return documents

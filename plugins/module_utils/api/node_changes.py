@@ -23,7 +23,7 @@ class NodeSettings(TypedDict, total=False):
     labels: Mapping[str, object]
     taints: Sequence[Mapping[str, object]]
     schedulable: bool | None
-    control_plane_taint: bool | None  # True and False both set kubeadm's control plane labels
+    control_plane_taint: bool | None  # unless None, kubeadm's control plane labels are set too
 
 
 class LabelsAndTaints(TypedDict):
@@ -51,7 +51,7 @@ class NodePatch(TypedDict, total=False):
 def patch(node: Node, desired: NodeSettings) -> NodePatch:
     """The patch that gives a Node the desired settings, or {} if it has them.
 
-    A merge patch replaces the whole list of taints, so it includes the resourceVersion that it was computed for.
+    A merge patch replaces the whole list of taints, so the resourceVersion is included to detect concurrent changes.
     """
     labels, taints = _label_changes(node, desired), _merged_taints(node, desired)
     spec: _SpecPatch = {}
@@ -82,8 +82,8 @@ def describe(node: Node, change: NodePatch) -> tuple[list[str], list[str]]:
     before = [f"{name} label {key}={current[key]}" for key in labels if key in current]
     after = [f"{name} label {key}={value}" for key, value in labels.items() if value is not None]
     if "taints" in spec:
-        before += [f"{name} taint {_format(taint)}" for taint in _taints(node)]
-        after += [f"{name} taint {_format(taint)}" for taint in spec["taints"] or []]
+        before += [f"{name} taint {_format_taint(taint)}" for taint in _taints(node)]
+        after += [f"{name} taint {_format_taint(taint)}" for taint in spec["taints"] or []]
     if "unschedulable" in spec:
         before.append(f"{name} is {'schedulable' if spec['unschedulable'] else 'cordoned'}")
         after.append(f"{name} is {'cordoned' if spec['unschedulable'] else 'schedulable'}")
@@ -106,15 +106,15 @@ def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
     requested = [_parse_taint(taint) for taint in desired.get("taints") or []]
     if desired.get("control_plane_taint"):
         requested.append(CONTROL_PLANE_TAINT)
-    removed = [_identity(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
+    removed = [_taint_id(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
     merged = _taints(node)
     for taint in requested:
-        matching = [index for index, existing in enumerate(merged) if _identity(existing) == _identity(taint)]
+        matching = [index for index, existing in enumerate(merged) if _taint_id(existing) == _taint_id(taint)]
         if not matching:
             merged.append(taint)
         elif merged[matching[0]].get("value", "") != taint.get("value", ""):
             merged[matching[0]] = taint
-    return [taint for taint in merged if _identity(taint) not in removed or taint in requested]
+    return [taint for taint in merged if _taint_id(taint) not in removed or taint in requested]
 
 
 def _parse_taint(setting: Mapping[str, object]) -> Taint:
@@ -130,9 +130,9 @@ def _taints(node: Node) -> list[Taint]:
     return list(node["spec"].get("taints") or [])
 
 
-def _identity(taint: Taint) -> tuple[str, str]:
+def _taint_id(taint: Taint) -> tuple[str, str]:
     return taint["key"], taint["effect"]
 
 
-def _format(taint: Taint) -> str:
+def _format_taint(taint: Taint) -> str:
     return f"{taint['key']}={taint.get('value', '')}:{taint['effect']}"

@@ -74,7 +74,7 @@ def pressure(node: Node) -> list[str]:
 
 
 def has_lifecycle_taint(node: Node) -> bool:
-    """Whether the node still has a taint of the node lifecycle controller, which removes it seconds after Ready."""
+    """Whether the node still has the not-ready or unreachable taint, which is removed shortly after it is Ready."""
     return any(taint.get("key") in LIFECYCLE_TAINTS for taint in summary(node)["taints"])
 
 

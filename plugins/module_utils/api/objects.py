@@ -50,7 +50,7 @@ def reference(item: Json | Object) -> Reference:
 
 
 def find(item: Json | Object, candidates: Iterable[_Found]) -> _Found | None:
-    """Find an object in a list. A manifest may omit the namespace, or give one to a cluster-scoped object."""
+    """Find an object in a list. Namespaces are compared only if both objects have one."""
     target = reference(item)
     for candidate in candidates:
         found = reference(candidate)
@@ -68,7 +68,7 @@ def obsolete(recorded: Iterable[Reference], desired: Iterable[Reference]) -> lis
 
 
 def is_unmanaged(item: Json | Object) -> bool:
-    """Whether this collection has never set a field of the object, which must have been read with its managedFields."""
+    """Whether this collection manages no field of the object. `item` must include its managedFields."""
     return all(one.get("manager") != FIELD_MANAGER for one in item["metadata"].get("managedFields") or [])
 
 

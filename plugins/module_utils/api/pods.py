@@ -23,7 +23,7 @@ MAX_QUERIED_PODS = 100
 #: The longest back-off of a controller whose pods are rejected.
 RETRY_SECONDS = 1000
 _UNBOUND_CLAIM_REASONS = ("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
-# Every pod reports these while it starts.
+# Reasons that every pod reports during a normal start.
 _STARTUP_REASONS = (
     "PodSandboxNotReady",
     "ContainerCreating",
@@ -72,12 +72,12 @@ def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], no
         if now - parse_time(pod["metadata"]["creationTimestamp"]) >= (ERROR_SECONDS if error else STARTUP_SECONDS):
             overdue.append((pod, error))
     del overdue[MAX_REPORTED_PODS:]
-    unbound = [pod for pod, error in overdue if _claims(pod) and (not error or "PersistentVolumeClaims" in error)]
+    unbound = [pod for pod, error in overdue if _claim_names(pod) and (not error or "PersistentVolumeClaims" in error)]
     claim_events = kubectl.events(fields="involvedObject.kind=PersistentVolumeClaim") if unbound else []
     problems = []
     for pod, error in overdue:
-        error = (_unbound_claim(pod, claim_events) if pod in unbound else "") or error
-        problems.append(_problem(pod, error or last_event(warnings, pod["metadata"]) or "no reason given"))
+        error = (_unbound_claim_reason(pod, claim_events) if pod in unbound else "") or error
+        problems.append(_pod_problem(pod, error or last_event(warnings, pod["metadata"]) or "no reason given"))
     return problems
 
 
@@ -95,22 +95,22 @@ def refused(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[Pod
 def _latest_by_controller(events: Sequence[Event]) -> dict[str, tuple[int, str]]:
     """The time and message of each controller's latest event."""
     latest: dict[str, tuple[int, str]] = {}
-    for event in filter(_time, events):
+    for event in filter(_event_time, events):
         controller = event["involvedObject"]
         name = f"{controller.get('namespace')}/{_workload_name(controller.get('kind'), controller.get('name', ''))}"
-        latest[name] = max(latest.get(name, (0, "")), (parse_time(_time(event)), str(event.get("message"))))
+        latest[name] = max(latest.get(name, (0, "")), (parse_time(_event_time(event)), str(event.get("message"))))
     return latest
 
 
-def _time(event: Event) -> str:
+def _event_time(event: Event) -> str:
     return event.get("lastTimestamp") or event.get("eventTime") or ""
 
 
 def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
     """The running pods whose probe has been failing for minutes."""
     messages: dict[tuple[str, str], str] = {}  # by namespace and name, oldest first
-    for event in sorted(filter(_time, warnings), key=_time):
-        if event.get("reason") == "Unhealthy" and now - parse_time(_time(event)) < PROBE_EVENT_SECONDS:
+    for event in sorted(filter(_event_time, warnings), key=_event_time):
+        if event.get("reason") == "Unhealthy" and now - parse_time(_event_time(event)) < PROBE_EVENT_SECONDS:
             key = str(event["involvedObject"].get("namespace")), str(event["involvedObject"].get("name"))
             messages.pop(key, None)
             messages[key] = str(event.get("message"))
@@ -125,7 +125,7 @@ def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[P
     for pod in of_kind(kubectl.get_all(references), Pod) if references else ():
         message = messages.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
         if message and _stays_unready(pod, now):
-            problems.append({**_problem(pod, message), "runs": True})
+            problems.append({**_pod_problem(pod, message), "runs": True})
     return problems[:MAX_REPORTED_PODS]
 
 
@@ -137,20 +137,20 @@ def _stays_unready(pod: Pod, now: float) -> bool:
     return now - parse_time(ready["lastTransitionTime"]) > STARTUP_SECONDS
 
 
-def _problem(pod: Pod, message: str) -> PodProblem:
+def _pod_problem(pod: Pod, message: str) -> PodProblem:
     metadata = pod["metadata"]
     name = f"{metadata['namespace']}/{owner(metadata) or metadata['name']}"
     return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), said=log_lines.sanitized(message))
 
 
-def _claims(pod: Pod) -> list[str]:
+def _claim_names(pod: Pod) -> list[str]:
     volumes = (pod.get("spec") or {}).get("volumes") or []
     return [one["persistentVolumeClaim"]["claimName"] for one in volumes if one.get("persistentVolumeClaim")]
 
 
-def _unbound_claim(pod: Pod, events: Sequence[Event]) -> str:
+def _unbound_claim_reason(pod: Pod, events: Sequence[Event]) -> str:
     """Why one of the pod's claims is not bound, or "" if the events give no reason."""
-    for name in _claims(pod):
+    for name in _claim_names(pod):
         event = last_event(events, {"namespace": pod["metadata"]["namespace"], "name": name})
         if event.startswith(_UNBOUND_CLAIM_REASONS):
             return f"PersistentVolumeClaim {name} is not bound: {event}"
@@ -178,7 +178,7 @@ def owner(metadata: Metadata) -> str:
 
 
 def _workload_name(kind: str | None, name: str) -> str:
-    """Users know a Deployment by its own name, without the hash of its ReplicaSet."""
+    """The workload name for an owner: the Deployment's name for a ReplicaSet, and "" for a Node (static pod)."""
     return {"ReplicaSet": name.rpartition("-")[0], "Node": ""}.get(str(kind), name)
 
 
@@ -188,5 +188,5 @@ def last_event(events: Sequence[Event], metadata: Metadata) -> str:
     related = [
         one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == key
     ]
-    last = max(related, key=_time, default=Event())
+    last = max(related, key=_event_time, default=Event())
     return f"{last.get('reason', '')}: {last['message']}" if last.get("message") else ""

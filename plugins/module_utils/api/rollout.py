@@ -85,7 +85,7 @@ def is_on_delete(workload: Workload) -> bool:
 
 
 def is_down(node: Node) -> bool:
-    """Whether a node cannot run a pod. One that is NotReady only for lack of a pod network can run the CNI's pod."""
+    """Whether a node is NotReady. A node that only lacks a pod network is not down, as it can run the CNI pod."""
     ready = condition(node.get("status"), "Ready")
     lacks_network = ready.get("status") == "False" and "NetworkPluginNotReady" in ready.get("message", "")
     return ready.get("status") != "True" and not lacks_network
@@ -121,14 +121,14 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     history_items = of_kind(items, Workload, "ControllerRevision", "ReplicaSet")
     revisions = sorted((one for one in history_items if _is_owned(one, [workload])), key=_revision)
     newest = revisions[-1] if revisions else workload
-    label = "controller-revision-hash" if workload["kind"] == DAEMON_SET else "pod-template-hash"
-    current = (newest["metadata"].get("labels") or {}).get(label)
+    hash_label = "controller-revision-hash" if workload["kind"] == DAEMON_SET else "pod-template-hash"
+    current_hash = (newest["metadata"].get("labels") or {}).get(hash_label)
     replicas = [
         Replica(
             item=one,
             name=one["metadata"]["name"],
-            node=_node(one),
-            updated=(one["metadata"].get("labels") or {}).get(label) == current,
+            node=_target_node(one),
+            updated=(one["metadata"].get("labels") or {}).get(hash_label) == current_hash,
             terminating=bool(one["metadata"].get("deletionTimestamp")),
             ready=pods.is_ready(one),
         )
@@ -149,8 +149,8 @@ def _revision(item: Workload) -> int:
     return item.get("revision") or int(annotations.get(_DEPLOYMENT_REVISION, "0"))
 
 
-def _node(pod: Pod) -> str:
-    """Until it is scheduled, a DaemonSet's pod names its node only in its affinity."""
+def _target_node(pod: Pod) -> str:
+    """The node of a pod. For an unscheduled DaemonSet pod, it is read from the node affinity."""
     terms = _required_terms(pod["spec"])
     names = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
     return str(pod["spec"].get("nodeName") or next(iter(names), ""))
@@ -187,22 +187,22 @@ def missing(state: State, available: Collection[str], ignored: Collection[str] =
     live = [pod for pod in state.pods if pod.node not in skipped]
     if workload["kind"] == DAEMON_SET:
         present = {pod.node for pod in state.pods} | skipped
-        absent = workload["status"].get("desiredNumberScheduled", 0) - len(present)
+        not_created = workload["status"].get("desiredNumberScheduled", 0) - len(present)
     else:
         # With anti-affinity, the only node left for a replica may be one that is down.
         unscheduled = [pod for pod in live if pod.updated and not pod.node]
         if len(unscheduled) <= len(state.down) and any(pod.updated and pod.name in available for pod in live):
             live = [pod for pod in live if pod not in unscheduled]
-        absent = workload["spec"].get("replicas", 1) - sum(pod.updated for pod in state.pods)
+        not_created = workload["spec"].get("replicas", 1) - sum(pod.updated for pod in state.pods)
         live = [pod for pod in live if not pod.terminating]
     pending = [f"{pod} is not ready" for pod in live if pod.updated and pod.name not in available]
     outdated = sum(not pod.updated for pod in live)
     pending += [f"{outdated} of {len(live)} pods are not updated"] if outdated else []
-    return pending + ([f"{absent} pods have not been created"] if absent > 0 else [])
+    return pending + ([f"{not_created} pods have not been created"] if not_created > 0 else [])
 
 
 def blocked_pod(state: State, available: Collection[str], ignored: Collection[str] = ()) -> Replica | None:
-    """The next pod to replace if nodes that are down use up a DaemonSet's maxUnavailable, which stalls its controller.
+    """The next pod to delete if a DaemonSet rollout is stalled because unavailable nodes use up maxUnavailable.
 
     Returns None while any pod on a healthy node is unavailable.
     """
@@ -229,7 +229,7 @@ class _Timers:
     clock: Callable[[], float]
     since: dict[str, float] = field(default_factory=dict)
 
-    def held(self, keys: Collection[str], seconds: float) -> set[str]:
+    def lasting(self, keys: Collection[str], seconds: float) -> set[str]:
         """The conditions that have been true for `seconds`."""
         now = self.clock()
         self.since = {key: self.since.get(key, now) for key in keys}
@@ -239,7 +239,7 @@ class _Timers:
 def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str:
     """The latest event of an unready pod, or else the failure event of the pods' controller."""
     events = kubectl.events(state.workload["metadata"]["namespace"])
-    # Under anti-affinity a replica stays Pending until the starting one is ready, so report the starting one.
+    # Report scheduled pods first: with anti-affinity, an unscheduled pod may only be waiting for them.
     for pod in sorted(waiting, key=lambda pod: not pod.node):
         if event := pods.last_event(events, pod.item["metadata"]):
             return log_lines.sanitized(f"{event} ({pod})")
@@ -247,15 +247,15 @@ def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str
     return log_lines.sanitized(event) if event.startswith(_EVENT_FAILURES) else ""
 
 
-def _node_failure(state: State, down_before: Collection[str]) -> str:
+def _node_failure(state: State, initially_down: Collection[str]) -> str:
     """Why a node that is down aborts the rollout, or "" if the rollout can continue."""
     recreates = (state.workload["spec"].get("strategy") or {}).get("type") == "Recreate"
     for pod in state.pods if state.observed else ():
-        # Continuing would take down one node after another.
-        if pod.node in state.down and pod.node not in down_before and pod.updated and pod.containers:
+        # The updated pod may have broken its node. Continuing could break all other nodes too.
+        if pod.node in state.down and pod.node not in initially_down and pod.updated and pod.containers:
             return f"node {pod.node} became NotReady after its pod {pod.name} was updated"
         if pod.node in state.down and recreates and not pod.updated:
-            return f"its strategy is Recreate, and {pod} cannot terminate while that node is down"
+            return f"{pod} cannot terminate because its node is down, which blocks the Recreate strategy"
     return ""
 
 
@@ -281,44 +281,44 @@ def await_rollout(
 
     `timeout` is the time allowed without progress, so it need not grow with the cluster. Pods on `ignored` nodes may
     fail. Raises E2761 within seconds if an updated pod fails, and E2762 after the timeout. A pod without a readiness
-    probe is ready until it crashes, so only the workload's minReadySeconds keeps its controller from moving on.
+    probe counts as ready as soon as it starts, so such a workload needs minReadySeconds for crashes to be detected.
     """
     subject = f"{kind} {namespace}/{name}"
-    ready, failing, steady = _Timers(clock), _Timers(clock), _Timers(clock)
+    ready_timers, failure_timers, stability = _Timers(clock), _Timers(clock), _Timers(clock)
     state = observe(kubectl, kind, namespace, name)
-    down_before, most_updated, progress_at = {*state.down, *ignored}, 0, clock()
+    initially_down, max_available, last_progress_at = {*state.down, *ignored}, 0, clock()
     while True:
         spec = state.workload["spec"]
         if spec.get("paused") or (is_on_delete(state.workload) and not canary):
             return  # the administrator controls this rollout
         running = [pod.name for pod in state.pods if pod.ready and not pod.terminating]
-        available = ready.held(running, spec.get("minReadySeconds", 0))
+        available = ready_timers.lasting(running, spec.get("minReadySeconds", 0))
         monitored = [pod for pod in state.pods if pod.node not in state.down and pod.node not in ignored]
         updated = [pod for pod in monitored if state.observed and pod.updated and not pod.terminating]
         waiting = [pod for pod in updated if pod.name not in available]
 
         failures = {pod.name: (pod, container) for pod in updated if (container := failing_container(pod))}
-        failed = failing.held(failures, FAILING_SECONDS)
-        reason = _container_failure(kubectl, *failures[min(failed)]) if failed else _node_failure(state, down_before)
+        failed = failure_timers.lasting(failures, FAILING_SECONDS)
+        reason = _container_failure(kubectl, *failures[min(failed)]) if failed else _node_failure(state, initially_down)
         if reason:
             raise _rollout_error(subject, namespace, reason)
 
-        if len(updated) - len(waiting) > most_updated:
-            most_updated, progress_at = len(updated) - len(waiting), clock()
+        if len(updated) - len(waiting) > max_available:
+            max_available, last_progress_at = len(updated) - len(waiting), clock()
         pending, blocked = missing(state, available, ignored), blocked_pod(state, available, ignored)
-        # Between the deletion of a pod and the creation of its replacement nothing is unavailable, so observe twice.
-        confirmed = steady.held(["done"] if not pending else [blocked.name] if blocked else [], INTERVAL_SECONDS)
-        if (confirmed and not pending) or (canary and most_updated):
+        # Require the same result twice: a rollout looks complete between deleting a pod and creating the next.
+        confirmed = stability.lasting(["done"] if not pending else [blocked.name] if blocked else [], INTERVAL_SECONDS)
+        if (confirmed and not pending) or (canary and max_available):
             return
         if confirmed and blocked and not canary:
             kubectl.delete("pod", [blocked.name], namespace)
 
-        stalled = clock() - progress_at
-        if pending and stalled >= min(STALLED_SECONDS, timeout):
+        stalled_seconds = clock() - last_progress_at
+        if pending and stalled_seconds >= min(STALLED_SECONDS, timeout):
             reason = _stall_reason(kubectl, state, waiting)
             if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in monitored):
                 raise _rollout_error(subject, namespace, reason)
-            if stalled >= timeout:
+            if stalled_seconds >= timeout:
                 reasons = "; ".join(filter(None, [*pending[:3], reason]))
                 raise QuorumError(
                     "E2762",

@@ -3,7 +3,7 @@
 
 """Types of the Kubernetes objects that the collection reads, limited to the fields in use.
 
-Every field is optional, because the API server omits empty ones. A type that fits on one line is written on one line.
+Every field is optional, because the API server omits empty ones. Short types use the functional syntax.
 """
 
 # ruff: noqa: UP013

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Diagnoses a Service: finds the first broken link between its DNS name and its pods."""
+"""Diagnoses a Service: checks its pods, endpoints, connectivity and DNS name, and reports the first failure."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ MAX_NAMES_SHOWN = 3
 _NAME = re.compile(r"([a-z0-9-]+/)?[a-z0-9-]+")
 
 
-class Link(NamedTuple):
-    """A broken link on the path to a Service. `nodes` are affected; with `anywhere`, any node may be the cause."""
+class Fault(NamedTuple):
+    """A failed check. `nodes` are the affected nodes; `anywhere` means that the cause may be on any node."""
 
     problem: str
     fix: str
@@ -34,7 +34,7 @@ class Link(NamedTuple):
 
 
 class Diagnosis(TypedDict, total=False):
-    """`way` describes the path to a working Service. For a broken one it is "", and `wrong` states the problem."""
+    """The result. For a working Service, `way` lists its DNS name, IP and pods. Otherwise `wrong` is the problem."""
 
     name: str
     way: str
@@ -44,14 +44,14 @@ class Diagnosis(TypedDict, total=False):
     anywhere: bool
 
 
-def _failure(name: str, link: Link) -> Diagnosis:
-    return Diagnosis(name=name, way="", wrong=link.problem, fix=link.fix, nodes=link.nodes, anywhere=link.anywhere)
+def _failure(name: str, fault: Fault) -> Diagnosis:
+    return Diagnosis(name=name, way="", wrong=fault.problem, fix=fault.fix, nodes=fault.nodes, anywhere=fault.anywhere)
 
 
 def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Diagnosis:
     """Diagnose the Service NAMESPACE/NAME."""
     if not _NAME.fullmatch(service):
-        return _failure(service, Link("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
+        return _failure(service, Fault("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
     namespace, _slash, name = service.rpartition("/")
     namespace = namespace or "default"
     service, items = f"{namespace}/{name}", kubectl.list(KINDS, namespace)
@@ -61,30 +61,30 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
     spec, full_name = services[name]["spec"], f"{name}.{namespace}.svc.{domain}"
     backends = [one for one in of_kind(items, Pod) if _selects(spec.get("selector"), one)]
     endpoints = _endpoints(name, of_kind(items, EndpointSlice))
-    link = (
+    fault = (
         _check_backends(spec, of_kind(items, Pod), lambda pod: _not_ready_reason(kubectl, pod))
         or _check_selectorless(spec, endpoints, name_server)
         or _check_connections(spec, backends, of_kind(items, NetworkPolicy))
         or _check_dns(full_name, name_server)
         or _check_external_ip(services[name])
     )
-    if link and spec.get("selector") and not backends:
+    if fault and spec.get("selector") and not backends:
         for one in pods.refused(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
-            problem = f"{link.problem}; the API server rejects the pods of {one['pod']}: {one['said']}"
-            link = Link(problem, f"resolve the rejection, or {link.fix}")
-    if link:
-        return _failure(service, link)
+            problem = f"{fault.problem}; the API server rejects the pods of {one['pod']}: {one['said']}"
+            fault = Fault(problem, f"fix the cause of the rejection, or {fault.fix}")
+    if fault:
+        return _failure(service, fault)
     ready = f"{sum(map(pods.is_ready, backends))} of {len(backends)} pods are ready" if backends else ""
     path = full_name, spec.get("clusterIP") or spec.get("externalName"), ready or ", ".join(endpoints[:MAX_NAMES_SHOWN])
     return {"name": service, "way": ", ".join(filter(None, path))}
 
 
-def _not_found(namespace: str, name: str, in_namespace: Sequence[str], in_other_namespaces: Sequence[Service]) -> Link:
+def _not_found(namespace: str, name: str, in_namespace: Sequence[str], in_other_namespaces: Sequence[Service]) -> Fault:
     """Suggest a Service of the same name in another namespace, or one with a similar name."""
     same_name = [f"{one['metadata']['namespace']}/{name}" for one in in_other_namespaces]
     similar = same_name or difflib.get_close_matches(name, in_namespace, 1) or list(in_namespace)[:MAX_NAMES_SHOWN]
     hint = f"did you mean {', '.join(similar)}?" if similar else f"namespace {namespace} has no Services"
-    return Link(f"the Service does not exist; {hint}", "correct the name that clients use, or create the Service")
+    return Fault(f"the Service does not exist; {hint}", "correct the name that clients use, or create the Service")
 
 
 def _selects(selector: Mapping[str, str] | None, pod: Pod) -> bool:
@@ -94,7 +94,7 @@ def _selects(selector: Mapping[str, str] | None, pod: Pod) -> bool:
     return bool(selector) and not terminated and (selector or {}).items() <= labels.items()
 
 
-def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable[[Pod], str]) -> Link | None:
+def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable[[Pod], str]) -> Fault | None:
     """Check that the selector matches a ready pod, and that this pod has the named target ports."""
     selector = spec.get("selector")
     if not selector:
@@ -105,17 +105,17 @@ def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable
         existing = sorted({f"{key}={label_set[key]}" for label_set in labels for key in selector if key in label_set})
         hint = f"; pods in the namespace have {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
         problem = f"no pod matches its selector {', '.join(f'{key}={selector[key]}' for key in selector)}{hint}"
-        return Link(problem, "correct the Service's selector or the pods' labels, or start the pods")
+        return Fault(problem, "correct the Service's selector or the pods' labels, or start the pods")
     ready = [pod for pod in backends if pods.is_ready(pod)]
     if not ready:
         problem = f"none of its {len(backends)} pods is ready: {backends[0]['metadata']['name']}: {reason(backends[0])}"
         nodes = tuple(sorted({pod["spec"]["nodeName"] for pod in backends if pod["spec"].get("nodeName")}))
-        return Link(problem, "inspect the pod with kubectl describe pod and kubectl logs", nodes)
+        return Fault(problem, "inspect the pod with kubectl describe pod and kubectl logs", nodes)
     for port in spec.get("ports") or []:
         if not _target_port(port, ready[0]):
             names = ", ".join(f"{one['name']} ({one['containerPort']})" for one in _ports(ready[0]) if one.get("name"))
             problem = f"no container has a port named {port['targetPort']}; named ports: {names or 'none'}"
-            return Link(problem, "correct the Service's targetPort")
+            return Fault(problem, "correct the Service's targetPort")
     return None
 
 
@@ -127,22 +127,22 @@ def _endpoints(name: str, slices: Sequence[EndpointSlice]) -> list[str]:
     return [address for one in ready for address in one["addresses"]]
 
 
-def _check_selectorless(spec: ServiceSpec, endpoints: Sequence[str], name_server: str) -> Link | None:
+def _check_selectorless(spec: ServiceSpec, endpoints: Sequence[str], name_server: str) -> Fault | None:
     """A Service without a selector needs an externalName that resolves, or manually created endpoints."""
     if spec.get("selector"):
         return None
     if spec.get("externalName"):
         return _check_dns(spec["externalName"], name_server)
     fix = "add a selector, or create an EndpointSlice for it"
-    return None if endpoints else Link("it has no selector and no endpoints", fix)
+    return None if endpoints else Fault("it has no selector and no endpoints", fix)
 
 
-def _check_external_ip(service: Service) -> Link | None:
+def _check_external_ip(service: Service) -> Fault | None:
     status = (service.get("status") or {}).get("loadBalancer") or {}
     if service["spec"].get("type") != "LoadBalancer" or status.get("ingress"):
         return None
     fix = "install a load balancer controller such as MetalLB, or use a NodePort or an Ingress"
-    return Link("it is reachable inside the cluster, but its external IP is pending", fix)
+    return Fault("it is reachable inside the cluster, but its external IP is pending", fix)
 
 
 def _ports(pod: Pod) -> list[ContainerPort]:
@@ -157,7 +157,7 @@ def _target_port(port: ServicePort, pod: Pod) -> int:
     return next((one["containerPort"] for one in _ports(pod) if one.get("name") == target), 0)
 
 
-def _check_connections(spec: ServiceSpec, backends: Sequence[Pod], policies: Sequence[NetworkPolicy]) -> Link | None:
+def _check_connections(spec: ServiceSpec, backends: Sequence[Pod], policies: Sequence[NetworkPolicy]) -> Fault | None:
     """Check that the pods and the cluster IP accept connections. Only TCP ports can be probed."""
     for port in [one for one in spec.get("ports") or [] if one.get("protocol", "TCP") == "TCP"]:
         for pod in [one for one in backends if pods.is_ready(one)][:MAX_PROBED_PODS]:
@@ -167,25 +167,25 @@ def _check_connections(spec: ServiceSpec, backends: Sequence[Pod], policies: Seq
         if backends and address and address != "None" and (reason := tcp.connect(address, port["port"])):
             problem = f"its pods are reachable, but its cluster IP {join_host_port(address, port['port'])} is not"
             fix = "read kube-proxy's logs: kubectl -n kube-system logs -l k8s-app=kube-proxy"
-            return Link(f"{problem}: {reason}", fix, anywhere=True)
+            return Fault(f"{problem}: {reason}", fix, anywhere=True)
     return None
 
 
-def _unreachable_pod(pod: Pod, port: int, reason: str, policies: Sequence[NetworkPolicy]) -> Link:
+def _unreachable_pod(pod: Pod, port: int, reason: str, policies: Sequence[NetworkPolicy]) -> Fault:
     name, nodes = pod["metadata"]["name"], (pod["spec"].get("nodeName", ""),)
     if reason == tcp.REFUSED:
         fix = "correct the Service's targetPort, or make the container listen on this port on all addresses"
-        return Link(f"its pod {name} refuses connections: nothing listens on port {port}", fix, nodes)
+        return Fault(f"its pod {name} refuses connections: nothing listens on port {port}", fix, nodes)
     selectors = {one["metadata"]["name"]: (one["spec"].get("podSelector") or {}).get("matchLabels") for one in policies}
     names = ", ".join(policy for policy, selector in selectors.items() if not selector or _selects(selector, pod))
     fix = f"check whether NetworkPolicy {names} allows the clients" if names else "check the pod network on its node"
-    return Link(f"its pod {name} is unreachable on port {port}: {reason}", fix, nodes)
+    return Fault(f"its pod {name} is unreachable on port {port}: {reason}", fix, nodes)
 
 
-def _check_dns(name: str, name_server: str) -> Link | None:
+def _check_dns(name: str, name_server: str) -> Fault | None:
     reason = dns.lookup_error(name_server, name) if name_server else ""
     problem = f"the cluster DNS does not resolve {name}: {reason}"
-    return Link(problem, "check the CoreDNS pods", anywhere=True) if reason else None
+    return Fault(problem, "check the CoreDNS pods", anywhere=True) if reason else None
 
 
 def _not_ready_reason(kubectl: Kubectl, pod: Pod) -> str:
@@ -198,4 +198,4 @@ def _not_ready_reason(kubectl: Kubectl, pod: Pod) -> str:
             code = one["lastState"]["terminated"].get("exitCode")
             return f"container {one['name']} exited with code {code}{': ' if line else ''}{line}"
     events = kubectl.events(metadata["namespace"], "type=Warning")
-    return log_lines.sanitized(pods.last_event(events, metadata) or pods.reason(status) or "it has just started")
+    return log_lines.sanitized(pods.last_event(events, metadata) or pods.reason(status) or "no reason reported yet")

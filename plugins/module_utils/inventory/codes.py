@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Error codes at run time: their severity, the variables that override checks, and their titles.
 
-All codes are declared in meta/errors.yml. That file exists only on the controller, and is read only for a title.
+All codes are declared in meta/errors.yml. That file exists only on the controller, so it is loaded lazily.
 """
 
 from __future__ import annotations
@@ -36,14 +36,14 @@ OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     "kube_allow_closed_ports": (("E0850",), "Continue although the firewall of a new host blocks cluster traffic."),
     "kube_allow_not_ready": (("E1010",), "Continue although a node is NotReady."),
 }
-"""Each boolean variable that overrides checks: their codes, and the variable's description."""
+"""For each override variable: the codes of the checks that it disables, and its description."""
 
 OVERRIDES = {name: description for name, (_codes, description) in OVERRIDABLE.items()}
 _OVERRIDE_OF = {code: name for name, (codes, _description) in OVERRIDABLE.items() for code in codes}
 
 
 def severity(code: str) -> str:
-    """ERROR or WARNING."""
+    """ERROR or WARNING, from the first letter of the code."""
     return code[0]
 
 
@@ -63,7 +63,6 @@ def title(code: str) -> str:
 
 @cache
 def check_titles() -> dict[str, str]:
-    """The title of each check, by code."""
     sections = yaml_load((Path(__file__).parents[3] / "meta" / "errors.yml").read_text(encoding="utf-8"))
     entries = (entry for section in sections.values() for entry in section.items())
     return {code: entry["title"] for code, entry in entries if number(code) < "2000"}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Credentials inside a variable that is not a secret as a whole, such as a registry password for containerd."""
+"""Finds and masks credentials nested in a variable, such as a registry password in kube_containerd_config."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from ..host.files import CREDENTIAL_KEYS
 
 HIDDEN = "(hidden)"
 
-_NAME = rf"(?:[\w.-]*(?:{CREDENTIAL_KEYS})|auth)"
-_KEY = re.compile(_NAME, re.IGNORECASE)
+_KEY_REGEX = rf"(?:[\w.-]*(?:{CREDENTIAL_KEYS})|auth)"
+_SECRET_KEY = re.compile(_KEY_REGEX, re.IGNORECASE)
 # In a string, such as TOML or JSON given instead of a dict, everything after the first secret key is hidden.
-_IN_TEXT = re.compile(rf"""((?<![\w.-]){_NAME}["']?\s*(?:=|:(?=[\s"']))\s*).+""", re.IGNORECASE | re.DOTALL)
+_INLINE_KEY = re.compile(rf"""((?<![\w.-]){_KEY_REGEX}["']?\s*(?:=|:(?=[\s"']))\s*).+""", re.IGNORECASE | re.DOTALL)
 
 
 def _is_secret(mapping: Mapping[object, object], key: object) -> bool:
     """Whether a key names a credential. For {name: NAME, value: VALUE} entries, NAME is tested."""
     is_mode = key == "authorization" and mapping[key] in ("Webhook", "AlwaysAllow")  # a kubelet mode, not a header
-    return bool(_KEY.fullmatch(str(mapping.get("name") if key == "value" else key))) and not is_mode
+    return bool(_SECRET_KEY.fullmatch(str(mapping.get("name") if key == "value" else key))) and not is_mode
 
 
 def find(value: object, is_secret: bool = False) -> Iterator[object]:
@@ -42,4 +42,4 @@ def masked(value: object, is_secret: bool = False) -> object:
         return [masked(item, is_secret) for item in value]
     if any(True for _credential in find(value, is_secret)):
         return HIDDEN
-    return _IN_TEXT.sub(rf"\1{HIDDEN}", value) if isinstance(value, str) else value
+    return _INLINE_KEY.sub(rf"\1{HIDDEN}", value) if isinstance(value, str) else value

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The flags of etcd 3.5 to 3.7 with the kind of their value, from embed/config.go and etcdmain/config.go."""
+"""The flags of etcd 3.5 to 3.7 and their value types, from embed/config.go and etcdmain/config.go."""
 
 from __future__ import annotations
 
@@ -46,4 +46,4 @@ warning-apply-duration:duration warning-unary-request-duration:duration watch-pr
 """
 
 FLAGS = dict(spec.partition(":")[::2] for spec in _FLAG_SPECS.split())
-"""Name -> one of the kinds in accepted.py. checks/etcd.py knows which release removed a flag."""
+"""The value type of each flag, as defined in accepted.py. Removed flags are listed in checks/etcd.py."""

@@ -18,8 +18,8 @@ from .variables import HOST, VARIABLES, default_of
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
-# These say when an error stops a run. Some settings are rejected for a new cluster but accepted in a running one.
-# The last two differ only if the inventory is validated without facts, when it is unknown whether a cluster exists.
+# When an error stops a run. Some settings are rejected for a new cluster but accepted in a running one.
+# Without facts it is unknown whether a cluster exists: UNLESS_CLUSTER_EXISTS then stops, IF_CLUSTER_IS_NEW does not.
 ALWAYS = "always"
 UNLESS_CLUSTER_EXISTS = "unless the cluster exists"
 IF_CLUSTER_IS_NEW = "if the cluster is new"
@@ -34,9 +34,9 @@ def parse_address(text: str) -> IPAddress | None:
         return None
 
 
-def in_subnet(address: str, neighbor: str, prefix: int) -> bool:
-    """Whether `address` is in the same subnet as `neighbor`, which has this prefix length."""
-    first, second = parse_address(address), parse_address(neighbor)
+def in_subnet(address: str, subnet_address: str, prefix: int) -> bool:
+    """Whether `address` is in the subnet `subnet_address`/`prefix`."""
+    first, second = parse_address(address), parse_address(subnet_address)
     if first is None or second is None or first.version != second.version:
         return False
     shift = first.max_prefixlen - prefix
@@ -81,7 +81,7 @@ class Unread(NamedTuple):
 class Orphan(NamedTuple):
     """Variables that apply to no host, because no group or host is named `owner`.
 
-    They are shared if they are next to the playbook or behind a symlink, where other inventories may use them.
+    `is_shared` means that other inventories may use the file, because it is next to the playbook or symlinked.
     """
 
     file: str
@@ -112,13 +112,13 @@ class RawInventory:
     broken: dict[str, dict[str, str]] = field(default_factory=dict)
     """Variables whose template or vault failed, with Ansible's reason."""
     misspelt: dict[str, dict[str, str]] = field(default_factory=dict)
-    """Variables that resemble an unset connection variable, with that variable's name."""
+    """Likely misspellings of an Ansible connection variable, with the correct name."""
     repeated: dict[str, str] = field(default_factory=dict)
     """Variables that are defined twice in one file, with that file."""
     exposed: dict[str, dict[str, str]] = field(default_factory=dict)
     """Plaintext secrets in a world-readable file, with the file's mode."""
     partly_applied: dict[str, str] = field(default_factory=dict)
-    """Role variables that override a kube_* variable which other roles still read, with their file."""
+    """Role variables that conflict with a kube_* variable used by other roles, with their file."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that a variable names but that do not exist."""
     occupied: dict[str, str] = field(default_factory=dict)
@@ -126,9 +126,9 @@ class RawInventory:
     orphans: tuple[Orphan, ...] = ()
     """Variables in group_vars and host_vars that apply to no host."""
     hidden: set[str] = field(default_factory=lambda: {name for name in VARIABLES if VARIABLES[name].secret})
-    """Variables whose values no message shows: secrets, encrypted values, and values derived from them."""
+    """Variables that are redacted in messages: secrets, encrypted values, and values derived from them."""
     stored_confirmations: dict[str, dict[str, str]] = field(default_factory=dict)
-    """Confirmations for this run that do not come from the command line, with their file."""
+    """Confirmation variables that are set in a file instead of with `-e`, with that file."""
     unread: tuple[Unread, ...] = ()
     """Parts that Ansible skipped or misread. If one is fatal, all other fields are empty."""
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
@@ -164,7 +164,7 @@ class Inventory:
         self.control_planes = self.groups.get("kube_control_plane", ())
         self.load_balancers = self.groups.get("load_balancer", ())
         self.etcd_hosts = self.groups.get("etcd", ())
-        self._pod_hosts = frozenset(self.groups.get("kube_node", ()))
+        self._schedulable_hosts = frozenset(self.groups.get("kube_node", ()))
         self._control_plane_set = frozenset(self.control_planes)
         self.workers = tuple(host for host in self.groups.get("kube_node", ()) if host not in self._control_plane_set)
         self.nodes = self.control_planes + self.workers
@@ -173,12 +173,12 @@ class Inventory:
         self.today = today
         """The date for end-of-life checks."""
         self.secrets: Mapping[str, Sequence[object]] = secrets or {}
-        """Variables whose values no message shows, with all their values."""
+        """The values to redact in messages, by variable."""
         self.addons: Mapping[str, Mapping[str, object]] = addons or {}
         self.deferred: Deferred = deferred or {}
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
-        self._deciding_hosts = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
+        self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
 
     def with_value(self, name: str, value: object) -> Inventory:
         """A copy in which all hosts have this value."""
@@ -197,7 +197,7 @@ class Inventory:
 
     def deciding_host(self, name: str) -> str:
         """The first host that sets the variable, whose value applies to the whole cluster; "" if none does."""
-        return self._deciding_hosts.get(name, "")
+        return self._first_host_by_variable.get(name, "")
 
     def value(self, name: str, host: str = "") -> object:
         """The host's value of a public variable, or the cluster's if no host is given."""
@@ -215,7 +215,7 @@ class Inventory:
         return self.value(name, host) is True
 
     def holders(self, name: str) -> tuple[str, ...]:
-        """The hosts to read a variable from: all nodes, or only "" for a cluster-wide variable."""
+        """The `host` arguments that cover all values of a variable: every node, or "" if it is cluster-wide."""
         return self.nodes if VARIABLES[name].scope == HOST else ("",)
 
     def strings(self, name: str, host: str = "") -> list[str]:
@@ -223,7 +223,7 @@ class Inventory:
         return [str(item) for item in value] if isinstance(value, list) else []
 
     def records(self, name: str, host: str = "") -> list[dict[str, object]]:
-        """A variable of kind args or taints."""
+        """The value of a variable that is a list of dicts (extra args or taints)."""
         value = self.value(name, host)
         return [dict(item) for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
@@ -251,8 +251,8 @@ class Inventory:
         return self.text("kube_node_name", host) or host
 
     def takes_pods(self, host: str) -> bool:
-        """Whether ordinary pods may run on the host, because it is in kube_node."""
-        return host in self._pod_hosts
+        """Whether workloads can be scheduled on the host, which is the case for all hosts in kube_node."""
+        return host in self._schedulable_hosts
 
     def is_control_plane(self, host: str) -> bool:
         return host in self._control_plane_set

@@ -89,26 +89,26 @@ SETTINGS: dict[str, dict[str, str]] = {
 }
 """For each tool, the variables, flags and configuration fields that correspond to each kube_* variable."""
 
-_API = "kube_apiserver_extra_args"
-_VOLUME = "with apiServer.extraVolumes in kube_cluster_configuration"
-_CONTAINERD = "in kube_containerd_config"
+_API_ARGS = "kube_apiserver_extra_args"
+_MOUNT_FIX = "and mount the file with apiServer.extraVolumes in kube_cluster_configuration"
+_IN_CONTAINERD_CONFIG = "in kube_containerd_config"
 
 FEATURES: dict[str, str] = {
     "kubernetes_audit kubernetes_audit_webhook audit_log_path audit_log_max* audit_policy_* audit_webhook_*": (
-        f"set audit-policy-file and audit-log-path in {_API}, {_VOLUME}"
+        f"set audit-policy-file and audit-log-path in {_API_ARGS}, {_MOUNT_FIX}"
     ),
-    "kube_encrypt_secret_data kube_encryption_*": f"set encryption-provider-config in {_API}, {_VOLUME}",
-    "kube_oidc_*": f"set oidc-issuer-url, oidc-client-id and the other oidc flags in {_API}",
-    "kube_apiserver_*_admission_plugins": f"set enable-admission-plugins or disable-admission-plugins in {_API}",
-    "kube_pod_security_* kube_apiserver_admission_*": f"set admission-control-config-file in {_API}, {_VOLUME}",
-    "kube_apiserver_node_port_range": f"set service-node-port-range in {_API}",
-    "authorization_modes": f"set authorization-mode in {_API}",
-    "tls_min_version tls_cipher_suites": f"set the tls flags in {_API}, and the tls fields in kube_kubelet_config",
+    "kube_encrypt_secret_data kube_encryption_*": f"set encryption-provider-config in {_API_ARGS}, {_MOUNT_FIX}",
+    "kube_oidc_*": f"set oidc-issuer-url, oidc-client-id and the other oidc flags in {_API_ARGS}",
+    "kube_apiserver_*_admission_plugins": f"set enable-admission-plugins or disable-admission-plugins in {_API_ARGS}",
+    "kube_pod_security_* kube_apiserver_admission_*": f"set admission-control-config-file in {_API_ARGS}, {_MOUNT_FIX}",
+    "kube_apiserver_node_port_range": f"set service-node-port-range in {_API_ARGS}",
+    "authorization_modes": f"set authorization-mode in {_API_ARGS}",
+    "tls_min_version tls_cipher_suites": f"set the tls flags in {_API_ARGS}, and the tls fields in kube_kubelet_config",
     "kube_feature_gates": "set feature-gates in each kube_*_extra_args, and featureGates in kube_kubelet_config",
     "apiserver_extra_volumes controller_manager_extra_volumes scheduler_extra_volumes": (
         "set the component's extraVolumes in kube_cluster_configuration"
     ),
-    "kubeadm_patches": "put the patches into /etc/kubernetes/patches on the control planes",
+    "kubeadm_patches": "copy the patches to /etc/kubernetes/patches on the control planes",
     "auto_renew_certificates": "run renew_certs.yml on a schedule",
     "cloud_provider external_cloud_provider": (
         "set cloud-provider to external in kube_kubelet_extra_args, and install the cloud-controller-manager"
@@ -121,16 +121,16 @@ FEATURES: dict[str, str] = {
         "set the matching field in kube_proxy_config"
     ),
     "kube_proxy_remove cilium_kube_proxy_replacement": "set proxy.disabled in kube_cluster_configuration",
-    "containerd_registry_auth": f'set plugins."io.containerd.cri.v1.images".registry.configs {_CONTAINERD}',
+    "containerd_registry_auth": f'set plugins."io.containerd.cri.v1.images".registry.configs {_IN_CONTAINERD_CONFIG}',
     "containerd_additional_runtimes containerd_default_runtime kata_containers_enabled gvisor_enabled crun_enabled": (
-        f'install the runtime, and set plugins."io.containerd.cri.v1.runtime".containerd {_CONTAINERD}'
+        f'install the runtime, and set plugins."io.containerd.cri.v1.runtime".containerd {_IN_CONTAINERD_CONFIG}'
     ),
-    "containerd_storage_dir": f"mount the disk at /var/lib/containerd, or set root {_CONTAINERD}",
+    "containerd_storage_dir": f"mount the disk at /var/lib/containerd, or set root {_IN_CONTAINERD_CONFIG}",
     "containerd_version": "set kube_containerd_version",
     "containerd_*registries* docker_registry_mirrors": "set kube_registry_mirrors",
-    "containerd_*": f"set the matching key {_CONTAINERD}",
+    "containerd_*": f"set the matching key {_IN_CONTAINERD_CONFIG}",
     "enable_nodelocaldns": "install NodeLocal DNSCache, and set clusterDNS in kube_kubelet_config",
-    "upstream_dns_servers": "put them into a file on every node, and set resolvConf in kube_kubelet_config",
+    "upstream_dns_servers": "list the servers in a file on every node, and set resolvConf in kube_kubelet_config",
     "coredns_external_zones coredns_additional_configs": "edit the ConfigMap coredns",
     "etcd_metrics* etcd_listen_metrics_urls etcd_quota_backend_bytes etcd_election_timeout etcd_heartbeat_interval": (
         "set etcd.local.extraArgs in kube_cluster_configuration, or kube_etcd_config for external etcd"
@@ -188,9 +188,9 @@ IMMUTABLE = UNAMBIGUOUS_IMMUTABLE | {"kube_api_vip", "kube_api_port", "kube_clus
 """All settings that are immutable in an existing cluster."""
 
 DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")
-"""With one of these, kubespray uses its variables that end in _ipv6."""
+"""kubespray ignores its *_ipv6 variables unless one of these is true."""
 
-_RUNTIMES = ("containermanager", "containerruntime", "cri")
+_RUNTIME_VARIABLES = ("containermanager", "containerruntime", "cri")
 _TOOL_PREFIX = re.compile(r"^(kubernetes|kubeadm|kube|k8s|k3s|rke2)+")
 _FLAG = re.compile(r"""(?:--|^\s*)([a-z][a-z-]+)[=:\s]+["']?([^\s"'-][^\s"']*)""", re.MULTILINE)
 _HOST_PORT = re.compile(r"([\w-]+(?:\.[\w-]+)+|\[[0-9a-f:]+\])(?::(\d+))?", re.IGNORECASE)
@@ -212,8 +212,8 @@ def normalize_name(name: str) -> str:
 
 def equivalent_group(name: str) -> str:
     """The group of this collection that has this name in other tools, "" if there is none."""
-    short = re.sub("(?<=.)(node|host|server)$", "", _TOOL_PREFIX.sub("", normalize_name(name)).rstrip("s"))
-    return next((equivalent for equivalent, names in GROUPS.items() if short in map(normalize_name, names.split())), "")
+    stem = re.sub("(?<=.)(node|host|server)$", "", _TOOL_PREFIX.sub("", normalize_name(name)).rstrip("s"))
+    return next((equivalent for equivalent, names in GROUPS.items() if stem in map(normalize_name, names.split())), "")
 
 
 _EQUIVALENTS: dict[str, dict[str, None]] = {}
@@ -236,18 +236,18 @@ def equivalents(name: str) -> tuple[str, ...]:
     `podSubnet` and `k8s_pod_subnet` are read as `pod_subnet`. After a prefix such as `k8s_`, the names of flags, fields
     and kube_* variables match too.
     """
-    lookup = normalize_name(name)
-    short = _TOOL_PREFIX.sub("", lookup)
+    normalized = normalize_name(name)
+    unprefixed = _TOOL_PREFIX.sub("", normalized)
     if name in VARIABLES:
         return ()
-    if name.startswith("kube_") or short == lookup:
+    if name.startswith("kube_") or unprefixed == normalized:
         return tuple(
             equivalent
-            for one in dict.fromkeys((lookup, short))
+            for one in dict.fromkeys((normalized, unprefixed))
             if one in _FOREIGN_VARIABLES
             for equivalent in _EQUIVALENTS[one]
         )
-    return tuple(_EQUIVALENTS.get(lookup) or _EQUIVALENTS.get(short, {}))
+    return tuple(_EQUIVALENTS.get(normalized) or _EQUIVALENTS.get(unprefixed, {}))
 
 
 @lru_cache(maxsize=8192)
@@ -271,7 +271,7 @@ def is_relevant(name: str) -> bool:
 
 def chooses_runtime(name: str) -> bool:
     """Whether a variable with this name chooses the container runtime, which is always containerd here."""
-    return _TOOL_PREFIX.sub("", normalize_name(name)) in _RUNTIMES
+    return _TOOL_PREFIX.sub("", normalize_name(name)) in _RUNTIME_VARIABLES
 
 
 def settings(variables: Mapping[str, object]) -> list[Setting]:
@@ -295,7 +295,7 @@ def settings(variables: Mapping[str, object]) -> list[Setting]:
 
 
 def _setting(name: str, candidates: Iterable[str], value: object, inside: str = "") -> Iterator[Setting]:
-    usable = ((equivalent, _converted(equivalent, value)) for equivalent in candidates)
+    usable = ((equivalent, _convert_value(equivalent, value)) for equivalent in candidates)
     yield from [Setting(name, equivalent, one, inside) for equivalent, one in usable if one][:1]
 
 
@@ -318,10 +318,10 @@ def _leaves(path: tuple[str, ...], value: object) -> Iterator[tuple[tuple[str, .
         yield from (((*path, flag), flag_value) for flag, flag_value in _FLAG.findall(text))
 
 
-def _converted(equivalent: str, value: object) -> object:
-    """Convert a value for the `equivalent` kube_* variable. None means that it has an unrelated format."""
+def _convert_value(equivalent: str, value: object) -> object:
+    """Convert a value for the `equivalent` kube_* variable. Returns None if the format does not fit."""
     if equivalent == "kube_api_endpoint":
-        return _endpoint(value)
+        return _convert_endpoint(value)
     text = str(value)
     if equivalent == "kube_node_ip":
         return text if parse_address(text) else None
@@ -330,7 +330,7 @@ def _converted(equivalent: str, value: object) -> object:
     return None if equivalent == "kube_cluster_name" and "." in text else value
 
 
-def _endpoint(value: object) -> str | None:
+def _convert_endpoint(value: object) -> str | None:
     """host:port, with kubeadm's default port if the port is missing or invalid."""
     host, port = (value.get("address"), value.get("port")) if isinstance(value, Mapping) else (value, None)
     if parse_address(str(host)) is None:

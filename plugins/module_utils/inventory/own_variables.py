@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kube_own_variables protects a user's variable when a later release of this collection takes its name."""
+"""Handles kube_own_variables, which lets users keep a variable whose name a later release also defines."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ registry_mirrors remove_hosts renew_days reset_packages restore_backup restore_k
 scheduler_extra_args service_subnet swap_off timeouts upgrade_batch upgrade_snapshot version
 """
 ALWAYS_READ = frozenset(f"kube_{name}" for name in _FIRST_RELEASE.split())
-"""The variables of the first release. They are read even if listed, because a cluster may depend on them."""
+"""The variables of the first release. kube_own_variables cannot disable them: a cluster may depend on them."""
 
 
 def listed(raw: RawInventory) -> frozenset[str]:
@@ -33,6 +33,6 @@ def listed(raw: RawInventory) -> frozenset[str]:
 
 
 def remove_listed(raw: RawInventory) -> None:
-    """Remove the listed variables, so that the checks and the plan do not treat them as settings."""
+    """Remove the variables in kube_own_variables, so that the checks and the plan do not treat them as settings."""
     for name in listed(raw) & (VARIABLES.keys() - ALWAYS_READ):
         raw.forget(name)

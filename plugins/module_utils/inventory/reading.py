@@ -25,7 +25,7 @@ def inventory_of(raw: RawInventory, today: date) -> Inventory:
         host: _valid({name: host_vars[name] for name in host_vars if invalid.isdisjoint({(host, name), ("", name)})})
         for host, host_vars in raw.values.items()
     }
-    groups = _with_children(raw.groups)
+    groups = _expand_group_names(raw.groups)
     for misspelt, intended in misspelt_groups(groups, own_groups(raw)).items():
         if not may_be_unrelated(misspelt, intended):
             groups[intended] = list(dict.fromkeys([*groups.get(intended, []), *groups[misspelt]]))
@@ -39,7 +39,7 @@ def inventory_of(raw: RawInventory, today: date) -> Inventory:
     return Inventory(groups, values, raw.origins, ansible_vars, today, secrets, raw.addons, raw.deferred)
 
 
-def _with_children(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
+def _expand_group_names(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
     group_names = groups_as_hosts(groups)
     return {
         name: list(
@@ -57,22 +57,22 @@ def own_groups(raw: RawInventory) -> frozenset[str]:
 def strings(host_vars: Mapping[str, object], name: str) -> list[str]:
     """A host's value of a variable that is a list of strings. It is empty if the value has another type."""
     try:
-        found = typed(VARIABLES[name], host_vars.get(name, []))
+        value = typed(VARIABLES[name], host_vars.get(name, []))
     except WrongType:
         return []
-    return [str(item) for item in found] if isinstance(found, list) else []
+    return [str(item) for item in value] if isinstance(value, list) else []
 
 
 def _valid(host_vars: Mapping[str, object]) -> dict[str, object]:
-    usable: dict[str, object] = {}
+    valid: dict[str, object] = {}
     for name, value in host_vars.items():
         variable = VARIABLES.get(name)
         if variable is None:
             continue
         try:
-            usable[name] = typed(variable, value)
+            valid[name] = typed(variable, value)
         except WrongType:
             continue
-        if invalid_choice(variable, usable[name]) is not None:
-            del usable[name]
-    return usable
+        if invalid_choice(variable, valid[name]) is not None:
+            del valid[name]
+    return valid

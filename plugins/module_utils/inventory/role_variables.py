@@ -15,7 +15,7 @@ from .variables import HOST, VARIABLES
 
 CONTROL_PLANE, WORKER = "control_plane", "worker"
 
-#: Settings whose kube_* variable other roles also read.
+#: Settings that other roles read from the kube_* variable, so a role variable does not override them everywhere.
 SHARED = ("cluster_name", "pod_subnet", "dns_domain", "api_port", "proxy_mode")
 _CLUSTER_SETTINGS = tuple(name.removeprefix("kube_") for name, variable in VARIABLES.items() if variable.in_role)
 _OVERRIDABLE = {CONTROL_PLANE: (*_CLUSTER_SETTINGS, "kubelet_extra_args"), WORKER: ("kubelet_extra_args",)}
@@ -26,7 +26,7 @@ NAMES: dict[str, str] = {
 
 
 def apply(raw: RawInventory) -> None:
-    """Override kube_* variables with those in `raw.plain`. Cluster-wide values come from the first control plane."""
+    """Copy role variables to their kube_* variables. Cluster-wide values come from the first control plane."""
     for name in own_variables.listed(raw) & NAMES.keys():
         raw.forget(name)
     for host, name, kube_name in _overrides(raw):

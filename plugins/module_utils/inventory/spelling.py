@@ -14,7 +14,7 @@ from .variables import GROUPS
 
 _GROUP_SIMILARITY = 0.86
 _VARIABLE_SIMILARITY = 0.8
-_KUBERNETES = re.compile(
+_KUBERNETES_TERMS = re.compile(
     r"kube|k8s|k3s|rke2|apiserver|control.?plane|worker|pod|cluster.?(cidr|dns)|extra_server|server_config"
 )
 
@@ -36,7 +36,7 @@ def misspelt_groups(groups: Mapping[str, Sequence[str]], unrelated_groups: froze
     """Map each misspelt group whose hosts would be ignored to its intended name.
 
     A group is skipped if all its hosts are also in the intended group, for example as its child. A generic name such as
-    `workers` or `nodes` only counts if the intended group is empty and it has hosts besides the control planes.
+    `workers` or `nodes` is reported only if it has non-control-plane hosts and the intended group is empty.
     """
     control_planes = set(groups.get("kube_control_plane", ()))
     misspelt: dict[str, str] = {}
@@ -55,14 +55,14 @@ def misspelt_groups(groups: Mapping[str, Sequence[str]], unrelated_groups: froze
 
 
 def may_be_unrelated(name: str, intended: str) -> bool:
-    """Whether a group that `misspelt_groups` lists merely has a generic name, such as `agents`."""
+    """Whether a suspected misspelling is a generic name, such as `agents`, that may be unrelated to the cluster."""
     is_synonym = _singular(name) != _singular(intended) and bool(other_tools.equivalent_group(name))
     return is_synonym and intended != "kube_control_plane"
 
 
 def is_about_kubernetes(name: str) -> bool:
     """Whether a variable or group has a name that is rarely used outside Kubernetes."""
-    return bool(_KUBERNETES.search(name.lower()))
+    return bool(_KUBERNETES_TERMS.search(name.lower()))
 
 
 def _singular(name: str) -> str:
@@ -72,7 +72,7 @@ def _singular(name: str) -> str:
 def groups_as_hosts(groups: Mapping[str, Sequence[str]]) -> dict[str, str]:
     """Map each group name that is mistakenly listed as a host to the group that lists it.
 
-    A host may have the name of its own group.
+    A host that is named after the group it belongs to is not a mistake.
     """
     return {
         host: name

@@ -23,7 +23,7 @@ _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Misread(str):
-    """Source text that YAML parses as a date or as a different number (`read`), such as 06443 as 3363."""
+    """Source text that YAML parses as a date or an unexpected number, `read`. For example, 06443 is octal 3363."""
 
     read: int | float | None
 
@@ -43,7 +43,7 @@ class WrongType(Exception):
 
 
 def show(value: object, limit: int = 60) -> str:
-    """A value for a message: text in quotes, on one line, at most `limit` characters, no credentials."""
+    """Format a value for a message: on one line, with credentials masked, and truncated to `limit` characters."""
     value = masked(value)
     shown = _URL_CREDENTIALS.sub("://(hidden)@", f"'{value}'" if isinstance(value, str) else str(value))
     shown = " ".join(shown.split())
@@ -59,7 +59,7 @@ def type_name(value: object) -> str:
 
 
 def typed(variable: Variable, value: object) -> object:
-    """The value in the variable's type. Raises WrongType.
+    """Convert a value to the variable's type, or raise WrongType.
 
     INI files and `-e` produce strings, so `"6443"` counts as a number, `"false"` as a boolean and `"a,b"` as a list.
     """
@@ -105,10 +105,10 @@ def _as_numbers(value: object, key: str) -> object:
         return {inner: _as_numbers(item, flag if inner == "value" else str(inner)) for inner, item in value.items()}
     if isinstance(value, list):
         return [_as_numbers(item, key) for item in value]
-    return value.read if isinstance(value, Misread) and _keeps_its_value(value) else value
+    return value.read if isinstance(value, Misread) and _is_same_number(value) else value
 
 
-def _keeps_its_value(number: Misread) -> bool:
+def _is_same_number(number: Misread) -> bool:
     if re.fullmatch(r"[-+]?0[xob]\w+", number):  # an explicit base prefix
         return True
     try:
@@ -121,7 +121,7 @@ def _got(value: object) -> str:
     return f"got the {type_name(value)} {show(value)}" if value is not None else "got null"
 
 
-def _text(value: object) -> str:
+def _to_string(value: object) -> str:
     if isinstance(value, bool):
         raise WrongType(
             f"expects a string, {_got(value)}", "quote the value: YAML reads yes, no, on and off as booleans"
@@ -131,7 +131,7 @@ def _text(value: object) -> str:
     return str(value)
 
 
-def _number(value: object) -> int:
+def _to_int(value: object) -> int:
     if isinstance(value, int) and not isinstance(value, bool):
         return int(value)
     if isinstance(value, str) and _NUMBER.fullmatch(value):
@@ -141,7 +141,7 @@ def _number(value: object) -> int:
     raise WrongType(f"expects a whole number, {_got(value)}", f"write {int(digits[1]) if digits else 'a whole number'}")
 
 
-def _boolean(value: object) -> bool:
+def _to_bool(value: object) -> bool:
     if isinstance(value, bool):
         return value
     if isinstance(value, str) and value.lower() in _BOOLEANS:
@@ -151,7 +151,7 @@ def _boolean(value: object) -> bool:
     raise WrongType(f"expects true or false, {_got(value)}", fix)
 
 
-def _strings(value: object) -> list[str]:
+def _to_string_list(value: object) -> list[str]:
     """A list of strings, or a comma-separated string that Ansible's modules read as the same list."""
     if isinstance(value, str):
         parts = [part for text in value.split(",") if (part := text.strip(" '\"[]"))]
@@ -167,7 +167,7 @@ def _strings(value: object) -> list[str]:
     return [str(item) for item in value]
 
 
-def _records(value: object, keys: frozenset[str], shape: str) -> list[dict[str, object]]:
+def _to_dict_list(value: object, keys: frozenset[str], shape: str) -> list[dict[str, object]]:
     if not isinstance(value, list):
         raise WrongType(f"expects a list of {shape}, {_got(value)}", f"define it in a YAML file as a list of {shape}")
     result: list[dict[str, object]] = []
@@ -178,37 +178,37 @@ def _records(value: object, keys: frozenset[str], shape: str) -> list[dict[str, 
     return result
 
 
-def _args(value: object) -> list[dict[str, object]]:
-    records = _records(value, _ARG_KEYS, "{name: flag, value: text}")
+def _to_args(value: object) -> list[dict[str, object]]:
+    records = _to_dict_list(value, _ARG_KEYS, "{name: flag, value: text}")
     for record in records:
         if not isinstance(record.get("name"), str) or "value" not in record:
-            raise WrongType(f"has {show(record)} without name or value", "write each item as {name: flag, value: text}")
+            raise WrongType(f"lacks name or value in {show(record)}", "write each item as {name: flag, value: text}")
         if isinstance(record["value"], (list, dict)) or record["value"] is None:
-            raise WrongType(f"has a value that is not a string in {show(record)}", "use a quoted string as the value")
+            raise WrongType(f"has a non-string value in {show(record)}", "use a quoted string as the value")
     return [{"name": record["name"], "value": str(record["value"])} for record in records]
 
 
-def _taints(value: object) -> list[dict[str, object]]:
-    records = _records(value, _TAINT_KEYS, "{key: name, value: text, effect: NoSchedule}")
+def _to_taints(value: object) -> list[dict[str, object]]:
+    records = _to_dict_list(value, _TAINT_KEYS, "{key: name, value: text, effect: NoSchedule}")
     for record in records:
         if not isinstance(record.get("key"), str) or record.get("effect") not in _EFFECTS:
             fix = f"give each taint a key and one of the effects {', '.join(_EFFECTS)}"
-            raise WrongType(f"has {show(record)} without a key or with an unknown effect", fix)
+            raise WrongType(f"has a taint with no key or an invalid effect: {show(record)}", fix)
     return records
 
 
-def _mapping(value: object) -> dict[str, object]:
+def _to_dict(value: object) -> dict[str, object]:
     if not isinstance(value, Mapping):
         raise WrongType(f"expects a dict, {_got(value)}", "define it in a YAML file as key: value pairs")
     return {str(key): item for key, item in value.items()}
 
 
 _CONVERTERS: dict[str, Callable[[object], object]] = {
-    "str": _text,
-    "int": _number,
-    "bool": _boolean,
-    "list": _strings,
-    "args": _args,
-    "taints": _taints,
-    "dict": _mapping,
+    "str": _to_string,
+    "int": _to_int,
+    "bool": _to_bool,
+    "list": _to_string_list,
+    "args": _to_args,
+    "taints": _to_taints,
+    "dict": _to_dict,
 }

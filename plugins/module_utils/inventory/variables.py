@@ -33,11 +33,11 @@ class Variable(NamedTuple):
     required: bool = False
     secret: bool = False
     minimum: int | None = None
-    needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: values may differ
-    only_with: Literal["external_etcd", "load_balancers", "local_haproxy"] | None = None  # otherwise it has no effect
-    path_on: Literal["controller", "hosts"] | None = None  # the value is an absolute path there
+    needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: hosts need not agree
+    only_with: Literal["external_etcd", "load_balancers", "local_haproxy"] | None = None  # the setup that it needs
+    path_on: Literal["controller", "hosts"] | None = None  # where the path in the value is located
     in_role: bool = False  # the control_plane role has a variable of the same name, which overrides it
-    merged_into: str = ""  # the configuration type whose fields the value has
+    merged_into: str = ""  # the configuration type that the value is merged into
     field: str = ""  # the ClusterConfiguration field that it sets, which users must not set directly
     flags: tuple[str, ...] = ()  # the flags that it sets, which users must not set directly: "COMPONENT --FLAG"
 
@@ -133,7 +133,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by="control_planes",
             path_on="controller",
         ),
-        Variable("kube_network_mtu", "int", 0, "MTU of the pod network. With 0 the CNI plugin detects it."),
+        Variable("kube_network_mtu", "int", 0, "MTU of the pod network. If 0, the CNI plugin detects the MTU."),
         Variable("kube_flannel_version", "str", "0.28.10", "Version of flannel."),
         Variable(
             "kube_flannel_image",
@@ -159,7 +159,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_calico_ip_autodetection",
             "str",
             "",
-            "Calico's `IP_AUTODETECTION_METHOD`. Defaults to the node IP; a running Calico keeps its method.",
+            "Calico's `IP_AUTODETECTION_METHOD`. Defaults to the node IP, or to the method already in use.",
         ),
         Variable("kube_calico_manifest_url", "str", _CALICO, "URL of `calico-vxlan.yaml`. `{version}` is substituted."),
         Variable("kube_calico_manifest_checksum", "str", "", "The manifest's `sha256:HEX`, for a non-default version."),
@@ -204,7 +204,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_api_endpoint",
             "str",
             "",
-            "External load balancer as `host:port`, if the inventory has none.",
+            "`host:port` of an external load balancer in front of the API servers.",
             field="controlPlaneEndpoint",
         ),
         Variable(
@@ -331,7 +331,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
     ),
     "HTTP proxy": (
         Variable("kube_http_proxy", "str", "", "Proxy for all downloads, as a URL with its port.", scope=HOST),
-        Variable("kube_https_proxy", "str", "", "A different proxy for `https://` URLs.", scope=HOST),
+        Variable("kube_https_proxy", "str", "", "Proxy for `https://` URLs, if not `kube_http_proxy`.", scope=HOST),
         Variable(
             "kube_no_proxy",
             "str",
@@ -444,7 +444,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_etcd_snapshot_schedule",
             "str",
             "",
-            "When each etcd host takes a snapshot, as a systemd `OnCalendar` value. Empty means never.",
+            "Schedule for etcd snapshots, as a systemd `OnCalendar` value. If empty, no snapshots are scheduled.",
         ),
         Variable(
             "kube_etcd_snapshot_keep",
@@ -465,7 +465,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz",
             "etcd release archive. Backups and upgrades need it too. `{version}` and `{arch}` are substituted.",
         ),
-        Variable("kube_etcd_archive_checksum", "str", "", "The archive's `sha256:HEX`. Built in for some releases."),
+        Variable("kube_etcd_archive_checksum", "str", "", "`sha256:HEX` of the archive. Optional for known releases."),
         Variable(
             "kube_etcd_data_directory",
             "str",
@@ -548,7 +548,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_backup_keep",
             "int",
             7,
-            "Number of backups to keep. 0 keeps all.",
+            "Number of backups to keep. If 0, no backup is deleted.",
             needed_by="control_planes",
             minimum=0,
         ),
@@ -564,7 +564,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_backup_fetch_directory",
             "str",
             "{{ inventory_dir }}/backups",
-            "Directory on the controller to which backups are copied. Empty disables the copy.",
+            "Directory on the controller to which backups are copied. If empty, backups are not copied.",
             needed_by=None,
             path_on="controller",
         ),
@@ -580,7 +580,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_restore_keep_etcd",
             "bool",
             False,
-            "Keep the data of external etcd when only the control planes are lost. Then restore.yml takes only keys "
+            "Keep the data of external etcd if only the control planes are lost. restore.yml then takes only keys "
             "and certificates from the backup.",
             needed_by=None,
         ),
@@ -597,7 +597,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_own_variables",
             "list",
             [],
-            "Your own variables that look like settings. They are not checked.",
+            "Names of your own variables, so that they are not reported as misspelt or unknown settings.",
             needed_by=None,
         ),
         Variable("kube_own_groups", "list", [], "Groups and hosts that are not part of this cluster.", needed_by=None),

@@ -43,14 +43,14 @@ def requests_certificates(inventory: Inventory) -> bool:
 
 
 def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
-    """The host ports of the gateway add-on. With the load-balancer add-on it uses a Service IP instead."""
+    """The host ports of the gateway add-on. It needs none if the load-balancer add-on is enabled."""
     names = inventory.strings("kube_addons")
     uses_host_ports = "gateway" in names and "load-balancer" not in names
     return (80, 443) if uses_host_ports and inventory.takes_pods(host) else ()
 
 
 def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_first: bool) -> dict[str, bool]:
-    """The host's membership in the groups that manage tools, add-ons and the approval of kubelet certificates."""
+    """Whether the host belongs to each of the groups that install tools and add-ons, and approve kubelet CSRs."""
     has_tools = bool(inventory.strings("kube_tools") or (host_facts and host_facts.tools))
     return {
         "tools": has_tools and inventory.is_control_plane(host),
@@ -62,40 +62,42 @@ def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_fir
 
 
 def allowed_kubelet_ips(
-    inventory: Inventory, first: HostFacts | None, addresses: Callable[[str], list[str]]
+    inventory: Inventory, first_cp: HostFacts | None, node_ips_of: Callable[[str], list[str]]
 ) -> dict[str, list[str]]:
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
-    `addresses` returns a host's node IPs. If there are none (the node is unreachable or not in the inventory), its
-    InternalIP is used. A kubelet can forge that field, so it must not belong to another host, a Service or the API.
+    `node_ips_of` returns a host's node IPs. For a node that is unreachable or not in the inventory, its InternalIP is
+    used. A kubelet can forge that field, so an IP of another host, a Service or the API endpoint is rejected.
     """
     if not requests_certificates(inventory):
         return {}
-    inventory_ips = {inventory.node_name(host): addresses(host) for host in inventory.nodes}
-    internal_ips = {node["name"]: node["internal_ip"] for node in (first.cluster_nodes if first else [])}
-    reserved = _api_names(inventory, first) | {canonical(one) for host in inventory.hosts for one in addresses(host)}
+    inventory_ips = {inventory.node_name(host): node_ips_of(host) for host in inventory.nodes}
+    internal_ips = {node["name"]: node["internal_ip"] for node in (first_cp.cluster_nodes if first_cp else [])}
+    reserved = _api_server_sans(inventory, first_cp) | {
+        canonical(one) for host in inventory.hosts for one in node_ips_of(host)
+    }
     nodes_per_ip = Counter(map(canonical, internal_ips.values()))
-    trusted = {
+    trusted_ips = {
         name: [address]
         for name, address in internal_ips.items()
         if nodes_per_ip[canonical(address)] == 1
-        and _is_claimable_address(inventory, address, reserved)
-        and (name in inventory_ips or _is_claimable_name(inventory, name, reserved))
+        and _is_safe_address(inventory, address, reserved)
+        and (name in inventory_ips or _is_safe_name(inventory, name, reserved))
     }
-    return trusted | {name: ips for name, ips in inventory_ips.items() if ips}
+    return trusted_ips | {name: ips for name, ips in inventory_ips.items() if ips}
 
 
-def _api_names(inventory: Inventory, first: HostFacts | None) -> set[str]:
+def _api_server_sans(inventory: Inventory, first_cp: HostFacts | None) -> set[str]:
     """The API server's names and addresses. A kubelet certificate for one of them could impersonate it."""
     names = [endpoint_host(inventory.text("kube_api_endpoint")), inventory.text("kube_api_vip")]
     names += inventory.strings("kube_cert_extra_sans")
-    if first:
-        names += first.running_config.sans
-        names += stored_sans(first)
+    if first_cp:
+        names += first_cp.running_config.sans
+        names += stored_sans(first_cp)
     return {canonical(name) for name in names if name}
 
 
-def _is_claimable_address(inventory: Inventory, address: str, reserved: Collection[str]) -> bool:
+def _is_safe_address(inventory: Inventory, address: str, reserved: Collection[str]) -> bool:
     parsed = parse_address(address)
     # Go treats an IPv4-mapped address as that IPv4 address.
     if parsed is None or parsed.is_loopback or parsed.is_unspecified or getattr(parsed, "ipv4_mapped", None):
@@ -103,7 +105,7 @@ def _is_claimable_address(inventory: Inventory, address: str, reserved: Collecti
     return str(parsed) not in reserved and not any(parsed in network for network in inventory.service_networks())
 
 
-def _is_claimable_name(inventory: Inventory, name: str, reserved: Collection[str]) -> bool:
-    """Whether a node's name is not an address, and not a name of the API or of a Service."""
+def _is_safe_name(inventory: Inventory, name: str, reserved: Collection[str]) -> bool:
+    """Whether a node name is safe in a certificate: it is not an IP address, or a name of the API or a Service."""
     patterns = (*reserved, "*.svc", f"*.svc.{inventory.text('kube_dns_domain')}")
     return parse_address(name) is None and not any(fnmatchcase(name, pattern) for pattern in patterns)

@@ -10,11 +10,11 @@ from ..inventory.model import Inventory
 NODE_ADDRESS = "kubernetes-internal-ip"
 
 
-def autodetection(inventory: Inventory, first: HostFacts | None) -> str:
-    """Calico's IP_AUTODETECTION_METHOD, "" for Calico's default. `first` is the first control plane.
+def autodetection(inventory: Inventory, first_cp: HostFacts | None) -> str:
+    """Calico's IP_AUTODETECTION_METHOD, "" for Calico's default.
 
-    That default takes the last interface, which may be a storage network or a VPN. But a running Calico keeps its
-    method, because a change may move its traffic to another network.
+    New clusters use the node IP, because Calico's default may pick a storage or VPN interface. An installed Calico
+    keeps its current method, because a change could move pod traffic to another network.
     """
-    current = first.pod_network.autodetection if first and first.pod_network.calico else NODE_ADDRESS
-    return inventory.text("kube_calico_ip_autodetection") or current
+    default_method = first_cp.pod_network.autodetection if first_cp and first_cp.pod_network.calico else NODE_ADDRESS
+    return inventory.text("kube_calico_ip_autodetection") or default_method

@@ -15,7 +15,7 @@ from ..kubeadm.documents import ETCD_CLIENT_PKI
 from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
 
-#: Listed instead of a component if an interrupted change must be verified or rolled back.
+#: A placeholder in a host's list of components: an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
 
 
@@ -45,40 +45,40 @@ def _external_etcd(configuration: Mapping[str, object]) -> Json:
 
 
 def hosts(
-    inventory: Inventory, facts: Mapping[str, HostFacts], first: str, documents: Sequence[Json]
+    inventory: Inventory, facts: Mapping[str, HostFacts], first_control_plane: str, documents: Sequence[Json]
 ) -> dict[str, list[str]]:
     """The components to reconfigure, by host.
 
     If the stored configuration is unknown, only interrupted changes are listed.
     """
-    stored = facts[first].stored_config if first in facts else Configuration()
+    stored = facts[first_control_plane].stored_config if first_control_plane in facts else Configuration()
     nodes = {
         host: facts[host].running_config for host in inventory.nodes if host in facts and facts[host].state == COMPLETE
     }
-    changing = {host: [UNVERIFIED] for host, running in nodes.items() if running.unverified and first}
+    changes = {host: [UNVERIFIED] for host, running in nodes.items() if running.unverified and first_control_plane}
     if not (stored.cluster and stored.kubelet):
-        return changing
+        return changes
     desired, overwrite = drift.of_documents(documents), inventory.flag(manual_changes.OVERWRITE)
     for host, running in nodes.items():
-        for component in manual_changes.host_changes(running, stored, _for_host(inventory, host, desired), overwrite):
-            changing.setdefault(host, []).append(component)
+        for component in manual_changes.host_changes(running, stored, _with_flags(inventory, host, desired), overwrite):
+            changes.setdefault(host, []).append(component)
     # The first control plane updates the stored configuration, even if nothing else changes there.
     if drift.stored_changes(stored, desired):
-        changing.setdefault(first, [])
-    return changing
+        changes.setdefault(first_control_plane, [])
+    return changes
 
 
 def control_plane_order(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """The order in which control planes are changed: interrupted changes, then API servers that are not ready."""
+    """Control planes in reconfiguration order: first those with an interrupted change, then unready ones."""
 
-    def urgency(host: str) -> tuple[bool, bool]:
+    def sort_key(host: str) -> tuple[bool, bool]:
         return not facts[host].running_config.unverified, facts[host].api_ready
 
-    return sorted((host for host in inventory.control_planes if host in facts), key=urgency)
+    return sorted((host for host in inventory.control_planes if host in facts), key=sort_key)
 
 
 def kubelet_canary(
-    inventory: Inventory, facts: Mapping[str, HostFacts], changing: Mapping[str, Collection[str]]
+    inventory: Inventory, facts: Mapping[str, HostFacts], changes: Mapping[str, Collection[str]]
 ) -> list[str]:
     """The worker that gets new kubelet settings before any other node, if there is one.
 
@@ -87,17 +87,17 @@ def kubelet_canary(
     servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
     if any(not server.api_ready or server.running_config.unverified for server in servers):
         return []
-    workers = [host for host in inventory.nodes if host in changing and not inventory.is_control_plane(host)]
-    candidates = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changing[host])]
-    return sorted(candidates, key=lambda host: UNVERIFIED not in changing[host])[:1]
+    workers = [host for host in inventory.nodes if host in changes and not inventory.is_control_plane(host)]
+    candidates = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changes[host])]
+    return sorted(candidates, key=lambda host: UNVERIFIED not in changes[host])[:1]
 
 
-def _for_host(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
+def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
     return replace(desired, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
 
 
 def snapshot_hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """The etcd hosts that need a snapshot timer, or that have one which must be removed."""
+    """The etcd hosts that need a snapshot timer, or whose existing timer must be removed."""
     has_schedule = bool(inventory.text("kube_etcd_snapshot_schedule"))
     members = inventory.etcd_hosts or inventory.control_planes
     return [host for host in members if host in facts and (has_schedule or facts[host].snapshot_timer)]

@@ -37,10 +37,10 @@ UNKNOWN = "unknown"
 
 
 def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
-    """The host's node IPs: from variables, or else what its name resolves to, or else its only address.
+    """The host's node IPs: from variables, otherwise from DNS, otherwise the host's only address.
 
-    With dual stack the second one is the only address of the other family on the same interface. The list is empty if
-    there is no address, or if there are several to choose from.
+    For dual stack, an address of the other IP family is added if the same interface has exactly one. The list is empty
+    if no address is found or the choice is ambiguous.
     """
     node_ips = inventory.declared_addresses(host) or _detected_address(inventory, host, facts)
     families = {network.version for network in inventory.pod_networks()}
@@ -84,46 +84,48 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
     A complete host whose Node object or etcd member is gone has to rejoin, and counts as partial. This does not apply
     if kubeadm was still running on the host (`waited`): it may have joined after the first control plane was queried.
     """
-    first = next((facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None)
-    if first is None:
+    first_cp = next(
+        (facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None
+    )
+    if first_cp is None:
         return dict(facts)
-    registered = _node_names(first)
+    registered_nodes = _node_names(first_cp)
     result = {}
     for host, host_facts in facts.items():
         name = host_facts.node_name or inventory.node_name(host)
-        missing = []
-        if name not in registered and name not in _node_names(host_facts):
-            missing.append("its Node object is gone")
-        if host_facts.role == CONTROL_PLANE and _lost_membership(host_facts, name, first):
-            missing.append("its etcd member is gone")
+        reasons = []
+        if name not in registered_nodes and name not in _node_names(host_facts):
+            reasons.append("its Node object is gone")
+        if host_facts.role == CONTROL_PLANE and _lost_etcd_membership(host_facts, name, first_cp):
+            reasons.append("its etcd member is gone")
         if (
-            missing
+            reasons
             and not host_facts.waited
             and host_facts.state == COMPLETE
-            and host_facts.ca_sha256 == first.ca_sha256
+            and host_facts.ca_sha256 == first_cp.ca_sha256
         ):
-            host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *missing), leftovers=())
+            host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *reasons), leftovers=())
         result[host] = host_facts
     return result
 
 
-def _lost_membership(host_facts: HostFacts, name: str, first: HostFacts) -> bool:
-    """Whether the etcd members agree that this control plane is not one of them.
+def _lost_etcd_membership(host_facts: HostFacts, name: str, first_cp: HostFacts) -> bool:
+    """Whether this control plane has been removed from stacked etcd, according to all members.
 
-    With external etcd no control plane is a member, so the first control plane must be one itself.
+    `first_cp` must itself be a member. That rules out external etcd, where no control plane is a member.
     """
-    agreed = bool(first.cluster and first.cluster.etcd and first.cluster.etcd["agreement"])
+    members_agree = bool(first_cp.cluster and first_cp.cluster.etcd and first_cp.cluster.etcd["agreement"])
     return (
-        agreed
-        and _has_member(first, first.node_name, first)
-        and not (_has_member(first, name, host_facts) or _has_member(host_facts, name, host_facts))
+        members_agree
+        and _lists_member(first_cp, first_cp.node_name, first_cp)
+        and not (_lists_member(first_cp, name, host_facts) or _lists_member(host_facts, name, host_facts))
     )
 
 
-def _has_member(view: HostFacts, name: str, host_facts: HostFacts) -> bool:
-    """Whether `view` lists an etcd member for the host with `host_facts`, by name or by peer URL."""
+def _lists_member(source: HostFacts, name: str, host_facts: HostFacts) -> bool:
+    """Whether the etcd member list in the facts `source` includes the host, by name or by peer URL."""
     urls = {etcd_peer_url(one.address) for one in host_facts.addresses or ()}
-    return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in view.etcd_members)
+    return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in source.etcd_members)
 
 
 def _node_names(facts: HostFacts) -> set[str]:
@@ -150,7 +152,7 @@ def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]
     if not existing or inventory.etcd_hosts:
         return []
     first = facts[existing[0]]
-    return [host for host in joining if _has_member(first, inventory.node_name(host), facts[host])]
+    return [host for host in joining if _lists_member(first, inventory.node_name(host), facts[host])]
 
 
 def incomplete_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
@@ -163,9 +165,9 @@ def incomplete_control_planes(inventory: Inventory, facts: Mapping[str, HostFact
 
 
 def first_control_plane(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
-    """The control plane that queries and changes the cluster, "" if there is none.
+    """The control plane from which the playbooks query and change the cluster, "" if there is none.
 
-    In order of preference: an existing one, one with an incomplete cluster (its data must not be lost), the first one.
+    A running control plane is preferred, then a partly initialized one (to keep its data), then the first in the group.
     """
     existing = existing_control_planes(inventory, facts)
     candidates = existing or incomplete_control_planes(inventory, facts) or list(inventory.control_planes)
@@ -177,7 +179,7 @@ def etcd_version(inventory: Inventory) -> str:
     return inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
 
 
-def _etcd(
+def _etcd_plan(
     inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str], stored: Mapping[str, object]
 ) -> Etcd:
     """The etcd topology. `stored` is the cluster's ClusterConfiguration."""
@@ -197,7 +199,7 @@ def _etcd(
 
 
 def older_kubelet(inventory: Inventory, host_facts: HostFacts | None) -> str:
-    """The node's kubelet version if it is older than the cluster's. Only upgrade.yml drains and upgrades a node."""
+    """The kubelet version if it is older than kube_version, else "". cluster.yml keeps that version installed."""
     desired = versions.parse(inventory.text("kube_version"))
     kubelet = (
         versions.parse((host_facts.versions or {}).get("kubelet", ""))
@@ -227,28 +229,28 @@ class _Planner:
     """Computes the cluster-wide values once, and builds the plan of the cluster and of each host from them."""
 
     def __init__(self, inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool, delegates: Collection[str]):
-        self.inventory, self.facts, self.builds, self.delegates = inventory, facts, builds, delegates
+        self.inventory, self.facts, self.is_build, self.delegates = inventory, facts, builds, delegates
         self.initialized = initialized = bool(existing_control_planes(inventory, facts))
         self.is_new = all(facts[host].state == NONE for host in inventory.control_planes if host in facts)
-        self.first = first = first_control_plane(inventory, facts)
+        self.first_host = first = first_control_plane(inventory, facts)
         self.replaced = replaced_control_planes(inventory, facts)
         self.needs_repair = builds and bool(repair.objects(inventory, facts, first))
         self.images = plan_images.required_images(inventory)
         self.addresses = addresses = first_addresses(inventory, facts)
-        self.networks = proxy.networks(addresses.values())
+        self.node_subnets = proxy.networks(addresses.values())
         self.endpoint = endpoint = plan_endpoint.decide(inventory, addresses, next(iter(inventory.control_planes), ""))
         self.former_endpoints = endpoint_move.former(facts, endpoint) if initialized else []
 
         stored = facts[first].cluster_configuration if initialized else {}
         self.sans = api_server_sans(
-            [],  # kubeadm adds each control plane's own name, so the list does not change with their number
+            [],  # no control planes: kubeadm adds each one's own name, so scaling does not change this list
             str(endpoint),
             inventory.text("kube_api_vip"),
             [{"name": host, "address": addresses[host]} for host in inventory.load_balancers],
             inventory.strings("kube_cert_extra_sans"),
             endpoint_move.old_sans(self.former_endpoints, facts[first]) if initialized else [],
         )
-        self.etcd = _etcd(inventory, facts, addresses, stored)
+        self.etcd = _etcd_plan(inventory, facts, addresses, stored)
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
         etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
         self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers)
@@ -259,30 +261,30 @@ class _Planner:
         self.changing: Collection[str] = () if self.replaced or cannot_store else self.changes
 
         keeps_old = initialized and endpoint_move.keeps_old(inventory, facts, endpoint)
-        before = (
+        previous_listeners = (
             endpoint_move.old_listeners(inventory, facts, endpoint.kind) if self.former_endpoints or keeps_old else {}
         )
-        unneeded = endpoint_move.unneeded_services(inventory, facts, endpoint.kind)
-        self.load_balancer = load_balancer.settings(inventory, facts, addresses, before, unneeded)
+        unneeded_services = endpoint_move.unneeded_services(inventory, facts, endpoint.kind)
+        self.load_balancer = load_balancer.settings(inventory, facts, addresses, previous_listeners, unneeded_services)
         self.haproxy_hosts = set(self.load_balancer["hosts"])
-        self.rollout = Rollout(inventory, facts, addresses, self.haproxy_hosts, before)
+        self.rollout = Rollout(inventory, facts, addresses, self.haproxy_hosts, previous_listeners)
         can_move = initialized and not self.replaced
         self.stale_kubeconfigs = endpoint_move.kubeconfigs(inventory, facts, self.configuration) if can_move else []
-        self.stale_listeners = set() if self.replaced or keeps_old else {*unneeded, *before}
+        self.stale_listeners = set() if self.replaced or keeps_old else {*unneeded_services, *previous_listeners}
 
     def plan(self) -> Plan:
-        inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first)
+        inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
         admin_host = plan_endpoint.admin_host(inventory, facts)
         nodes = handover.nodes(inventory, facts.keys() - self.delegates)
-        changed = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
-        # Check mode has no cluster to query while the first control plane is incomplete.
+        changed_nodes = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
+        # In check mode, the API cannot be queried if kubeadm init did not finish on the first control plane.
         can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
-        remaining = handover.remaining(nodes, changed, first, facts.get(admin_host), self.is_new)
+        final_steps = handover.remaining(nodes, changed_nodes, first, facts.get(admin_host), self.is_new)
         return {
-            "first_control_plane": self.first,
+            "first_control_plane": self.first_host,
             "initialized": self.initialized,
             "is_new": self.is_new,
-            "can_check_cluster": self.builds and can_query,
+            "can_check_cluster": self.is_build and can_query,
             "restore_only": False,  # the action plugin sets it from the result of the checks
             "repair": repair.options(inventory, facts),
             "endpoint": str(self.endpoint),
@@ -301,10 +303,10 @@ class _Planner:
             "etcd": self.etcd,
             "versions": plan_images.component_versions(inventory),
             "nodes": nodes,
-            "left_to_hand_over": remaining if self.builds else {},
+            "left_to_hand_over": final_steps if self.is_build else {},
             "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
             "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
-            "hosts": {host: self._host(host) for host in inventory.hosts},
+            "hosts": {host: self._host_plan(host) for host in inventory.hosts},
             "rollout_order": self.rollout.order(),
             "changes": self.changes,
             "change_order": plan_changes.control_plane_order(inventory, facts),
@@ -315,12 +317,12 @@ class _Planner:
     def _node_ips(self, host: str) -> list[str]:
         return node_addresses(self.inventory, host, self.facts.get(host))
 
-    def _host(self, host: str) -> HostPlan:
+    def _host_plan(self, host: str) -> HostPlan:
         inventory, host_facts = self.inventory, self.facts.get(host)
         addresses, action, is_node = self._node_ips(host), self._action(host), host in inventory.nodes
         interfaces = [host_facts.interface_of(address) for address in addresses] if host_facts else []
         images = self.images["control_plane" if inventory.is_control_plane(host) else "worker"] if is_node else []
-        # A host with leftovers of a finished join is a healthy member and must not be cleaned.
+        # A host with `leftovers` has joined and only has temporary files left, so it must not be reset.
         clean = host_facts is not None and host_facts.state == PARTIAL and not host_facts.leftovers and is_node
         roles = {
             "control_plane": inventory.is_control_plane(host),
@@ -341,7 +343,7 @@ class _Planner:
             "clean": clean,
             "forget_member": self.initialized and host_facts is not None and (clean or host_facts.state == NONE),
             "schedulable": inventory.takes_pods(host),
-            "version": older_kubelet(inventory, host_facts) if self.builds else "",
+            "version": older_kubelet(inventory, host_facts) if self.is_build else "",
             "os": {
                 "id": host_facts.os["id"] if host_facts.os else "",
                 "codename": host_facts.os["codename"] if host_facts.os else "",
@@ -357,7 +359,7 @@ class _Planner:
             "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
             "rollout": cast("HostRollout", self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
-            "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.networks, self.endpoint.host),
+            "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
 
     def _action(self, host: str) -> str:
@@ -369,7 +371,7 @@ class _Planner:
             return change if host in self.changing else NO_ACTION
         if not is_control_plane:
             return JOIN_WORKER
-        return INIT if host == self.first and not self.initialized else JOIN_CONTROL_PLANE
+        return INIT if host == self.first_host and not self.initialized else JOIN_CONTROL_PLANE
 
     def _documents(self, host: str, addresses: Sequence[str], action: str) -> list[dict[str, object]]:
         if action in _COMMANDS:
@@ -379,30 +381,30 @@ class _Planner:
     def _groups(self, host: str, action: str) -> list[str]:
         host_facts = self.facts.get(host)
         has_drained_backends = bool(host_facts and host_facts.load_balancer and host_facts.load_balancer["drained"])
-        may_have_drained = not self.builds or has_drained_backends
+        may_have_drained = not self.is_build or has_drained_backends
         groups = {
-            action: self.builds,
+            action: self.is_build,
             "planned": True,
-            "first": host == self.first,
+            "first": host == self.first_host,
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": host in self.etcd["snapshot_hosts"],
-            **addons.groups(self.inventory, host, host_facts, host == self.first),
-            "move_control_plane": self.builds and host in self.stale_kubeconfigs,
-            "old_endpoint": self.builds and host in self.stale_listeners,
-            "replaced": self.builds and host in self.replaced,
-            "join_together": self.builds and self._joins_together(action),
+            **addons.groups(self.inventory, host, host_facts, host == self.first_host),
+            "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
+            "old_endpoint": self.is_build and host in self.stale_listeners,
+            "replaced": self.is_build and host in self.replaced,
+            "join_together": self.is_build and self._joins_in_parallel(action),
             "repair": self.needs_repair and host_facts is not None,
         }
         return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
 
-    def _joins_together(self, action: str) -> bool:
+    def _joins_in_parallel(self, action: str) -> bool:
         """Whether the host joins at the same time as the control planes of a new cluster."""
-        peers = [host for host in self.inventory.control_planes if host in self.facts and host != self.first]
+        peers = [host for host in self.inventory.control_planes if host in self.facts and host != self.first_host]
         return self.is_new and bool(peers) and action in (JOIN_CONTROL_PLANE, JOIN_WORKER)
 
     def _starts_keepalived_last(self, host: str) -> bool:
-        """Whether keepalived starts only after its peers are configured, so that no two hosts hold the virtual IP."""
+        """Whether to delay keepalived until its peers are configured, so that only one host holds the virtual IP."""
         if host not in self.haproxy_hosts or not self.load_balancer["vip"] or self.rollout.step(host) == "stage":
             return False
         peer_steps = map(self.rollout.step, self.inventory.load_balancers)

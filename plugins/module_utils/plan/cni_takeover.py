@@ -14,13 +14,13 @@ from ..facts.pod_network import CILIUM_VALUES
 from ..inventory.model import Inventory
 from ..kubeadm.documents import merge
 
-_VALUES = "kube_cilium_values"
+_CILIUM_VARIABLE = "kube_cilium_values"
 
 
 class Change(NamedTuple):
-    """A `setting` whose current value is `running`.
+    """A CNI setting that the role would change. `running` is its current value.
 
-    To keep it, set `value` at the key `path` in `variable`. If no variable can keep it, `variable` is "".
+    The user can preserve it by setting `value` at the key `path` in `variable`, which is "" if that is not possible.
     """
 
     setting: str
@@ -34,7 +34,9 @@ def changes(inventory: Inventory, cni: UnmanagedCni) -> list[Change]:
     """The settings that the next run would change."""
     if cni.plugin != inventory.text("kube_network_plugin"):
         return []
-    found = list({"cilium": _cilium, "calico": _calico, "flannel": _flannel}[cni.plugin](inventory, cni.settings))
+    found = list(
+        {"cilium": _cilium_diff, "calico": _calico_diff, "flannel": _flannel_diff}[cni.plugin](inventory, cni.settings)
+    )
     variable = f"kube_{cni.plugin}_version"
     running, desired = versions.parse(cni.version), versions.parse(inventory.text(variable))
     if running and desired and running > desired:
@@ -48,7 +50,7 @@ def describe(pending: list[Change]) -> str:
 
 
 def advice(pending: list[Change]) -> str:
-    """The fix for a message: the inventory variables that preserve the current settings."""
+    """The fix to show to the user: the inventory variables that preserve the current settings."""
     if not all(one.variable for one in pending):
         return "set kube_network_plugin: none to leave the CNI unmanaged"
     variables: dict[str, object] = {}
@@ -57,12 +59,12 @@ def advice(pending: list[Change]) -> str:
         for key in reversed((change.variable, *change.path)):
             value = {key: value}
         variables = merge(variables, value)
-    return "merge into the inventory " + " and ".join(f"`{name}: {json.dumps(one)}`" for name, one in variables.items())
+    return "in the inventory, add " + " and ".join(f"`{name}: {json.dumps(one)}`" for name, one in variables.items())
 
 
 def cilium_value(inventory: Inventory, path: str, default: object = None) -> object:
     """The value at a dotted path of kube_cilium_values."""
-    value = inventory.nested(_VALUES, path)
+    value = inventory.nested(_CILIUM_VARIABLE, path)
     return default if value is None else value
 
 
@@ -72,13 +74,13 @@ def has_kube_proxy(inventory: Inventory) -> bool:
 
 
 def as_text(value: object) -> str:
-    """A value as the chart writes it into its ConfigMap."""
+    """Format a value as the Cilium chart does in its ConfigMap."""
     if isinstance(value, list):
         return " ".join(map(str, value))
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _cilium(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
+def _cilium_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
     families = {network.version for network in inventory.pod_networks()}
     mtu = inventory.number("kube_network_mtu")
     # The values that roles/network/vars/cilium.yml sets.
@@ -94,10 +96,10 @@ def _cilium(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Chang
     for key, (path, default) in CILIUM_VALUES.items():
         running = settings.get(key)
         if running and running != as_text(cilium_value(inventory, path, role_values.get(key, default))):
-            yield Change(key, running, _VALUES, _typed(running, default), tuple(path.split(".")))
+            yield Change(key, running, _CILIUM_VARIABLE, _as_chart_value(running, default), tuple(path.split(".")))
 
 
-def _typed(running: str, default: object) -> object:
+def _as_chart_value(running: str, default: object) -> object:
     """A ConfigMap value, converted to the type that the chart's schema requires."""
     if isinstance(default, bool):
         return running == "true"
@@ -106,23 +108,23 @@ def _typed(running: str, default: object) -> object:
     return running.split() if isinstance(default, list) else running
 
 
-def _mtu(inventory: Inventory, setting: str, running: str) -> Iterator[Change]:
+def _mtu_diff(inventory: Inventory, setting: str, running: str) -> Iterator[Change]:
     if running.isdigit() and int(running) not in (0, inventory.number("kube_network_mtu")):
         yield Change(setting, running, "kube_network_mtu", int(running))
 
 
-def _calico(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
-    yield from _mtu(inventory, "veth_mtu", settings.get("veth_mtu", ""))
+def _calico_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
+    yield from _mtu_diff(inventory, "veth_mtu", settings.get("veth_mtu", ""))
     # calico-vxlan.yaml has neither BGP nor Typha.
     for key, desired in (("calico_backend", "vxlan"), ("typha_service_name", "none")):
         if settings.get(key, desired) != desired:
             yield Change(key, settings[key])
 
 
-def _flannel(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
+def _flannel_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
     for key, running in settings.items():
         if key == "Backend.MTU":
-            yield from _mtu(inventory, key, running)
+            yield from _mtu_diff(inventory, key, running)
         elif key != "--iface" or "," in running:
             yield Change(key, running)
         elif running != (inventory.text("kube_flannel_interface") or "$(NODE_IP)"):

@@ -12,7 +12,7 @@ from ..inventory.model import Inventory
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
 from . import addons
 
-#: The cluster-wide settings that come from a variable, whose name is `kube_` plus the name of the setting.
+#: The cluster-wide settings that are read directly from the variable `kube_<setting>`.
 SETTINGS = tuple(
     name
     for name in Settings._fields
@@ -33,15 +33,15 @@ def settings(
     }
 
 
-def of_existing_cluster(shared: Mapping[str, object]) -> list[Document]:
+def of_existing_cluster(shared_settings: Mapping[str, object]) -> list[Document]:
     """The configuration of an existing cluster, in which etcd members join and never bootstrap a new cluster."""
-    return data_guard.for_existing_cluster(cluster_documents(shared))
+    return data_guard.for_existing_cluster(cluster_documents(shared_settings))
 
 
 def of_host(
-    inventory: Inventory, shared: Mapping[str, object], host: str, addresses: Sequence[str], kind: str
+    inventory: Inventory, shared_settings: Mapping[str, object], host: str, addresses: Sequence[str], command: str
 ) -> list[Document]:
-    """One host's configuration for `kubeadm init` or `kubeadm join`, as `kind` selects."""
+    """One host's kubeadm configuration. `command` is "init" or "join"."""
     node: NodeSettings = {
         "name": inventory.node_name(host),
         "ip": addresses[0] if addresses else "",
@@ -54,4 +54,4 @@ def of_host(
         "kubelet_extra_args": inventory.records("kube_kubelet_extra_args", host),
         "timeouts": role_variables.timeouts(inventory, host),
     }
-    return kubeadm_documents({**shared, **per_host}, kind)
+    return kubeadm_documents({**shared_settings, **per_host}, command)

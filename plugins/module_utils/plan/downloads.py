@@ -28,7 +28,7 @@ class File(NamedTuple):
 
 
 def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
-    """All images. `manifests` are the contents of kube_network_manifests."""
+    """All container images that the cluster uses. `manifests` are the contents of kube_network_manifests."""
     found = [
         *plan_images.all_images(inventory),
         *(name for text in manifests for name in _IMAGE.findall(text)),
@@ -42,17 +42,17 @@ def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
 
 
 def files(inventory: Inventory) -> list[File]:
-    """Archives, charts and manifests."""
-    plugin, helm = inventory.text("kube_network_plugin"), "helm" in inventory.strings("kube_tools")
-    found = _etcd(inventory)
-    if plugin == "cilium" or helm:
+    """All archives, charts and manifests that hosts download."""
+    plugin, installs_helm = inventory.text("kube_network_plugin"), "helm" in inventory.strings("kube_tools")
+    found = _etcd_archives(inventory)
+    if plugin == "cilium" or installs_helm:
         url = inventory.text("kube_helm_archive_url").replace("{version}", inventory.text("kube_helm_version"))
         checksum = inventory.text("kube_helm_archive_checksum")
-        found += _archives(url, checksum, lambda arch: _sha256(url.replace("{arch}", arch), ""))
-    chart = {"cilium": "kube_cilium_chart", "calico": "kube_calico_manifest"}.get(plugin)
-    if chart:
-        url = inventory.text(f"{chart}_url").replace("{version}", inventory.text(f"kube_{plugin}_version"))
-        found.append(File(url, _sha256(url, inventory.text(f"{chart}_checksum"))))
+        found += _archives_per_architecture(url, checksum, lambda arch: _sha256(url.replace("{arch}", arch), ""))
+    variable_prefix = {"cilium": "kube_cilium_chart", "calico": "kube_calico_manifest"}.get(plugin)
+    if variable_prefix:
+        url = inventory.text(f"{variable_prefix}_url").replace("{version}", inventory.text(f"kube_{plugin}_version"))
+        found.append(File(url, _sha256(url, inventory.text(f"{variable_prefix}_checksum"))))
     for addon in addons.enabled_addons(inventory).values():
         if "manifest" in addon:
             url = f"{inventory.text('kube_addons_mirror') or 'https:/'}/{addon['manifest']}"
@@ -60,14 +60,14 @@ def files(inventory: Inventory) -> list[File]:
     return found
 
 
-def _etcd(inventory: Inventory) -> list[File]:
+def _etcd_archives(inventory: Inventory) -> list[File]:
     version = cluster.etcd_version(inventory)
     url = release.archive_url(inventory.text("kube_etcd_archive_url"), version, "{arch}")
     checksum = inventory.text("kube_etcd_archive_checksum")
-    return _archives(url, checksum, lambda arch: release.KNOWN_DIGESTS.get((version, arch), ""))
+    return _archives_per_architecture(url, checksum, lambda arch: release.KNOWN_DIGESTS.get((version, arch), ""))
 
 
-def _archives(url: str, checksum: str, known_digest: Callable[[str], str]) -> list[File]:
+def _archives_per_architecture(url: str, checksum: str, known_digest: Callable[[str], str]) -> list[File]:
     """An archive for each architecture, because the hosts' architectures are not known here.
 
     There is only one archive if the inventory sets a checksum, or a URL without `{arch}`.
@@ -82,5 +82,5 @@ def _archives(url: str, checksum: str, known_digest: Callable[[str], str]) -> li
 def _sha256(url: str, checksum: str) -> str:
     try:
         return charts.digest(charts.Archive(url, checksum))
-    except QuorumError:  # the run that downloads the file reports the missing checksum
+    except QuorumError:  # a missing checksum is reported later, when the file is downloaded
         return ""

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The Kubernetes API endpoint. The inventory determines which of five kinds it is."""
+"""Derives the Kubernetes API endpoint from the inventory."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from ..core.addresses import join_host_port
 from ..inventory.model import Inventory, parse_address
 from .model import Backend
 
-USER = "user"
-VIP = "vip"
-LOAD_BALANCER = "load_balancer"
-LOCAL = "local"
-DIRECT = "direct"
+USER = "user"  # set in kube_api_endpoint
+VIP = "vip"  # keepalived's virtual IP
+LOAD_BALANCER = "load_balancer"  # haproxy on the first load balancer
+LOCAL = "local"  # haproxy on 127.0.0.1 of every node
+DIRECT = "direct"  # the API server of a single control plane
 
 
 class Endpoint(NamedTuple):
@@ -41,23 +41,22 @@ def split_host_port(value: str) -> tuple[str, int]:
     if "/" in value:
         raise ValueError("must be host:port, without a scheme or path")
     if "," in value:
-        raise ValueError("must be a single host:port, the address of your load balancer")
+        raise ValueError("must be a single host:port (the address of your load balancer)")
     host, colon, port = value.rpartition(":")
     if not colon or not host:
         raise ValueError("must be host:port")
     if host.startswith("[") and host.endswith("]"):
         host = host[1:-1]
         if ":" not in host:
-            raise ValueError("has brackets, which are only for an IPv6 address")
+            raise ValueError("has brackets around a host that is not an IPv6 address")
     elif ":" in host:
-        raise ValueError("an IPv6 address must be in brackets, as [address]:port")
+        raise ValueError("is missing the brackets around its IPv6 address ([address]:port)")
     if not (port.isascii() and port.isdigit()) or not 1 <= int(port) <= 65535:
-        raise BadPort("has no valid port: a port must be 1-65535")
+        raise BadPort("has an invalid port (must be 1-65535)")
     return host, int(port)
 
 
 def kind_of(inventory: Inventory) -> str:
-    """The kind of endpoint that the inventory configures."""
     if inventory.text("kube_api_endpoint"):
         return USER
     if inventory.load_balancers:
@@ -82,7 +81,6 @@ def decide(inventory: Inventory, addresses: Mapping[str, str], first: str) -> En
 
 
 def haproxy_port(inventory: Inventory, kind: str) -> int:
-    """The port that haproxy listens on for this kind of endpoint."""
     return inventory.number("kube_local_load_balancer_port" if kind == LOCAL else "kube_load_balancer_port")
 
 
@@ -102,7 +100,7 @@ def for_admin(inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, 
 
 
 def backends(inventory: Inventory, addresses: Mapping[str, str]) -> list[Backend]:
-    """The API servers for haproxy, in the order of the group. All are listed before they exist (kubeadm#1353)."""
+    """haproxy's backends: all control planes, including those that have not joined yet (see kubeadm#1353)."""
     port = inventory.number("kube_api_port")
     return [
         {"name": inventory.node_name(host), "address": addresses.get(host, ""), "port": port}

@@ -30,16 +30,16 @@ def former(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     return sorted(in_use - {str(desired)}) if desired.host else []
 
 
-def stored_sans(first: HostFacts) -> list[str]:
+def stored_sans(first_cp: HostFacts) -> list[str]:
     """`apiServer.certSANs` in the cluster's ClusterConfiguration."""
-    section = first.cluster_configuration.get("apiServer")
+    section = first_cp.cluster_configuration.get("apiServer")
     sans = section.get("certSANs") if isinstance(section, Mapping) else None
     return [str(name) for name in sans] if isinstance(sans, list) else []
 
 
-def old_sans(former: Sequence[str], first: HostFacts) -> list[str]:
+def old_sans(former: Sequence[str], first_cp: HostFacts) -> list[str]:
     """The SANs of old endpoints, which stay in the API server certificates."""
-    return [*map(endpoint_host, former), *of_endpoints(stored_sans(first))]
+    return [*map(endpoint_host, former), *of_endpoints(stored_sans(first_cp))]
 
 
 def kubeconfigs(
@@ -58,65 +58,65 @@ def old_listeners(inventory: Inventory, facts: Mapping[str, HostFacts], kind: st
     """The old ports and virtual IPs of each host with haproxy. They stay until the endpoint has moved."""
     port = haproxy_port(inventory, kind)
     vip = parse_address(inventory.text("kube_api_vip"))
-    old: dict[str, Listeners] = {}
+    by_host: dict[str, Listeners] = {}
     for host in (host for host in load_balancer.hosts(inventory, kind) if host in facts):
         current = listeners(facts[host])
-        old[host] = {
+        by_host[host] = {
             "binds": [bind for bind in current["binds"] if not bind.endswith(f":{port}")],
             "addresses": [line for line in current["addresses"] if parse_address(line.partition("/")[0]) != vip],
         }
     for host in (host for host in inventory.load_balancers if vip and host in facts):
         if not _has_vips(facts[host]):
-            peers = [old[peer] for peer in inventory.load_balancers if peer in old and _has_vips(facts[peer])]
-            old[host] = _with_peers(inventory, host, facts[host], [old[host], *peers])
-    return {host: one for host, one in old.items() if any(one.values())}
+            peers = [by_host[peer] for peer in inventory.load_balancers if peer in by_host and _has_vips(facts[peer])]
+            by_host[host] = _merge_listeners(inventory, host, facts[host], [by_host[host], *peers])
+    return {host: one for host, one in by_host.items() if any(one.values())}
 
 
 def _has_vips(host_facts: HostFacts) -> bool:
     return bool(listeners(host_facts)["addresses"])
 
 
-def _with_peers(inventory: Inventory, host: str, host_facts: HostFacts, served: Sequence[Listeners]) -> Listeners:
-    """A new load balancer also gets the old listeners of its peers, because it may become VRRP master at once."""
+def _merge_listeners(inventory: Inventory, host: str, host_facts: HostFacts, sources: Sequence[Listeners]) -> Listeners:
+    """Add the peers' old listeners to a new load balancer, which may become VRRP master as soon as it starts."""
     used_ports = {
         *(host_facts.ports or ()),
         *([str(inventory.number("kube_api_port"))] if inventory.is_control_plane(host) else []),
     }
-    binds = [bind for one in served for bind in one["binds"] if bind.rpartition(":")[2] not in used_ports]
+    binds = [bind for one in sources for bind in one["binds"] if bind.rpartition(":")[2] not in used_ports]
     addresses = []
-    for cidr in dict.fromkeys(line.split()[0] for one in served for line in one["addresses"]):
+    for cidr in dict.fromkeys(line.split()[0] for one in sources for line in one["addresses"]):
         interfaces = [
-            one.interface for one in host_facts.addresses or () if in_subnet(_address(cidr), one.address, one.prefix)
+            one.interface for one in host_facts.addresses or () if in_subnet(_parse_vip(cidr), one.address, one.prefix)
         ]
         addresses.append(f"{cidr} dev {interfaces[0]}" if interfaces else cidr)
-    return {"binds": list(dict.fromkeys([*served[0]["binds"], *binds])), "addresses": addresses}
+    return {"binds": list(dict.fromkeys([*sources[0]["binds"], *binds])), "addresses": addresses}
 
 
-def _address(line: str) -> str:
+def _parse_vip(line: str) -> str:
     """The address in a line of keepalived.conf, such as ``10.0.0.10/24 dev eth0``."""
     return canonical(line.split()[0].partition("/")[0])
 
 
 def still_resolved(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
-    """The listeners (address:port) that kube_api_endpoint resolves to, and that the inventory would remove."""
+    """The listeners (address:port) that this run would remove although kube_api_endpoint resolves to them."""
     if desired.kind != USER:
         return []
-    targets = {
+    resolved_ips = {
         canonical(one) for host_facts in facts.values() for one in (host_facts.resolved or {}).get(desired.host, ())
     }
-    targets.add(canonical(desired.host))
+    resolved_ips.add(canonical(desired.host))
     vip = canonical(inventory.text("kube_api_vip"))
     keeps_port = inventory.number("kube_load_balancer_port") == desired.port
-    dropped = set()
+    removed = set()
     for host, host_facts in facts.items():
-        vips = {_address(line) for line in listeners(host_facts)["addresses"]}
+        vips = {_parse_vip(line) for line in listeners(host_facts)["addresses"]}
         binds = [bind for bind in listeners(host_facts)["binds"] if not bind.startswith("127.")]
         if any(bind.endswith(f":{desired.port}") for bind in binds):
             stays = keeps_port and host in inventory.load_balancers
-            dropped |= vips - {vip} if stays else vips | {canonical(one.address) for one in host_facts.addresses or ()}
+            removed |= vips - {vip} if stays else vips | {canonical(one.address) for one in host_facts.addresses or ()}
     if keeps_port and inventory.load_balancers:
-        dropped.discard(vip)  # the inventory's load balancers still serve it
-    return [join_host_port(address, desired.port) for address in sorted(targets & dropped)]
+        removed.discard(vip)  # the inventory's load balancers still serve it
+    return [join_host_port(address, desired.port) for address in sorted(resolved_ips & removed)]
 
 
 def uninspected_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:

@@ -13,24 +13,24 @@ NODE_IP = "$(NODE_IP)"
 """Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
 
 
-def installed(first: HostFacts | None) -> Flannel | None:
-    """The installed flannel, if any. `first` is the first control plane."""
-    return (first.cluster.flannel or None) if first and first.cluster else None
+def installed(first_cp: HostFacts | None) -> Flannel | None:
+    """The flannel installation that a control plane reports, if any."""
+    return (first_cp.cluster.flannel or None) if first_cp and first_cp.cluster else None
 
 
-def interface(inventory: Inventory, addresses: Mapping[str, str], first: HostFacts | None) -> str:
+def interface(inventory: Inventory, addresses: Mapping[str, str], first_cp: HostFacts | None) -> str:
     """The value of flannel's --iface, "" for the interface with the default route.
 
-    The default route may go through a NAT that gives all hosts the same address. But a running flannel that uses the
-    default route keeps it unless nodes share an address, because a new argument would restart all its pods.
-    `addresses` are the hosts' first node IPs, `first` is the first control plane.
+    New clusters use the node IP, because the default route's interface may have the same address on all hosts (NAT).
+    An installed flannel without --iface is left unchanged to avoid restarting its pods, unless nodes share an address.
+    `addresses` are the hosts' primary node IPs.
     """
     configured = inventory.text("kube_flannel_interface")
-    # With dual stack, flannel looks up an interface by its IPv4 address alone.
-    by_ipv6 = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
-    if configured or by_ipv6:
+    # With dual stack, --iface accepts only an IPv4 address, so an IPv6 node IP cannot be used.
+    has_ipv6_primary = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
+    if configured or has_ipv6_primary:
         return configured
-    running = installed(first)
-    public_ips = [node["flannel_ip"] for node in (first.cluster_nodes if first else ()) if node["flannel_ip"]]
+    running = installed(first_cp)
+    public_ips = [node["flannel_ip"] for node in (first_cp.cluster_nodes if first_cp else ()) if node["flannel_ip"]]
     uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in running.arguments)
     return "" if uses_default_route and len(public_ips) == len(set(public_ips)) else NODE_IP

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The final steps of a run, after all nodes have joined."""
+"""Plans the final steps of a run: label and taint nodes, delete bootstrap tokens, fetch the admin kubeconfig."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from .model import Handover, Node
 
 
 def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
-    """The desired labels and taints of the nodes that this run reached. Others may have no Node object."""
+    """The desired labels and taints of reachable nodes. An unreachable node may have no Node object yet."""
     result = []
     for host in (host for host in inventory.nodes if host in reachable):
         labels = {key: str(value) for key, value in inventory.mapping("kube_node_labels", host).items()}
@@ -27,11 +27,11 @@ def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
 
 
 def remaining(
-    desired: Sequence[Node], changed: list[str], first: HostFacts | None, admin: HostFacts | None, is_new: bool
+    desired: Sequence[Node], changed: list[str], first_cp: HostFacts | None, admin_cp: HostFacts | None, is_new: bool
 ) -> Handover:
-    """The final steps that are needed. `first` is the first control plane, `admin` has the admin kubeconfig."""
-    may_have_tokens = not (first and first.cluster) or first.cluster.tokens != []
-    current = {node["name"]: _labels_and_taints(node) for node in (first.cluster_nodes if first else ())}
+    """The final steps that are still needed. The admin kubeconfig is fetched from `admin_cp`."""
+    may_have_tokens = not (first_cp and first_cp.cluster) or first_cp.cluster.tokens != []
+    current = {node["name"]: _labels_and_taints(node) for node in (first_cp.cluster_nodes if first_cp else ())}
     if is_new:
         current = {node["name"]: _kubeadm_defaults(node) for node in desired}
     return {
@@ -40,7 +40,7 @@ def remaining(
         ],
         # When nodes join a new cluster, the last step of the join deletes all tokens.
         "tokens": may_have_tokens and not (is_new and len(desired) > 1),
-        "admin": admin.cluster.admin if admin and admin.cluster and admin.state == COMPLETE else "",
+        "admin": admin_cp.cluster.admin if admin_cp and admin_cp.cluster and admin_cp.state == COMPLETE else "",
         "changed": changed,
     }
 

@@ -16,30 +16,30 @@ _CILIUM_ENVOY = {"1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1
 _CILIUM_CERTGEN = {"1.20.5": "v0.4.14"}
 
 
-def _pod_network(inventory: Inventory) -> list[str]:
-    """The CNI images that run on every node, as far as they are known."""
+def _cni_images(inventory: Inventory) -> list[str]:
+    """The CNI images that run on every node. Images with an unknown tag are omitted."""
     plugin = inventory.text("kube_network_plugin")
     if plugin == "flannel":
         image = inventory.text("kube_flannel_image").replace("{version}", inventory.text("kube_flannel_version"))
         return [image, inventory.text("kube_flannel_cni_plugin_image")]
     if plugin == "calico":
-        # Later releases replace the cni image. Their images are pulled when the pod starts.
+        # Releases after 3.32 have no cni image. The kubelet pulls its replacement when the pod starts.
         names = ("node", "cni") if inventory.text("kube_calico_version").startswith("3.32.") else ("node",)
         return [f"quay.io/calico/{name}:v{inventory.text('kube_calico_version')}" for name in names]
-    return _cilium(inventory) if plugin == "cilium" else []
+    return _cilium_images(inventory) if plugin == "cilium" else []
 
 
-def _cilium(inventory: Inventory) -> list[str]:
+def _cilium_images(inventory: Inventory) -> list[str]:
     version = inventory.text("kube_cilium_version")
-    found = _cilium_image(inventory, "image", "cilium", f"v{version}")
-    found += _cilium_image(inventory, "operator.image", "operator", f"v{version}", "-generic")
+    images = _cilium_image(inventory, "image", "cilium", f"v{version}")
+    images += _cilium_image(inventory, "operator.image", "operator", f"v{version}", "-generic")
     if inventory.nested(_CILIUM_VALUES, "envoy.enabled") is not False:
-        found += _cilium_image(inventory, "envoy.image", "cilium-envoy", _CILIUM_ENVOY.get(version, ""))
-    return found
+        images += _cilium_image(inventory, "envoy.image", "cilium-envoy", _CILIUM_ENVOY.get(version, ""))
+    return images
 
 
 def _on_demand_images(inventory: Inventory) -> list[str]:
-    """The CNI images that a node pulls only when such a pod is scheduled on it."""
+    """The CNI images that are not pre-pulled, because their pods run on only a few nodes."""
     plugin, version = inventory.text("kube_network_plugin"), inventory.text("kube_cilium_version")
     if plugin == "calico":
         return [f"quay.io/calico/kube-controllers:v{inventory.text('kube_calico_version')}"]
@@ -53,14 +53,14 @@ def _cilium_image(inventory: Inventory, path: str, name: str, tag: str, flavor: 
     """The image that the Cilium chart builds from the values at `path`. The list is empty if its tag is unknown."""
 
     def value(key: str) -> str:
-        return _setting(inventory, _CILIUM_VALUES, f"{path}.{key}")
+        return _nested_text(inventory, _CILIUM_VALUES, f"{path}.{key}")
 
     base = value("repository") or f"quay.io/cilium/{name}"
     image = value("override") or f"{base}{flavor}{value('suffix')}:{value('tag') or tag}"
     return [] if image.endswith(":") else [image]
 
 
-def _setting(inventory: Inventory, variable: str, path: str) -> str:
+def _nested_text(inventory: Inventory, variable: str, path: str) -> str:
     value = inventory.nested(variable, path)
     return "" if value is None else str(value)
 
@@ -73,19 +73,19 @@ def sandbox(inventory: Inventory, components: versions.Components) -> str:
 
 def repository(inventory: Inventory) -> str:
     """The registry of Kubernetes' own images."""
-    return _setting(inventory, _CONFIGURATION, "imageRepository") or inventory.text("kube_image_repository")
+    return _nested_text(inventory, _CONFIGURATION, "imageRepository") or inventory.text("kube_image_repository")
 
 
-def _coredns(inventory: Inventory, components: versions.Components) -> str:
-    """As in kubeadm's GetDNSImage, the path has a second `coredns` only in registry.k8s.io."""
-    registry = _setting(inventory, _CONFIGURATION, "dns.imageRepository") or repository(inventory)
+def _coredns_image(inventory: Inventory, components: versions.Components) -> str:
+    """The CoreDNS image. As in kubeadm, its path is `coredns/coredns` in registry.k8s.io and `coredns` elsewhere."""
+    registry = _nested_text(inventory, _CONFIGURATION, "dns.imageRepository") or repository(inventory)
     path = "coredns/coredns" if registry == _KUBERNETES_REGISTRY else "coredns"
-    return f"{registry}/{path}:{_setting(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
+    return f"{registry}/{path}:{_nested_text(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
 
 
-def _etcd(inventory: Inventory, components: versions.Components) -> str:
-    registry = _setting(inventory, _CONFIGURATION, "etcd.local.imageRepository") or repository(inventory)
-    return f"{registry}/etcd:{_setting(inventory, _CONFIGURATION, 'etcd.local.imageTag') or components.etcd}"
+def _etcd_image(inventory: Inventory, components: versions.Components) -> str:
+    registry = _nested_text(inventory, _CONFIGURATION, "etcd.local.imageRepository") or repository(inventory)
+    return f"{registry}/etcd:{_nested_text(inventory, _CONFIGURATION, 'etcd.local.imageTag') or components.etcd}"
 
 
 def required_images(inventory: Inventory) -> Images:
@@ -101,21 +101,21 @@ def required_images(inventory: Inventory) -> Images:
     common = [
         f"{registry}/kube-proxy:v{version}",
         sandbox(inventory, components),
-        _coredns(inventory, components),
-        *_pod_network(inventory),
+        _coredns_image(inventory, components),
+        *_cni_images(inventory),
     ]
     control_plane = [
         f"{registry}/{name}:v{version}" for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
     ]
     if not inventory.etcd_hosts:
-        control_plane.append(_etcd(inventory, components))
+        control_plane.append(_etcd_image(inventory, components))
     return {"control_plane": control_plane + common, "worker": common}
 
 
 def all_images(inventory: Inventory) -> list[str]:
     """All Kubernetes and CNI images, without duplicates."""
-    found = [*required_images(inventory)["control_plane"], *_pod_network(inventory), *_on_demand_images(inventory)]
-    return list(dict.fromkeys(found))
+    images = [*required_images(inventory)["control_plane"], *_cni_images(inventory), *_on_demand_images(inventory)]
+    return list(dict.fromkeys(images))
 
 
 def lookup_hints(inventory: Inventory) -> list[str]:
@@ -126,9 +126,9 @@ def lookup_hints(inventory: Inventory) -> list[str]:
     if not required_images(inventory)["worker"]:
         hints.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
     if plugin == "calico" and not calico.startswith("3.32."):
-        hints.append(f"Calico {calico}: its manifest")
+        hints.append(f"Calico {calico}: see the images in its manifest")
     if plugin == "cilium" and cilium not in _CILIUM_ENVOY:
-        hints.append(f"Cilium {cilium}: the values of its chart")
+        hints.append(f"Cilium {cilium}: see the images in the default values of its chart")
     return hints
 
 

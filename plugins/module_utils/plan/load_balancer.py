@@ -12,7 +12,7 @@ from ..inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
 from .model import Listeners, LoadBalancer, VipHost
 
-_HIGHEST_PRIORITY = 254  # with VRRP, a high priority makes failover fast
+_HIGHEST_PRIORITY = 254  # the higher its VRRP priority, the sooner a backup takes over
 # The configuration sections that this collection manages.
 _MANAGED_SECTIONS = (
     "frontend kube_api_clients",
@@ -29,7 +29,7 @@ def hosts(inventory: Inventory, kind: str) -> list[str]:
 
 
 def listeners(host_facts: HostFacts | None) -> Listeners:
-    """The ports and virtual IPs on which a host serves the API now."""
+    """The ports and virtual IPs on which a host currently serves the API."""
     current = host_facts.load_balancer if host_facts else None
     return {"binds": current["binds"] if current else [], "addresses": current["addresses"] if current else []}
 
@@ -41,13 +41,13 @@ def unmanaged_sections(inventory: Inventory, facts: Mapping[str, HostFacts], hos
     servers = _api_servers(inventory, facts)
     setup = facts[host].existing_setup or ExistingSetup()
 
-    def is_api(name: str) -> bool:
+    def is_for_api(name: str) -> bool:
         section = setup.haproxy.get(name, HaproxySection())
         if name in _MANAGED_SECTIONS or not (section.servers or section.uses):
             return name in _MANAGED_SECTIONS or section.stats
-        return servers.issuperset(section.servers) and all(is_api(f"backend {backend}") for backend in section.uses)
+        return servers.issuperset(section.servers) and all(is_for_api(f"backend {backend}") for backend in section.uses)
 
-    sections = {"haproxy": [name for name in setup.haproxy if not is_api(name)]}
+    sections = {"haproxy": [name for name in setup.haproxy if not is_for_api(name)]}
     vip = inventory.text("kube_api_vip")
     if vip and host in inventory.load_balancers:
         instances = [
@@ -72,10 +72,10 @@ def settings(
     inventory: Inventory,
     facts: Mapping[str, HostFacts],
     addresses: Mapping[str, str],
-    before: dict[str, Listeners],
-    unneeded: dict[str, list[str]],
+    previous_listeners: dict[str, Listeners],
+    unneeded_services: dict[str, list[str]],
 ) -> LoadBalancer:
-    """The haproxy and keepalived settings. `before` and `unneeded` describe an old API endpoint."""
+    """The haproxy and keepalived settings. The last two arguments are left over from an old API endpoint."""
     kind, vip = endpoint.kind_of(inventory), inventory.text("kube_api_vip")
     return {
         "hosts": hosts(inventory, kind),
@@ -85,8 +85,8 @@ def settings(
         "vip": vip,
         "vip_router_id": inventory.number("kube_api_vip_router_id"),
         "vip_hosts": _vip_hosts(inventory, facts, addresses) if vip else {},
-        "before": before,
-        "unneeded": unneeded,
+        "before": previous_listeners,
+        "unneeded": unneeded_services,
     }
 
 
@@ -95,7 +95,7 @@ def _vip_hosts(
 ) -> dict[str, VipHost]:
     """The keepalived settings of each load balancer. The first in the group has the highest priority."""
     result: dict[str, VipHost] = {}
-    sources = {
+    vrrp_addresses = {
         host: vrrp_address(inventory, host, addresses.get(host, ""), facts.get(host)) or addresses.get(host, "")
         for host in inventory.load_balancers
     }
@@ -105,38 +105,38 @@ def _vip_hosts(
             "vip_interface": interface,
             "vip_prefix": prefix,
             "priority": _HIGHEST_PRIORITY - index,
-            "address": sources[host],
-            "peers": [sources[peer] for peer in inventory.load_balancers if peer != host],
+            "address": vrrp_addresses[host],
+            "peers": [vrrp_addresses[peer] for peer in inventory.load_balancers if peer != host],
         }
     return result
 
 
-def vrrp_address(inventory: Inventory, host: str, address: str, facts: HostFacts | None) -> str:
-    """The address from which a load balancer sends VRRP. It has the virtual IP's family; "" if there is none.
+def vrrp_address(inventory: Inventory, host: str, node_ip: str, facts: HostFacts | None) -> str:
+    """The source address for VRRP packets, in the IP family of the virtual IP; "" if the host has none.
 
     In order of preference: the node IP, another declared address, an address on the virtual IP's interface.
     """
     vip = parse_address(inventory.text("kube_api_vip"))
-    interface, _prefix = vip_interface(inventory, host, address, facts)
+    interface, _prefix = vip_interface(inventory, host, node_ip, facts)
     on_interface = [one for one in (facts and facts.addresses) or () if one.interface == interface]
     vips = [line.partition("/")[0] for line in listeners(facts)["addresses"]]
     extra = [one.address for one in on_interface if one.ip and not one.ip.is_link_local and one.address not in vips]
-    for candidate in (address, *inventory.declared_addresses(host), *extra):
+    for candidate in (node_ip, *inventory.declared_addresses(host), *extra):
         parsed = parse_address(candidate)
         if vip and parsed and parsed.version == vip.version and parsed != vip:
             return candidate
     return ""
 
 
-def vip_interface(inventory: Inventory, host: str, address: str, facts: HostFacts | None) -> tuple[str, int]:
+def vip_interface(inventory: Inventory, host: str, node_ip: str, facts: HostFacts | None) -> tuple[str, int]:
     """The interface and prefix length for the virtual IP on one load balancer.
 
     The interface is the configured one, or else the one with the node IP. The prefix length is that of the interface's
     subnet with the virtual IP, or else that of a single address (32 or 128).
     """
     vip = parse_address(inventory.text("kube_api_vip"))
-    node_ip = facts.interface_of(address) if facts else None
-    interface = inventory.text("kube_api_vip_interface", host) or (node_ip.interface if node_ip else "")
+    node_interface = facts.interface_of(node_ip) if facts else None
+    interface = inventory.text("kube_api_vip_interface", host) or (node_interface.interface if node_interface else "")
     if vip is None:
         return interface, 0
     for candidate in (facts and facts.addresses) or ():
@@ -150,5 +150,5 @@ def vip_interface(inventory: Inventory, host: str, address: str, facts: HostFact
 
 
 def has_vip_on_nodes(inventory: Inventory) -> bool:
-    """Whether keepalived runs on a node, whose other preparation may be slow or fail."""
+    """Whether keepalived runs on a host that is also a Kubernetes node."""
     return bool(inventory.text("kube_api_vip")) and any(host in inventory.nodes for host in inventory.load_balancers)

@@ -60,7 +60,7 @@ class LoadBalancer(TypedDict):
 
     hosts: list[str]  # Hosts that run haproxy.
     backends: list[Backend]  # The API servers.
-    bind_address: str  # Address that haproxy listens on, empty for all.
+    bind_address: str  # Address that haproxy listens on. If empty, it listens on all addresses.
     bind_port: int  # Port that haproxy listens on.
     vip: str  # Virtual IP, empty if there is none.
     vip_router_id: int  # VRRP router ID.
@@ -92,7 +92,7 @@ class Images(TypedDict):
 
 
 class Node(TypedDict, total=False):
-    """The desired state of a Node object, as kube_node takes it."""
+    """The desired state of a Node object, as input for the kube_node module."""
 
     name: str  # Node name.
     labels: dict[str, str]  # Labels from the inventory.
@@ -105,8 +105,8 @@ class Handover(TypedDict, total=False):
 
     nodes: list[Node]  # Nodes whose labels or taints differ from the inventory.
     tokens: bool  # Whether there may be bootstrap tokens to delete.
-    admin: str  # Identifies the admin kubeconfig, so that a current copy is not fetched again.
-    changed: list[str]  # Nodes whose last heartbeat may be older than this run's change.
+    admin: str  # Fingerprint of the admin kubeconfig, used to skip the fetch if the local copy is up to date.
+    changed: list[str]  # Nodes that this run reconfigures, which must then send a new heartbeat.
 
 
 class Repair(TypedDict):
@@ -124,7 +124,7 @@ class OperatingSystem(TypedDict, total=False):
 
 
 class Package(TypedDict):
-    """A package of the distribution."""
+    """An operating system package."""
 
     name: str  # Package name.
 
@@ -141,10 +141,10 @@ class Probes(TypedDict, total=False):
 
 
 class HostRollout(TypedDict):
-    """A host's part in the rollout of host settings."""
+    """How changed host settings are rolled out to one host."""
 
     step: str  # V(none), V(stage) or V(apply).
-    tier: str  # V(worker) or V(server), empty if the host is not in service.
+    tier: str  # V(worker) or V(server), empty if the host is not yet a running node or load balancer.
     probes: Probes  # Health checks of the host.
     keeps_runtime: bool  # Whether containerd's configuration is left unchanged.
 
@@ -155,7 +155,7 @@ class HostPlan(TypedDict):
     node_name: str  # Name of the Node object.
     node_ip: str  # First node IP, empty if unknown.
     node_ips: list[str]  # Node IPs, one for each IP family.
-    roles: list[str]  # Some of V(control_plane), V(worker), V(load_balancer) and V(etcd).
+    roles: list[str]  # One or more of V(control_plane), V(worker), V(load_balancer) and V(etcd).
     is_node: bool  # Whether the host is a control plane or a worker.
     has_load_balancer: bool  # Whether the host runs haproxy.
     state: str  # Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown).
@@ -163,12 +163,12 @@ class HostPlan(TypedDict):
     groups: list[str]  # The C(quorum_*) groups by which later plays select the host.
     clean: bool  # Whether to clean up an incomplete init or join first.
     forget_member: bool  # Whether to remove a stale etcd member of this name first.
-    schedulable: bool  # Whether the host runs ordinary pods.
+    schedulable: bool  # Whether workloads can be scheduled on the host.
     version: str  # Kubelet version if it is older than the cluster's, otherwise empty.
     os: OperatingSystem  # Operating system, empty for an unreachable host.
     router_interfaces: list[str]  # Interfaces that rely on IPv6 router advertisements.
     packages: list[Package]  # Additional packages to install.
-    containerd_version: str  # apt pattern for containerd.io, empty if the variable applies.
+    containerd_version: str  # apt version pattern that overrides the default of kube_containerd_version, or empty.
     allow_downgrade: bool  # Whether packages may be downgraded.
     sysctls: dict[str, int]  # Additional kernel parameters.
     images: list[str]  # Images that the host needs.
@@ -181,9 +181,9 @@ class HostPlan(TypedDict):
 class Plan(TypedDict):
     """The plan for the cluster."""
 
-    first_control_plane: str  # The control plane that queries and changes the cluster.
+    first_control_plane: str  # The control plane from which the playbooks query and change the cluster.
     initialized: bool  # Whether a cluster exists.
-    is_new: bool  # Whether no control plane holds any cluster state, not even restored data.
+    is_new: bool  # Whether all control planes are without cluster state, including restored data.
     can_check_cluster: bool  # Whether check mode can query the cluster.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
     repair: Repair  # Options for restoring deleted kubeadm objects.
@@ -205,10 +205,10 @@ class Plan(TypedDict):
     nodes: list[Node]  # Labels and taints of the nodes that this run reached.
     left_to_hand_over: Handover  # Final steps that are needed. Empty unless the purpose is V(build).
     kubelets: dict[str, list[str]]  # IPs allowed in kubelet serving certificates, by node name.
-    control_planes_take_pods: bool  # Whether any control plane runs ordinary pods.
+    control_planes_take_pods: bool  # Whether workloads can be scheduled on any control plane.
     hosts: dict[str, HostPlan]  # The plan for each host, by inventory hostname.
-    rollout_order: list[str]  # Hosts in service, in the order in which they get changed host settings.
+    rollout_order: list[str]  # Running nodes and load balancers, in the order in which host settings are applied.
     changes: dict[str, list[str]]  # Components whose configuration differs from the inventory, by host.
     change_order: list[str]  # Control planes, in the order in which they are reconfigured.
     kubelet_canary: list[str]  # The worker that gets new kubelet settings first, if there is one.
-    postponed: list[str]  # Hosts whose changes wait, as a control plane is replaced or none is within C(--limit).
+    postponed: list[str]  # Hosts not changed because a control plane is being replaced or C(--limit) has none.

@@ -49,19 +49,19 @@ def containerd_pattern(inventory: Inventory, facts: Mapping[str, HostFacts], hos
 
 
 def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> str:
-    """The pattern that replaces the default of kube_containerd_version on this host; "" if the variable applies.
+    """The pattern that replaces the default of kube_containerd_version on this host, or "" to use the variable.
 
-    The default is for new clusters: a new default must not restart a running containerd. A new node gets the release
-    line of the control planes, which is also the one that an air-gapped site has mirrored.
+    The default is only for new clusters. Existing nodes keep their minor version, so that containerd is not restarted.
+    A new node gets the minor version of the control planes, because an air-gapped mirror may have no other.
     """
     if inventory.has(host, CONTAINERD_VARIABLE):
         return ""
     retained = retained_containerd(inventory, facts, host)
     if retained:
         return f"{retained.line}.*"
-    for other in (*inventory.control_planes, *inventory.workers):  # all control planes may be lost
-        version = retained_containerd(inventory, facts, other)
-        if version and facts[other].state == COMPLETE and not versions.containerd_end_of_life(version, inventory.today):
+    for node in (*inventory.control_planes, *inventory.workers):  # fall back to workers after a disaster
+        version = retained_containerd(inventory, facts, node)
+        if version and facts[node].state == COMPLETE and not versions.containerd_end_of_life(version, inventory.today):
             return f"{version.line}.*"
     return ""
 
@@ -79,9 +79,9 @@ def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], ho
 
 
 def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> bool:
-    """Whether the node needs `apparmor.RESTRICTION` at 0, as containerd's profile may lack stacked labels.
+    """Whether to turn off the sysctl `apparmor.RESTRICTION`, because containerd's profile may reject stacked labels.
 
-    It stays disabled: the old profile remains loaded after an upgrade, and a second run must change nothing.
+    Once off, the sysctl is never turned on again: the old AppArmor profile stays loaded after a containerd upgrade.
     """
     host_facts = facts.get(host)
     if (
@@ -94,10 +94,10 @@ def disables_apparmor_restriction(inventory: Inventory, facts: Mapping[str, Host
     if host_facts.machine["apparmor"] == apparmor.DISABLED:
         return True
     pattern, current = containerd_pattern(inventory, facts, host), installed(host_facts, CONTAINERD)
-    candidates = [current] if current else []
+    possible_versions = [current] if current else []
     if not fnmatchcase(host_facts.packages.get(CONTAINERD, ""), pattern) or not current:
-        matched = versions.pattern_range(pattern)
-        if matched is None:
+        version_range = versions.pattern_range(pattern)
+        if version_range is None:
             return True
-        candidates.append(matched[0])
-    return not all(map(versions.containerd_allows_stacked_labels, candidates))
+        possible_versions.append(version_range[0])
+    return not all(map(versions.containerd_allows_stacked_labels, possible_versions))

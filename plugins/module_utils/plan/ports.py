@@ -14,7 +14,7 @@ CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load ba
 
 
 class Flow(NamedTuple):
-    """A port that must be open: the kind of host that listens on it, and the kinds that connect to it.
+    """A port that must be open: `listen` is the host group that serves it, `connect` are the client groups.
 
     `port` is a number or the name of a variable; 0 for VRRP, which has no ports. If `addon` is set, the flow exists
     only with that add-on.
@@ -56,9 +56,11 @@ def kinds(inventory: Inventory) -> dict[str, tuple[str, ...]]:
 def flows(inventory: Inventory) -> Iterator[Flow]:
     """The flows that this cluster uses, with port variables resolved to numbers."""
     plugin = inventory.text("kube_network_plugin")
-    unused: set[int | str] = set() if inventory.text("kube_api_vip") else {0}
+    unused_ports: set[int | str] = set() if inventory.text("kube_api_vip") else {0}
     cilium = {4240, 8472, *([4244] if inventory.flag("kube_cilium_hubble") else [])}
-    unused |= {4240, 4244, 4789, 8472} - {"flannel": {8472}, "calico": {4789}, "cilium": cilium}.get(plugin, set())
+    unused_ports |= {4240, 4244, 4789, 8472} - {"flannel": {8472}, "calico": {4789}, "cilium": cilium}.get(
+        plugin, set()
+    )
     for flow in FLOWS:
-        if flow.port not in unused and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
+        if flow.port not in unused_ports and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
             yield flow._replace(port=flow.port if isinstance(flow.port, int) else inventory.number(flow.port))

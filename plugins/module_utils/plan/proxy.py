@@ -16,24 +16,24 @@ _ASSUMED_PREFIX = {4: 24, 6: 64}
 
 def networks(addresses: Iterable[str]) -> set[IPNetwork]:
     """The subnets that contain these addresses."""
-    found = (parse_address(text) for text in set(addresses))
-    return {ipaddress.ip_network((one, _ASSUMED_PREFIX[one.version]), strict=False) for one in found if one}
+    ips = (parse_address(text) for text in set(addresses))
+    return {ipaddress.ip_network((one, _ASSUMED_PREFIX[one.version]), strict=False) for one in ips if one}
 
 
 def no_proxy(
-    inventory: Inventory, host: str, ips: Iterable[Address | None], subnets: Collection[IPNetwork], endpoint: str
+    inventory: Inventory, host: str, node_ips: Iterable[Address | None], subnets: Collection[IPNetwork], endpoint: str
 ) -> str:
     """The value of `no_proxy` on this host, "" if it has no proxy: the cluster's addresses, and kube_no_proxy.
 
-    `ips` are the host's node IPs. Subnets are listed instead of hosts, because containerd restarts when the value
-    changes, and that must not happen for every new node.
+    Subnets are listed instead of single hosts. Otherwise every new node would change the value, and containerd would
+    restart on all nodes.
     """
     if not (inventory.text("kube_http_proxy", host) or inventory.text("kube_https_proxy", host)):
         return ""
-    host_subnets = [ipaddress.ip_network((one.address, one.prefix), strict=False) for one in ips if one]
+    host_subnets = [ipaddress.ip_network((one.address, one.prefix), strict=False) for one in node_ips if one]
     cidrs = [*host_subnets, *subnets, *inventory.pod_networks(), *inventory.service_networks()]
     ipv4 = ipaddress.collapse_addresses(one for one in cidrs if isinstance(one, ipaddress.IPv4Network))
     ipv6 = ipaddress.collapse_addresses(one for one in cidrs if isinstance(one, ipaddress.IPv6Network))
     merged = [*map(str, ipv4), *map(str, ipv6)]
-    names = ["localhost", "127.0.0.0/8", "::1", *merged, endpoint, ".svc", f".{inventory.text('kube_dns_domain')}"]
-    return ",".join(dict.fromkeys(filter(None, names + split_list(inventory.text("kube_no_proxy", host)))))
+    entries = ["localhost", "127.0.0.0/8", "::1", *merged, endpoint, ".svc", f".{inventory.text('kube_dns_domain')}"]
+    return ",".join(dict.fromkeys(filter(None, entries + split_list(inventory.text("kube_no_proxy", host)))))

@@ -15,7 +15,7 @@ from .model import Repair
 
 
 def is_locked_out(host_facts: HostFacts) -> bool:
-    """Whether the API server denies access to admin.conf. Other missing objects cannot be detected then."""
+    """Whether the API server denies access to admin.conf. In that case no other object can be checked."""
     return host_facts.cluster is not None and cluster_objects.is_forbidden([host_facts.cluster.failed.get("nodes", "")])
 
 
@@ -29,16 +29,16 @@ def has_unmanaged_network(inventory: Inventory) -> bool:
     return inventory.text("kube_network_plugin") in ("manifests", "none")
 
 
-def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first: str) -> list[ClusterObject]:
-    """The objects to restore, according to the first control plane. An incomplete kubeadm init creates them itself."""
-    host_facts = facts.get(first)
+def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first_control_plane: str) -> list[ClusterObject]:
+    """The deleted kubeadm objects to restore. There are none until kubeadm init has completed."""
+    host_facts = facts.get(first_control_plane)
     if host_facts is None or host_facts.state != COMPLETE:
         return []
     if is_locked_out(host_facts):
         return [ADMIN_BINDING]
-    absent = (host_facts.cluster.missing or ()) if host_facts.cluster else ()
+    missing = (host_facts.cluster.missing or ()) if host_facts.cluster else ()
     return cluster_objects.to_restore(
-        absent, disabled(inventory), has_unmanaged_network(inventory), _has_joining_nodes(inventory, facts)
+        missing, disabled(inventory), has_unmanaged_network(inventory), _has_joining_nodes(inventory, facts)
     )
 
 

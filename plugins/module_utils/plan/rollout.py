@@ -14,32 +14,32 @@ from ..inventory.model import Inventory, parse_networks
 from ..kubeadm.host_state import COMPLETE
 
 WORKER, SERVER = "worker", "server"
-# kubeadm's offsets of the Services `kubernetes` and `kube-dns` in the service CIDR, and their ports.
+# (offset in the service CIDR, port) of the Services `kubernetes` and `kube-dns`.
 _SERVICES = ((1, 443), (10, 53))
 
 
 @dataclass(frozen=True)
 class Rollout:
-    """Plans the rollout. `balancers` are the hosts with haproxy; those in `moving` also serve an old endpoint."""
+    """Plans the rolling update of host settings. `moving_hosts` still serve an old API endpoint."""
 
     inventory: Inventory
     facts: Mapping[str, HostFacts]
     addresses: Mapping[str, str]
-    balancers: Collection[str]
-    moving: Collection[str] = ()
+    haproxy_hosts: Collection[str]
+    moving_hosts: Collection[str] = ()
 
     def in_service(self, host: str) -> bool:
         """Whether the host is a running node or load balancer. All other hosts are set up in parallel."""
         host_facts = self.facts.get(host)
         return host_facts is not None and (
-            host_facts.state == COMPLETE or (self._has_nodes and self._is_balancer(host))
+            host_facts.state == COMPLETE or (self._has_joined_nodes and self._is_running_load_balancer(host))
         )
 
     def step(self, host: str) -> str:
         """What host_setup does in the parallel phase: `stage` the change for the rollout, `apply` it now, or `none`.
 
-        Some changes cannot be rolled out. keepalived ignores a peer with other virtual IPs or another router ID, so
-        all peers change together. After the loss of all control planes, no host works until init is done.
+        Two cases need `apply`. A new virtual IP or router ID must reach all keepalived peers at once, or they ignore
+        each other. And when all control planes are lost, no probe can pass until kubeadm init has run.
         """
         if not self.in_service(host):
             return "none"
@@ -49,14 +49,14 @@ class Rollout:
     def is_recovering(self) -> bool:
         """Whether the cluster has lost all control planes but still has workers."""
         states = (self.facts[host].state for host in self.inventory.control_planes if host in self.facts)
-        return self._has_nodes and COMPLETE not in states
+        return self._has_joined_nodes and COMPLETE not in states
 
     def _changes_vrrp(self, host: str) -> bool:
         if host not in self.inventory.load_balancers or not self.inventory.text("kube_api_vip"):
             return False
         balancer = self.facts[host].load_balancer
         router_id = balancer.get("router_id") if balancer else None
-        return host in self.moving or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
+        return host in self.moving_hosts or router_id not in (None, self.inventory.number("kube_api_vip_router_id"))
 
     def order(self) -> list[str]:
         """The rollout order: workers, load balancers, control planes. The virtual IP holder is last in its group."""
@@ -70,9 +70,9 @@ class Rollout:
         """The step of a host, its tier, and the options for its probes."""
         if not self.in_service(host):
             return {"step": "none", "tier": "", "probes": {}, "keeps_runtime": False}
-        probes: dict[str, object] = {"load_balancer": host in self.balancers}
+        probes: dict[str, object] = {"load_balancer": host in self.haproxy_hosts}
         if self.facts[host].state == COMPLETE:
-            probes.update(node_name=self.inventory.node_name(host), services=self._services)
+            probes.update(node_name=self.inventory.node_name(host), services=self._service_addresses)
         if host in self._api_servers:
             probes.update(api_server=self._api_servers[host], api_server_peers=_peer_addresses(self._api_servers, host))
         if host in self._load_balancers and self.step(host) == "stage":
@@ -82,10 +82,10 @@ class Rollout:
         return {"step": self.step(host), "tier": self._tier(host), "probes": probes, "keeps_runtime": keeps_runtime}
 
     @cached_property
-    def _has_nodes(self) -> bool:
+    def _has_joined_nodes(self) -> bool:
         return any(host_facts.state == COMPLETE for host_facts in self.facts.values())
 
-    def _is_balancer(self, host: str) -> bool:
+    def _is_running_load_balancer(self, host: str) -> bool:
         host_facts = self.facts[host]
         configured = (host_facts.load_balancer and host_facts.load_balancer["binds"]) or (
             host_facts.existing_setup and host_facts.existing_setup.haproxy
@@ -99,7 +99,7 @@ class Rollout:
         return self.facts[host].interface_of(self.inventory.text("kube_api_vip")) is not None
 
     @cached_property
-    def _services(self) -> list[str]:
+    def _service_addresses(self) -> list[str]:
         networks = parse_networks(self.inventory.text("kube_service_subnet"))[:1]
         return [
             join_host_port(str(network[offset]), port)
@@ -110,7 +110,7 @@ class Rollout:
 
     @cached_property
     def _api_servers(self) -> dict[str, str]:
-        """The API servers that clients rely on: unreachable ones count, joining ones do not."""
+        """host:port of each API server, including unreachable control planes but not those that have yet to join."""
         port = self.inventory.number("kube_api_port")
         return {
             host: join_host_port(self.addresses[host], port)
@@ -120,10 +120,10 @@ class Rollout:
 
     @cached_property
     def _load_balancers(self) -> dict[str, str]:
-        """The load balancers that clients rely on, each with its current port."""
+        """The current host:port of each running or unreachable load balancer."""
         endpoints = {}
         for host in self.inventory.load_balancers:
-            if self.addresses[host] and (host not in self.facts or self._is_balancer(host)):
+            if self.addresses[host] and (host not in self.facts or self._is_running_load_balancer(host)):
                 balancer = self.facts[host].load_balancer if host in self.facts else None
                 binds = balancer["binds"] if balancer else []
                 port = binds[0].rpartition(":")[2] if binds else self.inventory.number("kube_load_balancer_port")

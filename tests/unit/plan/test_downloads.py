@@ -82,11 +82,11 @@ def test_what_is_not_known_is_said() -> None:
     made.set("kube_version", "1.99.1").set("kube_network_plugin", "calico").set("kube_calico_version", "3.40.0")
     assert images.lookup_hints(made.inventory) == [
         "Kubernetes 1.99.1: kubeadm config images list --kubernetes-version 1.99.1",
-        "Calico 3.40.0: its manifest",
+        "Calico 3.40.0: see the images in its manifest",
     ]
     assert "quay.io/calico/node:v3.40.0" in names(made)
     made.set("kube_network_plugin", "cilium").set("kube_cilium_version", "1.21.0")
-    assert "Cilium 1.21.0: the values of its chart" in images.lookup_hints(made.inventory)
+    assert "Cilium 1.21.0: see the images in the default values of its chart" in images.lookup_hints(made.inventory)
 
 
 def test_manifests_of_add_ons_come_from_their_mirror() -> None:
