@@ -16,7 +16,7 @@ def join_host_port(host: str, port: int | str) -> str:
 
 
 def server_url(host: str, port: int | str) -> str:
-    """The URL of an API server, or of another server with TLS."""
+    """The HTTPS URL of a server, such as the API server."""
     return f"https://{join_host_port(host, port)}"
 
 
@@ -31,7 +31,7 @@ def etcd_peer_url(address: str) -> str:
 
 
 def canonical(name: str) -> str:
-    """An address as Kubernetes prints it (``fd00::1``), any other name in lower case."""
+    """Normalize an IP address to the form that Kubernetes prints (``fd00::1``), and a host name to lower case."""
     try:
         return str(ipaddress.ip_address(name.strip().strip("[]")))
     except ValueError:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Access to a host's file system. Reads never raise. Tests use another root directory."""
+"""Access to a host's file system. Reading a missing or unreadable file returns an empty value instead of raising."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def private_opener(path: str, flags: int) -> int:
 
 
 class Disk:
-    """Files below `root`. Paths are absolute as the host sees them."""
+    """A file system. Methods take absolute host paths; tests set `root` to a temporary directory."""
 
     def __init__(self, root: str = "/") -> None:
         self._root = root
@@ -84,14 +84,14 @@ class Disk:
         return [words[1].replace("\\040", " ") for words in lines if len(words) > 1]
 
     def mounted_below(self, path: str, prefix: str = "") -> list[str]:
-        """Mount points below a directory, which may be a link. `prefix` selects the entries that start with it."""
+        """Mount points below a directory (or its link target), limited to entries whose name starts with `prefix`."""
         parents = {path.rstrip("/"), os.path.realpath(self.path(path))}
         return [point for point in self.mount_points() if any(point.startswith(f"{base}/{prefix}") for base in parents)]
 
     def is_mount_or_link(self, path: str) -> bool:
-        """Whether a directory is a mount point or a link. Then its content may be removed, but not the directory."""
-        real = self.path(path)
-        return os.path.isdir(real) and (os.path.islink(real) or path in self.mount_points())
+        """Whether a directory is a mount point or a symbolic link. Such a directory can be emptied, but not removed."""
+        real_path = self.path(path)
+        return os.path.isdir(real_path) and (os.path.islink(real_path) or path in self.mount_points())
 
     def remove(self, path: str) -> None:
         """Remove a file or a symbolic link, if it exists."""

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 
 MAX_LENGTH = 240
 
-# Most specific first. A klog (Kubernetes) line starts with its severity and date, such as F1223. The last line is not
-# always the cause: an invalid flag is followed by a long usage text.
+# Patterns for the line that explains an exit, most specific first. It is not always the last line: an invalid flag is
+# followed by a long usage text. A klog (Kubernetes) line starts with its severity and date, such as F1223.
 _ERROR_PATTERNS = (
     re.compile(r"^panic: |^F\d{4} |\bfatal\b|\bflag provided but not defined\b|\bunknown flag\b", re.IGNORECASE),
     re.compile(r"^E\d{4} |\b(?:error|failed|cannot|refused)\b", re.IGNORECASE),
@@ -30,13 +30,13 @@ def printable(text: str) -> str:
     return "".join(char if char.isprintable() else " " for char in text)
 
 
-def sanitized(text: str, longest: int = MAX_LENGTH) -> str:
+def sanitized(text: str, max_length: int = MAX_LENGTH) -> str:
     """The text as one printable line of limited length, with secrets redacted."""
     line = " ".join(printable(text).split())
     for secret, replacement in _SECRETS:
         line = secret.sub(replacement, line)
     # Cut the middle: a chain of wrapped errors starts with the failed operation and ends with the root cause.
-    return line if len(line) <= longest else f"{line[: longest // 3]}…{line[1 + longest // 3 - longest :]}"
+    return line if len(line) <= max_length else f"{line[: max_length // 3]}…{line[1 + max_length // 3 - max_length :]}"
 
 
 def exit_reason(lines: Sequence[str]) -> str:
@@ -45,11 +45,11 @@ def exit_reason(lines: Sequence[str]) -> str:
     for pattern in _ERROR_PATTERNS:
         error_line = next((line for line in reversed(nonempty) if pattern.search(line)), None)
         if error_line:
-            return sanitized(_message(error_line))
-    return sanitized(_message(nonempty[-1])) if nonempty else ""
+            return sanitized(_strip_log_metadata(error_line))
+    return sanitized(_strip_log_metadata(nonempty[-1])) if nonempty else ""
 
 
-def _message(line: str) -> str:
+def _strip_log_metadata(line: str) -> str:
     """The message in an etcd (JSON) or klog log line, without timestamp and source location."""
     try:
         entry = json.loads(line)

@@ -42,7 +42,7 @@ _PREFLIGHT = re.compile(r"^\s*\[ERROR ([^\]]+)\]: (.*)$")
 _PHASE = re.compile(r"^error execution phase ([^:]+): ")
 _STACK_TRACE_HINT = "To see the stack trace of this error"
 # The result that systemd reports for a command that exited with a non-zero status.
-FAILED = "exit-code"
+EXIT_CODE_RESULT = "exit-code"
 REASON_LENGTH = 600
 
 
@@ -60,15 +60,15 @@ class Outcome:
 
 
 def _timeout_error(problem: str) -> QuorumError:
-    fix = "check what it is waiting for (journalctl -u kubelet, crictl ps -a), then run again to keep waiting"
+    fix = "check what kubeadm is waiting for (journalctl -u kubelet, crictl ps -a), then run the playbook again"
     return QuorumError("E2102", problem, fix)
 
 
 class LongCommand:
     """Starts and waits for long commands. A host runs only one at a time.
 
-    `directory` (0700) holds the configuration, output and result of a run (0600). Their names contain the ID of this
-    process. It also holds `log_path`, the output of the last command that failed.
+    `directory` holds the command's configuration, output and result files, which are named after this process's PID.
+    It also holds `log_path`, the output of the last command that failed. Only root can read these files.
     """
 
     def __init__(
@@ -93,7 +93,7 @@ class LongCommand:
         return is_unit_active(self._runner)
 
     def wait_for_running(self, timeout: float) -> bool:
-        """Wait for a command or sequence of an earlier run. Return whether there was one. `timeout` is in seconds."""
+        """Wait up to `timeout` seconds for commands that an earlier run started. Return whether there were any."""
         if not os.path.isdir(self._directory):
             return False
         with self.sequence(timeout) as waited:
@@ -101,7 +101,7 @@ class LongCommand:
 
     @contextlib.contextmanager
     def sequence(self, timeout: float) -> Iterator[bool]:
-        """Lock out other runs for several commands. Yields whether it had to wait for another run.
+        """Hold an exclusive lock across several commands. Yields True if another run had to finish first.
 
         A module keeps running if its playbook run is killed. If the module dies too, its lock is released, but its
         command may still run. So take the lock first, then wait for the command: nothing can start in between.
@@ -214,7 +214,8 @@ def failure(title: str, outcome: Outcome, log_path: str, code: str) -> QuorumErr
     return QuorumError(
         code,
         f"{title} failed: {reason(outcome)}",
-        f"{'correct this and ' if outcome.result == FAILED else ''}run again; the output is in {log_path} on this host",
+        f"{'correct this and ' if outcome.result == EXIT_CODE_RESULT else ''}run again; "
+        f"the output is in {log_path} on this host",
     )
 
 
@@ -225,12 +226,12 @@ def reason(outcome: Outcome) -> str:
     fatal = [match.groups() for match in map(_PREFLIGHT.match, lines) if match]
     if fatal:
         return _truncated("; ".join(f"{text} ({check})" for check, text in fatal))
-    starts = [index for index, line in enumerate(lines) if line.lower().startswith("error")]
-    if starts:
-        text = one_line(" ".join(lines[starts[-1] :]))
+    error_indexes = [index for index, line in enumerate(lines) if line.lower().startswith("error")]
+    if error_indexes:
+        text = one_line(" ".join(lines[error_indexes[-1] :]))
         text = text[len("error: ") :] if text.lower().startswith("error: ") else text
         return _truncated(_PHASE.sub(r"\1: ", text))
-    if outcome.result != FAILED:
+    if outcome.result != EXIT_CODE_RESULT:
         return f"it was terminated (systemd result: {outcome.result})"
     return _truncated(one_line(lines[-1])) if lines else "it printed no output"
 

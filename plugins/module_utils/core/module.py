@@ -14,7 +14,7 @@ Json = dict[str, Any]
 """Untyped JSON or YAML from an external source, or user settings that are passed through unchanged."""
 
 Result = dict[str, object]
-"""What a module returns. It is only written, never read back."""
+"""The dictionary that a module returns to Ansible."""
 
 
 class Reporter(Protocol):
@@ -32,7 +32,7 @@ def changed(steps: Sequence[str]) -> Result:
 
 
 def require(params: Mapping[str, object], *names: str) -> None:
-    """Raise QuorumError if one of these options is empty. Ansible's `required_if` accepts an empty default."""
+    """Raise QuorumError if one of these options is empty. Ansible's `required_if` would accept an empty default."""
     missing = [name for name in names if not params[name]]
     if missing:
         raise QuorumError("E2014", f"missing required arguments: {', '.join(missing)}", "add them to the task")

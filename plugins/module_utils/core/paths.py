@@ -12,7 +12,8 @@ MANIFESTS = f"{KUBERNETES}/manifests"
 ETCD_DATA = "/var/lib/etcd"
 KUBELET = "/var/lib/kubelet"
 STACKED_ETCD_PKI = f"{PKI}/etcd"
-# Not in /etc/kubernetes, which kubeadm reset empties. On a control plane it holds the API server's client certificate.
+# External etcd's files are outside /etc/kubernetes, because kubeadm reset empties that directory.
+# On a control plane, this directory holds the API server's etcd client certificate.
 EXTERNAL_ETCD = "/etc/etcd"
 EXTERNAL_ETCD_PKI = f"{EXTERNAL_ETCD}/pki"
 

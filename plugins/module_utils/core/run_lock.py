@@ -41,7 +41,7 @@ def parse(text: str) -> Lock | None:
 
 
 def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> QuorumError | None:
-    """Why a run may not take the lock. None if the lock is free, expired, its own, or held by `dead_run`."""
+    """The error if another run holds the lock. None if it is free, expired, or held by `run_id` or `dead_run`."""
     if held is None or held.run_id in (run_id, dead_run) or held.expires <= now:
         return None
     return QuorumError(
@@ -57,18 +57,18 @@ def format_time(timestamp: float) -> str:
 
 
 class LockFile:
-    """The stored lock. If two runs try to take it at once, one succeeds."""
+    """The lock file. If two runs try to acquire the lock at once, only one succeeds."""
 
     def __init__(self, directory: str = RUN_DIRECTORY) -> None:
         self._directory = directory
         self._path = os.path.join(directory, FILE)
 
     def held(self) -> Lock | None:
-        """The stored lock."""
+        """The current lock, or None."""
         return parse(Disk().read(self._path))
 
     def take(self, lock: Lock, previous: Lock | None) -> None:
-        """Replace `previous`, the lock that the caller read. Raises QuorumError if it has changed since."""
+        """Acquire the lock. Raises QuorumError if the file has changed since the caller read `previous` from it."""
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         with open(self._path + ".guard", "w") as guard:
             fcntl.flock(guard, fcntl.LOCK_EX)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Run commands. Tests replace the Runner, so they need no host."""
+"""Run external commands through the Runner interface, which unit tests replace with a fake."""
 
 from __future__ import annotations
 
@@ -101,7 +101,7 @@ def run_checked(
     stdin: str | None = None,
     timeout: float | None = None,
 ) -> Result:
-    """Run argv. If its status is not 0, raise QuorumError with its last line."""
+    """Run argv. If its status is not 0, raise QuorumError with the last line of its output."""
     result = runner.run(argv, stdin=stdin, timeout=timeout)
     if not result.ok:
         raise QuorumError(code, f"{argv[0]} failed: {result.reason()}", fix)

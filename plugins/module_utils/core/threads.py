@@ -23,14 +23,14 @@ class Probed(NamedTuple):
 
 
 def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed:
-    """Run jobs in threads, for at most `timeout` seconds. Never raises: a host may be in any state."""
+    """Run jobs in threads, for at most `timeout` seconds. An exception in a job becomes an error message."""
     outcomes: dict[str, tuple[object, str]] = {}
 
     def run(name: str, job: Callable[[], object]) -> None:
         try:
             outcomes[name] = job(), ""
         except Exception as error:
-            outcomes[name] = None, reason_of(error)
+            outcomes[name] = None, error_message(error)
 
     threads = [threading.Thread(target=run, args=item, daemon=True) for item in jobs.items()]
     for thread in threads:
@@ -38,15 +38,15 @@ def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed
     deadline = time.monotonic() + timeout
     for thread in threads:
         thread.join(max(0.0, deadline - time.monotonic()))
-    finished = dict(outcomes)  # a late thread may still write
-    complete = {name: finished.get(name, (None, f"timed out after {timeout:.0f} s")) for name in jobs}
+    finished = dict(outcomes)  # copied, because a thread that timed out may still write its result
+    all_outcomes = {name: finished.get(name, (None, f"timed out after {timeout:.0f} s")) for name in jobs}
     return Probed(
-        {name: result for name, (result, _reason) in complete.items()},
-        {name: reason for name, (_result, reason) in complete.items() if reason},
+        {name: result for name, (result, _reason) in all_outcomes.items()},
+        {name: reason for name, (_result, reason) in all_outcomes.items() if reason},
         sorted(name for name in jobs if name not in finished),
     )
 
 
-def reason_of(error: Exception) -> str:
+def error_message(error: Exception) -> str:
     """Why a probe failed, in one line and without secrets."""
     return log_lines.sanitized(error.problem if isinstance(error, QuorumError) else f"{type(error).__name__}: {error}")

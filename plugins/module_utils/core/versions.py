@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Supported versions of Kubernetes, etcd and containerd, and their compatibility rules.
 
-Data from the Kubernetes sources is in releases.py. ``READ`` is the date on which the tables here were last compared
-with their upstream sources. Patch versions are minimums.
+Data from the Kubernetes sources is in releases.py. ``LAST_REVIEWED`` is the date on which the tables here were last
+compared with upstream. A patch version in a table is the oldest acceptable patch of its release line.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from . import releases
 
-READ = date(2026, 11, 22)
+LAST_REVIEWED = date(2026, 11, 22)
 
 DEFAULT = "1.37.3"
 """The Kubernetes version for new clusters, used by the tests, the sample inventory and suggestions in messages."""
@@ -37,7 +37,10 @@ class Version(NamedTuple):
 
 
 class Components(NamedTuple):
-    """kubeadm's image tags and version limits from Kubernetes ``since`` on. Skews are counted in minor versions."""
+    """kubeadm's image tags and version limits, valid from Kubernetes version ``since``.
+
+    ``external_etcd`` is the oldest supported external etcd. ``upgrade`` and ``kubelet_skew`` count minor versions.
+    """
 
     since: Version
     etcd: str
@@ -73,7 +76,7 @@ def parse_package(text: str) -> Version | None:
 
 
 def pattern_range(pattern: str) -> tuple[Version, Version] | None:
-    """The oldest and the newest version that an apt pattern such as ``2.4.*`` can match; None if it names no line."""
+    """The oldest and the newest version that an apt pattern such as ``2.4.*`` can match; None without major.minor."""
     exact = parse_package(pattern)
     if exact is not None:
         return exact, exact
@@ -112,7 +115,7 @@ RELEASES: dict[str, Release] = {
 }
 
 SUPPORTED: tuple[str, ...] = tuple(releases.READ)
-"""Kubernetes minor versions for new clusters. Clusters of the other versions in RELEASES can only be upgraded."""
+"""Minor versions that new clusters can use. The other versions in RELEASES are supported only for upgrades."""
 
 ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] for row in _KUBEADM))
 """etcd release lines in order; etcd is upgraded one line at a time."""
@@ -185,7 +188,7 @@ def etcd_version(tag: str) -> Version | None:
 def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
     """Whether containerd's Kubernetes support matrix has this pair. Lines newer than the matrix are accepted."""
     release = RELEASES.get(kubernetes.line)
-    return release is None or _meets(containerd, release.containerd)
+    return release is None or _meets_minimum(containerd, release.containerd)
 
 
 def containerd_end_of_life(containerd: Version, today: date) -> date | None:
@@ -196,11 +199,11 @@ def containerd_end_of_life(containerd: Version, today: date) -> date | None:
 
 def containerd_allows_stacked_labels(containerd: Version) -> bool:
     """Whether processes in a container can signal each other on a kernel that stacks AppArmor labels."""
-    return _meets(containerd, _CONTAINERD_STACKED_LABELS)
+    return _meets_minimum(containerd, _CONTAINERD_STACKED_LABELS)
 
 
-def _meets(version: Version, floors: tuple[Version, ...]) -> bool:
-    """Whether the version meets the minimum of its release line. A line without one must be newer than all minimums."""
+def _meets_minimum(version: Version, floors: tuple[Version, ...]) -> bool:
+    """Whether the version is at least the minimum for its release line, or the highest minimum if it has none."""
     return version >= next((floor for floor in floors if floor.line == version.line), max(floors))
 
 

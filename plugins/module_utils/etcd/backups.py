@@ -58,7 +58,10 @@ SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z-.+\.snapshot\.tar$")
 
 
 class Manifest(TypedDict, total=False):
-    """The content of manifest.json. Only a snapshot file has ``etcd_ca``, and only a backup has the last three."""
+    """The content of manifest.json. ``etcd_ca`` is set only in snapshot files.
+
+    ``versions``, ``files`` and ``encryption_config`` are set only in backups.
+    """
 
     format: str
     cluster: str
@@ -81,7 +84,7 @@ def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
 
 
 def outdated(names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
-    """Backups of this cluster (or snapshots, with SNAPSHOT_NAME) beyond the ``keep`` newest. 0 keeps all."""
+    """This cluster's files that match ``pattern``, except the ``keep`` newest. Returns none if ``keep`` is 0."""
     matching = sorted(
         name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster
     )
@@ -141,7 +144,7 @@ def text_digest(text: str) -> str:
 
 @contextlib.contextmanager
 def assemble(path: str, parts: Sequence[str], prefix: str) -> Iterator[dict[str, str]]:
-    """Yield a temporary path for each part, then bundle the parts. ``path`` appears only when it is complete."""
+    """Yield a temporary path for each part. Then archive the parts and atomically move the archive to ``path``."""
     with tempfile.TemporaryDirectory(prefix=prefix, dir=os.path.dirname(path)) as scratch:
         files = {part: os.path.join(scratch, part) for part in parts}
         yield files
@@ -166,7 +169,7 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
         with tarfile.open(path, mode="r:") as archive:
             members = {member.name: member for member in archive.getmembers()}
             if set(members) == set(SNAPSHOT_PARTS) != set(parts):
-                fix = "pass it as the snapshot to restore, together with an earlier backup of the cluster"
+                fix = "pass it as kube_restore_snapshot, together with an earlier backup in kube_restore_backup"
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)
             if set(members) != set(parts) or not all(member.isfile() for member in members.values()):
                 raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: it contains {sorted(members)}")

@@ -54,7 +54,7 @@ def member_named(members: Sequence[MemberSpec], name: str) -> MemberSpec:
 class Start:
     """How to start: ``action`` is "form" (a new cluster), "resume" (an interrupted bootstrap) or "join".
 
-    ``lost`` means that the member is in the member list, but has lost its data.
+    ``lost`` is true if the member is in the member list, but has lost its data.
     """
 
     action: Literal["form", "resume", "join"]
@@ -64,12 +64,13 @@ class Start:
 def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: ClusterView, in_use: bool = False) -> Start:
     """Decide how a member without data starts. ``view`` is the cluster status that the other members report.
 
-    ``in_use`` means that a Kubernetes cluster uses this etcd. With an empty etcd its kubelets would stop their pods.
+    ``in_use`` means that a Kubernetes cluster uses this etcd. Bootstrapping an empty etcd is then refused, because the
+    kubelets would stop all pods.
     """
     if nobody_has_data and in_use:
         raise QuorumError(
             "E2338",
-            "no etcd member has data, but the control planes of the cluster still exist",
+            "no etcd member has data, but the cluster still has control plane nodes, so an empty etcd is not started",
             "mount the etcd data disks, or run restore.yml if the data is lost",
         )
     if nobody_has_data:
@@ -105,7 +106,7 @@ def environment(cluster: str, state: str, token: str) -> str:
 
 
 def existing_cluster(view: ClusterView, own_name: str, own_peer_url: str) -> str:
-    """--initial-cluster of a member that joins: exactly the current members, with the new one under its own name.
+    """The --initial-cluster value for a joining member: the current member list, with the new member's name added.
 
     etcd compares only peer URLs. Unstarted members have no name yet, so any unique name will do.
     """

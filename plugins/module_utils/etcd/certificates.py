@@ -26,7 +26,7 @@ USAGES: dict[str, str] = {"server": "serverAuth", "client": "clientAuth"}
 _USAGE_NAMES = {"TLS Web Server Authentication": "server", "TLS Web Client Authentication": "client"}
 
 # A minimal openssl configuration, so that the result does not depend on the host's openssl.cnf.
-_CONFIG = """\
+_OPENSSL_CONFIG = """\
 [req]
 distinguished_name = dn
 [dn]
@@ -111,20 +111,20 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
     The host with the CA key signs. If no host has a CA certificate yet, the first candidate creates the CA. A second CA
     is never created, because it would split the cluster.
     """
-    key_holders = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
+    ca_key_hosts = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
     known_cas = {report["ca"] for report in reports.values() if report.get("ca")}
     requests: list[Request] = [
         {**request, "host": host} for host, report in reports.items() for request in report.get("requests", ())
     ]
     problem = ""
-    if len(key_holders) > 1:
-        problem = f"{' and '.join(key_holders)} each have a CA key, but there must be only one CA"
+    if len(ca_key_hosts) > 1:
+        problem = f"{' and '.join(ca_key_hosts)} each have a CA key, but there must be only one CA"
     elif len(known_cas) > 1:
         problem = "the hosts do not have the same CA certificate"
-    elif not key_holders and known_cas and requests:
+    elif not ca_key_hosts and known_cas and requests:
         problem = "no etcd host has the CA key any more; restore it from a backup"
-    signer = key_holders[0] if key_holders else (candidates[0] if candidates else "")
-    new_ca = not key_holders and not known_cas
+    signer = ca_key_hosts[0] if ca_key_hosts else (candidates[0] if candidates else "")
+    new_ca = not ca_key_hosts and not known_cas
     return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
 
 
@@ -145,7 +145,7 @@ class Pki:
 
     def openssl(self, *arguments: str, stdin: str = "") -> str:
         """Run openssl and return its output."""
-        fix = "install openssl on this host, or check the file in the message"
+        fix = "make sure that openssl is installed on this host, and that the file it reports is valid"
         return run_checked(self._runner, ["openssl", *arguments], "E2320", fix, stdin=stdin, timeout=60).stdout
 
     def new_key(self) -> str:
@@ -154,7 +154,7 @@ class Pki:
 
     def request(self, spec: CertificateSpec) -> str:
         """A CSR signed with the certificate's private key, as PEM."""
-        with _temporary(_CONFIG) as config:
+        with _temporary_file(_OPENSSL_CONFIG) as config:
             key, subject = self.path(f"{spec.name}.key"), f"/CN={spec.common_name}"
             return self.openssl("req", "-new", "-config", config, "-key", key, "-subj", subject)
 
@@ -169,8 +169,8 @@ class Pki:
             return "it does not verify against the CA"
         if self.openssl("x509", "-in", cert, "-noout", "-pubkey") != self.openssl("pkey", "-in", key, "-pubout"):
             return "it does not match the private key"
-        window = str(renew_days * _DAY)
-        if not self._runner.run(["openssl", "x509", "-in", cert, "-noout", "-checkend", window], timeout=60).ok:
+        renew_seconds = str(renew_days * _DAY)
+        if not self._runner.run(["openssl", "x509", "-in", cert, "-noout", "-checkend", renew_seconds], timeout=60).ok:
             return f"it expires within {renew_days} days"
         text = self.openssl("x509", "-in", cert, "-noout", "-ext", "subjectAltName,extendedKeyUsage")
         names, usages = parse_extensions(text)
@@ -180,20 +180,20 @@ class Pki:
 
     def new_ca(self, common_name: str) -> str:
         """A self-signed certificate for the CA key, as PEM."""
-        with _temporary(_CONFIG) as config:
+        with _temporary_file(_OPENSSL_CONFIG) as config:
             arguments = ("req", "-x509", "-new", "-config", config, "-extensions", "ca", "-key", self.path("ca.key"))
             return self.openssl(*arguments, "-subj", f"/CN={common_name}", "-days", str(CA_DAYS), "-sha256")
 
     def sign(self, request: str, usages: Sequence[str], names: Sequence[str], days: int) -> str:
         """A certificate for the key and subject of the request, with the given usages and SANs, as PEM."""
-        with _temporary(extensions(usages, names)) as extension_file:
+        with _temporary_file(extensions(usages, names)) as extension_file:
             arguments = ["x509", "-req", "-CA", self.path("ca.crt"), "-CAkey", self.path("ca.key"), "-sha256"]
             arguments += ["-set_serial", str(secrets.randbits(127)), "-days", str(days)]
             return self.openssl(*arguments, "-extfile", extension_file, "-extensions", "leaf", stdin=request)
 
 
 @contextlib.contextmanager
-def _temporary(text: str) -> Iterator[str]:
+def _temporary_file(text: str) -> Iterator[str]:
     """Yield the path of a temporary file with this text, which must not be secret."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
         file.write(text)

@@ -45,7 +45,8 @@ SNAPSHOT = "/v3/maintenance/snapshot"
 HASHKV = "/v3/maintenance/hashkv"
 RANGE = "/v3/kv/range"
 
-# In seconds. HASHKV first reads the whole database (up to 8 GiB), and SNAPSHOT first commits pending writes to disk.
+# Timeouts in seconds for slow requests.
+# HASHKV first reads the whole database (up to 8 GiB), and SNAPSHOT first commits pending writes to disk.
 LONG_TIMEOUTS = {HASHKV: 600.0, SNAPSHOT: 60.0}
 
 # The gateway writes one message of a stream per line. etcd sends a snapshot in base64-encoded chunks of 32 KiB.
@@ -189,7 +190,7 @@ def read_members(gateway: Gateway, endpoint: str) -> tuple[Member, ...]:
 
 
 def read_status(gateway: Gateway, endpoint: str) -> EndpointStatus:
-    """The member's status. Without quorum it is still complete, but has a ``read_error``.
+    """The member's status. If the cluster has no quorum, the status is still returned, with ``read_error`` set.
 
     A learner serves only the status request and rejects the others.
     """
@@ -258,7 +259,7 @@ def kubernetes_nodes(gateway: Gateway, endpoint: str, prefix: str = "/registry")
 def cluster_uid(gateway: Gateway, endpoint: str, prefix: str = "/registry") -> str:
     """The UID of the namespace kube-system, which identifies the cluster. "" if it is missing or encrypted.
 
-    The read is serializable, so it works without quorum. The first UID in an object is its own.
+    The read is serializable, so it works without quorum. The first UID in the stored object is metadata.uid.
     """
     body = {"key": _base64(f"{prefix}/namespaces/kube-system"), "serializable": True}
     for entry in _range(gateway, endpoint, body):

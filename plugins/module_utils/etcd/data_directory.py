@@ -3,8 +3,8 @@
 
 """etcd's data directory: whether etcd may use a directory, which files in it are etcd's, and whether it is in use.
 
-Only the etcd user can access the directory, and a reset empties it, so a directory with unrelated files is refused. A
-reset removes only the files of etcd and of this collection, because other files may have been added later.
+A directory that contains unrelated files is refused, because it will be made accessible only to the etcd user. A reset
+removes only the files of etcd and of this collection, because other files may have been added later.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ _SHARED_DIRECTORIES = (
     *("/", "/var", "/var/backups", "/var/cache", "/var/lib", "/var/local", "/var/lock", "/var/log", "/var/mail"),
     *("/var/opt", "/var/spool"),
 )
-# These count as shared too unless a disk is mounted there, which can be checked only on the host.
+# etcd may use one of these directories only if a disk is mounted on it.
 _MOUNT_POINTS = ("/media", "/mnt", "/opt", "/srv")
 
 
@@ -114,14 +114,16 @@ def create_for(directory: str, owner: str) -> None:
 
 def require_dedicated(directory: str) -> None:
     """Raise QuorumError unless this directory can be dedicated to etcd. It need not exist yet."""
-    real = os.path.realpath(directory)  # it may be a link
-    label = directory if real == normalize(directory) else f"{directory} (resolves to {real})"
-    if is_system_directory(real) or (real in _MOUNT_POINTS and not os.path.ismount(real)):
-        _refuse(f"{label} is a system directory")
-    names = sorted(os.listdir(real)) if os.path.isdir(real) else []
+    real_path = os.path.realpath(directory)  # it may be a link
+    label = directory if real_path == normalize(directory) else f"{directory} (resolves to {real_path})"
+    if is_system_directory(real_path) or (real_path in _MOUNT_POINTS and not os.path.ismount(real_path)):
+        _raise_not_dedicated(f"{label} is a system directory")
+    names = sorted(os.listdir(real_path)) if os.path.isdir(real_path) else []
     unmanaged = [name for name in names if name not in (*managed_entries(names), _LOST_AND_FOUND)]
     if unmanaged:
-        _refuse(f"{label} contains non-etcd files: {', '.join(unmanaged[:3])}{' ...' if unmanaged[3:] else ''}")
+        _raise_not_dedicated(
+            f"{label} contains non-etcd files: {', '.join(unmanaged[:3])}{' ...' if unmanaged[3:] else ''}"
+        )
 
 
 def refuse_in_use(directory: str) -> None:
@@ -182,6 +184,6 @@ def facts(disk: Disk) -> DataFacts:
     }
 
 
-def _refuse(problem: str) -> None:
+def _raise_not_dedicated(problem: str) -> None:
     fix = "move the other files away, or set kube_etcd_data_directory to a dedicated directory such as /data/etcd"
     raise QuorumError("E2317", problem, fix)

@@ -43,7 +43,7 @@ EXISTING = {"name": "initial-cluster-state", "value": "existing"}
 #: The kubeadm preflight check that would reject the directory created by `prepare`.
 PREFLIGHT_CHECK = "DirAvailable--var-lib-etcd"
 _ALL_CHECKS = "all"
-# The guard's settings as `pod_settings` (kubeadm/drift.py) reports them.
+# The safeguards' settings in the etcd pod, in the format of `pod_settings` (kubeadm/drift.py).
 MOUNT = f"mount {LINK} at {_MOUNT_PATH} read-only"
 STATE = "--initial-cluster-state="
 _MEMBERS_FLAG = "--initial-cluster="
@@ -84,8 +84,8 @@ def to_host_path(path: str, mounts: Mapping[str, str]) -> str:
 
 
 def _mounts(manifest: str) -> dict[str, str]:
-    """The host path of each mount path. Read without kubectl, which a host in an unknown state may lack."""
-    # Reversed, so that the first field of a name counts: the last item of a list is followed by other keys.
+    """The host path of each mount path. Parsed with regular expressions, because kubectl may be missing."""
+    # Reversed, so that the first occurrence of a key wins: the text of a list's last item includes the keys after it.
     items = [dict(reversed(_FIELD.findall(item))) for item in _ITEM.split(manifest)]
     volumes = {entry.get("name"): entry["path"] for entry in items if "path" in entry and "mountPath" not in entry}
     return {
@@ -106,7 +106,7 @@ def has_data(disk: Disk, manifest: str = "") -> bool:
 
 
 def data_problem(disk: Disk, manifest: str) -> str:
-    """What is wrong with the data of the member with this manifest. "" if nothing is known."""
+    """What is wrong with the data of the member with this manifest. "" if no problem was found."""
     if not has_data(disk, manifest):
         return f"has no data in {wal_directory(manifest)}"
     return STALE_DATA if _crashes_on_stale_data(disk) else ""
@@ -170,7 +170,7 @@ def protect(disk: Disk) -> None:
     patch = {"spec": {"containers": [{"name": "etcd", "volumeMounts": [mount]}], "volumes": [volume]}}
     with open(disk.path(PATCH), "w") as stream:
         stream.write(json.dumps(patch, indent=2) + "\n")
-    # This matters at the next boot, so no daemon-reload is needed now.
+    # The drop-in is needed only at the next boot, so a daemon-reload is unnecessary.
     os.makedirs(disk.path(KUBELET_DROP_IN_DIRECTORY), mode=0o755, exist_ok=True)
     with open(disk.path(KUBELET_DROP_IN), "w") as stream:
         stream.write(f"[Unit]\nRequiresMountsFor={directory}\n")
@@ -190,12 +190,12 @@ def with_patches(documents: Sequence[Json]) -> list[Json]:
 
 
 def with_existing_patches(disk: Disk, documents: Sequence[Json]) -> list[Json]:
-    """`with_patches` if this host has the directory, which kubeadm requires."""
+    """Like `with_patches`, but only if the patches directory exists, because kubeadm fails if it is missing."""
     return with_patches(documents) if disk.exists(PATCHES) else list(documents)
 
 
 def for_existing_cluster(documents: Sequence[Json]) -> list[Json]:
-    """The kubeadm configuration of an existing cluster: stacked members join it and never bootstrap a new one."""
+    """Set initial-cluster-state=existing for stacked etcd, so that a member never bootstraps a new cluster."""
     result = []
     for document in documents:
         etcd = document.get("etcd") or {}
@@ -208,7 +208,7 @@ def for_existing_cluster(documents: Sequence[Json]) -> list[Json]:
 
 
 def is_protected(settings: Sequence[str]) -> bool:
-    """Whether a member with these settings (in the form of MOUNT and STATE) never starts without its data."""
+    """Whether these pod settings (see MOUNT and STATE) prevent the member from starting without its data."""
     members = next((flag[len(_MEMBERS_FLAG) :] for flag in settings if flag.startswith(_MEMBERS_FLAG)), "")
     state = next((flag[len(STATE) :] for flag in settings if flag.startswith(STATE)), "new")
     return MOUNT in settings or (state == EXISTING["value"] and bool(members) and "," not in members)

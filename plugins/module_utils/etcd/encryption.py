@@ -22,7 +22,7 @@ _KIND = re.compile(rb"""kind["']?\s*:\s*["']?EncryptionConfig""")
 
 
 def host_path(pod: Json) -> str:
-    """The host path of the file; "" without encryption. Raises QuorumError if it is not in a hostPath volume."""
+    """The EncryptionConfiguration's host path, or "". Raises QuorumError if it is not in a hostPath volume."""
     for container in pod["spec"]["containers"]:
         args = [*(container.get("command") or ()), *(container.get("args") or ())]
         # The value may be the next argument. The last flag wins.
@@ -35,8 +35,8 @@ def host_path(pod: Json) -> str:
 
 def _resolve_mount(path: str, container: Json, volumes: list[Json]) -> str:
     mounts = [mount for mount in container.get("volumeMounts") or () if is_inside(path, mount["mountPath"])]
-    mount: Json = max(mounts, key=lambda one: len(normalize(one["mountPath"])), default={})
-    source = next((one.get("hostPath") for one in volumes if one["name"] == mount.get("name")), None)
+    mount: Json = max(mounts, key=lambda item: len(normalize(item["mountPath"])), default={})
+    source = next((volume.get("hostPath") for volume in volumes if volume["name"] == mount.get("name")), None)
     if not source:
         raise _missing_keys_error(f"{path}, set by --{FLAG}, is not in a hostPath volume of the API server pod")
     relative = posixpath.relpath(path, normalize(mount["mountPath"]))
@@ -57,7 +57,8 @@ def _missing_keys_error(cause: str) -> QuorumError:
 def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
     """The host paths of the EncryptionConfiguration in the encrypted part of a backup.
 
-    Manifests of earlier releases do not record it. It is then the only file outside the PKI, or is found by its kind.
+    Backups from earlier releases do not record the path. For those, return the files outside the PKI directories, or
+    else the files of kind EncryptionConfiguration.
     """
     if "encryption_config" in manifest:
         return [manifest["encryption_config"]] if manifest["encryption_config"] else []
@@ -71,9 +72,9 @@ def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
 
 
 def restore(content: bytes, path: str, replace: bool) -> tuple[list[str], list[str]]:
-    """Write the file from a backup. Return the paths that were written, and warnings.
+    """Restore the EncryptionConfiguration from a backup. Return the paths that were written, and warnings.
 
-    If the host has another version, `replace` selects the backup's. The version not used is saved next to it.
+    If the host's file differs, it is overwritten only with `replace`. The unused version is saved next to the file.
     """
     backed_up = {normalize(name): data for name, data in sealed.files(content).items()}[path]
     if not (os.path.isfile(path) and os.path.getsize(path)):
@@ -82,11 +83,13 @@ def restore(content: bytes, path: str, replace: bool) -> tuple[list[str], list[s
         current = file.read()
     if current == backed_up:
         return [], []
-    displaced = current if replace else backed_up
-    copy = f"{path}.{'before-restore' if replace else 'from-backup'}-{hashlib.sha256(displaced).hexdigest()[:8]}"
-    host_files.replace(copy, displaced, lambda new: os.chmod(new, 0o600))
+    unused_version = current if replace else backed_up
+    copy = f"{path}.{'before-restore' if replace else 'from-backup'}-{hashlib.sha256(unused_version).hexdigest()[:8]}"
+    host_files.replace(copy, unused_version, lambda new: os.chmod(new, 0o600))
     if replace:
         warning = f"{path} was restored from the backup. The previous version is saved as {copy}"
         return [copy, *sealed.unpack(content, path)], [warning]
     advice = "All control planes need the same keys, including every key that the data was encrypted with"
-    return [copy], [f"{path} was kept, because the etcd data is newer. The backup's version is in {copy}. {advice}"]
+    return [copy], [
+        f"{path} was not restored: the etcd data is newer than the backup. The backup's copy is {copy}. {advice}"
+    ]

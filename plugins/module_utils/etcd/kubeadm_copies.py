@@ -18,8 +18,8 @@ PREFIX = "kubeadm-backup-etcd-"
 
 def refuse_full_disk(disk: Disk) -> None:
     """Raise QuorumError unless there is enough free space for the next copy after the old ones are removed."""
-    data = disk.size(ETCD_DATA) - _size(disk, ETCD_DATA)
-    needed = snapshots.space_needed(data, copies=1) - _size(disk, KUBEADM_SCRATCH)
+    data_size = disk.size(ETCD_DATA) - _size_of_copies(disk, ETCD_DATA)
+    needed = snapshots.space_needed(data_size, copies=1) - _size_of_copies(disk, KUBEADM_SCRATCH)
     fix = "free up disk space and run again"
     snapshots.require_free_space("kubeadm's copy of etcd's data", disk.path(KUBEADM_SCRATCH), needed, fix)
 
@@ -33,5 +33,5 @@ def remove(disk: Disk) -> None:
         disk.empty(directory, PREFIX)
 
 
-def _size(disk: Disk, directory: str) -> int:
+def _size_of_copies(disk: Disk, directory: str) -> int:
     return sum(disk.size(f"{directory}/{name}") for name in disk.names(directory) if name.startswith(PREFIX))

@@ -59,7 +59,7 @@ class StatusResponse(TypedDict, total=False):
 
 
 class MemberStatus(TypedDict):
-    """A member as modules return it. The fields from ``leader`` on are None if it is unreachable."""
+    """A member as modules return it. The optional fields are None if the member is unreachable."""
 
     id: str
     name: str
@@ -84,7 +84,7 @@ class MemberStatus(TypedDict):
 
 
 class ClusterStatus(TypedDict):
-    """The cluster as modules return it. ``reasons`` explains a false ``agreement``."""
+    """The cluster as modules return it. If ``agreement`` is false, ``reasons`` lists the problems."""
 
     members: list[MemberStatus]
     agreement: bool
@@ -244,7 +244,7 @@ class ClusterView:
         return find_member(self.members, key)
 
     def for_quorum(self) -> list[MemberView]:
-        """All members for the quorum rule."""
+        """The members, as input for `quorum.decide`."""
         return list(self.members)
 
     def as_dict(self) -> ClusterStatus:
@@ -299,10 +299,10 @@ def disagreements(cluster: ClusterView) -> list[str]:
         reasons.append("the members do not have the same member list")
     if "" in {view.leader for view in views}:
         reasons.append("there is no leader")
-    newest = max(view.applied_index for view in views)
+    highest_index = max(view.applied_index for view in views)
     for member in cluster.members:
-        if member.view is not None and newest - member.view.applied_index > MAX_LAG:
-            reasons.append(f"{member.label} is {newest - member.view.applied_index} Raft entries behind")
+        if member.view is not None and highest_index - member.view.applied_index > MAX_LAG:
+            reasons.append(f"{member.label} is {highest_index - member.view.applied_index} Raft entries behind")
     return reasons
 
 
@@ -325,7 +325,7 @@ def missing_members(cluster: ClusterView, names: Sequence[str]) -> list[str]:
 
 
 def best_transferee(cluster: ClusterView, leaving: str) -> Member | None:
-    """The best next leader: the healthy voting member with the highest applied index, except the ID ``leaving``."""
+    """Choose the next leader: the healthy voting member with the highest applied index, other than ``leaving``."""
     candidates = [m for m in cluster.members if m.healthy and not m.learner and m.member_id != leaving]
     return max(candidates, key=lambda m: (m.view.applied_index if m.view else 0, m.name), default=None)
 

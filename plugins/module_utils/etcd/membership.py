@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Runtime reconfiguration of etcd, one member at a time. The quorum rule must allow each step.
+"""Runtime reconfiguration of etcd, one member at a time. Each step is first checked with `quorum.decide`.
 
 Every operation queries the cluster first, so it is idempotent, and waits for its result. A member is identified by any
 of its keys: its ID, its name or a peer URL.
@@ -43,7 +43,7 @@ TRANSIENT_CODES = ("E2301", "E2306")
 
 @dataclass(frozen=True)
 class Change:
-    """What was done, one sentence for each step. No steps if nothing had to be changed."""
+    """The steps that were performed (none if nothing had to change), and the resulting cluster status."""
 
     steps: tuple[str, ...]
     view: ClusterView
@@ -51,7 +51,7 @@ class Change:
 
 @dataclass
 class Membership:
-    """The members of one cluster. Each step may take ``timeout`` seconds. A dry run only checks the quorum rule."""
+    """Changes a cluster's membership. ``timeout`` is in seconds per step. A dry run only checks that steps are safe."""
 
     gateway: Gateway
     endpoints: Sequence[str]
@@ -81,48 +81,48 @@ class Membership:
         if not self.dry_run:
             request = partial(self._request, MEMBER_ADD, {"peerURLs": list(peer_urls), "isLearner": True}, "")
             self._retry(view, request, lambda current: current.find(peer_urls[0]) is not None)
-        return self._changed([f"add {name} as a learner"], view)
+        return self._result([f"add {name} as a learner"], view)
 
     def promote(self, *keys: str) -> Change:
         """Promote a learner to a voting member as soon as it has caught up with the leader."""
         view = self.query()
-        member = _require(view, keys)
+        member = _require_member(view, keys)
         if not member.learner:
             return Change((), view)
         self._check_quorum(view, Step("promote", member.member_id))
         if not self.dry_run:
             member_id = member.member_id
-            view = self._wait(partial(self._refresh, view), partial(_lagging, learner=member))
-            member = _require(view, [member_id])  # it has a name now that it has started
+            view = self._wait(partial(self._refresh, view), partial(_lag_problems, learner=member))
+            member = _require_member(view, [member_id])  # it has a name now that it has started
             self._retry(
                 view,
                 partial(self._request, MEMBER_PROMOTE, {"ID": decimal_id(member_id)}, member_id),
-                lambda current: any(one.member_id == member_id and not one.learner for one in current.members),
+                lambda current: any(other.member_id == member_id and not other.learner for other in current.members),
             )
-        return self._changed([f"promote {member.label}"], view)
+        return self._result([f"promote {member.label}"], view)
 
     def remove(self, *keys: str) -> Change:
-        """Remove every member that has one of these keys, learners first. A leader transfers leadership first."""
+        """Remove every member that has one of these keys, learners first. Leadership is moved off a leader first."""
         view, steps = self.query(), []
-        for member in sorted(_matching(view, keys), key=lambda one: not one.learner):
+        for member in sorted(_matching_members(view, keys), key=lambda other: not other.learner):
             self._check_quorum(view, Step("remove", member.member_id))
             steps += self._transfer_leadership(view, member) if member.leads else []
             steps.append(f"remove {member.label}")
             if self.dry_run:
-                view = ClusterView(tuple(one for one in view.members if one != member))
+                view = ClusterView(tuple(other for other in view.members if other != member))
                 continue
             self._remove(view, member.member_id)
             view = self.query()
         return Change(tuple(steps), view)
 
     def follow(self, *keys: str) -> Change:
-        """Transfer leadership away from the member, unless it is the only voting member."""
+        """Make the member a follower by transferring its leadership, unless it is the only voting member."""
         view = self.query()
-        member = _require(view, keys)
-        voters = [one for one in view.members if not one.learner]
+        member = _require_member(view, keys)
+        voters = [other for other in view.members if not other.learner]
         if not member.leads or voters == [member]:
             return Change((), view)
-        return self._changed(self._transfer_leadership(view, member), view)
+        return self._result(self._transfer_leadership(view, member), view)
 
     def _request(self, path: str, body: dict[str, object], excluded_id: str, view: ClusterView) -> None:
         """Send a membership change to a voting member other than ``excluded_id``."""
@@ -135,8 +135,10 @@ class Membership:
     def _transfer_leadership(self, view: ClusterView, member: Member) -> list[str]:
         transferee = _require_transferee(view, member)
         if not self.dry_run:
-            self._retry(view, partial(self._move_leader, member), lambda current: not _still_leads(current, member))
-            view = self._wait(partial(self._refresh, view), partial(_still_leads, member=member))
+            self._retry(
+                view, partial(self._move_leader, member), lambda current: not _transfer_problems(current, member)
+            )
+            view = self._wait(partial(self._refresh, view), partial(_transfer_problems, member=member))
             transferee = view.leader or transferee
         return [f"move leadership from {member.label} to {transferee.label}"]
 
@@ -177,26 +179,26 @@ class Membership:
 
         self._wait(attempt, list)
 
-    def _refresh(self, before: ClusterView) -> ClusterView:
-        """Query the members again. Return ``before`` if none is reachable now."""
+    def _refresh(self, previous: ClusterView) -> ClusterView:
+        """Query the members again. Return ``previous`` if none is reachable now."""
         view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
-        return view if view.members else before
+        return view if view.members else previous
 
     def _wait(self, observe: Callable[[], State], missing: Callable[[State], list[str]]) -> State:
         return wait_until(observe, missing, self.timeout, "E2305", CHECK_LOGS, clock=self.clock, sleep=self.sleep)
 
-    def _changed(self, steps: Sequence[str], before: ClusterView) -> Change:
-        return Change(tuple(steps), before if self.dry_run else self.query())
+    def _result(self, steps: Sequence[str], previous: ClusterView) -> Change:
+        return Change(tuple(steps), previous if self.dry_run else self.query())
 
 
-def _matching(view: ClusterView, keys: Sequence[str]) -> list[Member]:
+def _matching_members(view: ClusterView, keys: Sequence[str]) -> list[Member]:
     """All members that have one of these keys. A host may have an old entry and a new one."""
     found = [view.find(key) for key in keys]
     return [member for member in view.members if member in found]
 
 
-def _require(view: ClusterView, keys: Sequence[str]) -> Member:
-    found = _matching(view, keys)
+def _require_member(view: ClusterView, keys: Sequence[str]) -> Member:
+    found = _matching_members(view, keys)
     if not found:
         raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "check the member list")
     return found[0]
@@ -205,7 +207,7 @@ def _require(view: ClusterView, keys: Sequence[str]) -> Member:
 def _require_transferee(view: ClusterView, leader: Member) -> Member:
     transferee = best_transferee(view, leader.member_id)
     if transferee is None:
-        problem = f"{leader.label} is the etcd leader, and no other voting member is healthy enough to take over"
+        problem = f"{leader.label} is the etcd leader, and no other voting member is healthy, so none can take over"
         raise QuorumError("E2306", problem, "repair the other members first")
     return transferee
 
@@ -219,7 +221,7 @@ def _healthy_url(view: ClusterView, excluded_id: str) -> str:
     return member.client_urls[0]
 
 
-def _lagging(view: ClusterView, learner: Member) -> list[str]:
+def _lag_problems(view: ClusterView, learner: Member) -> list[str]:
     current = view.find(learner.member_id)
     if current is None:
         return [f"{learner.label} is no longer a member"]
@@ -227,7 +229,7 @@ def _lagging(view: ClusterView, learner: Member) -> list[str]:
     return [] if has_caught_up(view, current) else [f"{current.label} has not caught up with the leader: {reason}"]
 
 
-def _still_leads(view: ClusterView, member: Member) -> list[str]:
+def _transfer_problems(view: ClusterView, member: Member) -> list[str]:
     leader = view.leader
     if leader is None or leader.member_id == member.member_id:
         return [f"etcd leadership has not moved from {member.label} to another member"]

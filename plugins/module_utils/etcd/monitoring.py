@@ -20,16 +20,16 @@ from . import backups
 
 UNIT = "quorum-etcd-snapshot"
 #: etcd's metrics endpoint, as kubeadm and the etcd role configure it.
-METRICS = ("127.0.0.1", ETCD_METRICS_PORT)
-#: A WAL fsync of this many seconds exceeds the election timeout. The value is a bucket bound of etcd's histogram.
+METRICS_ADDRESS = ("127.0.0.1", ETCD_METRICS_PORT)
+#: The bucket of etcd's WAL fsync histogram, in seconds, above which an fsync exceeds the election timeout.
 SLOW_FSYNC_BUCKET = "1.024"
 
-_DIRECTORY = re.compile(r'--directory=([^"\n]+)"')
+_DIRECTORY_FLAG = re.compile(r'--directory=([^"\n]+)"')
 _FSYNC_BUCKETS = re.compile(r'^etcd_disk_wal_fsync_duration_seconds_bucket\{le="([^"]+)"\} (\S+)$', re.MULTILINE)
 
 
 class BackupStatus(TypedDict, total=False):
-    """The newest snapshot or backup. `last` is its mtime in epoch seconds; `wrong` describes a problem or is ""."""
+    """The newest snapshot or backup. `last` is its mtime in epoch seconds. `wrong` is an error message, or ""."""
 
     path: str
     last: float
@@ -37,19 +37,22 @@ class BackupStatus(TypedDict, total=False):
 
 
 def snapshot_status(runner: Runner, disk: Disk) -> BackupStatus:
-    """The state of this member's scheduled snapshots; {} without a timer. A file appears only after verification."""
+    """The state of this member's scheduled snapshots, or {} if the snapshot timer is not installed.
+
+    The job moves a snapshot into the directory only after verifying it, so the newest file marks the last success.
+    """
     if not disk.exists(paths.SNAPSHOT_TIMER):
         return {}
-    flag = _DIRECTORY.search(disk.read(paths.SNAPSHOT_TIMER.replace(".timer", ".service")))
+    flag = _DIRECTORY_FLAG.search(disk.read(paths.SNAPSHOT_TIMER.replace(".timer", ".service")))
     directory = flag[1] if flag else ""
-    times = [disk.modified(f"{directory}/{name}") for name in disk.names(directory) if not name.startswith(".")]
+    mtimes = [disk.modified(f"{directory}/{name}") for name in disk.names(directory) if not name.startswith(".")]
     problem = ""
     if runner.run(["systemctl", "is-failed", "--quiet", f"{UNIT}.service"], timeout=10).ok:
         log_line = services.log_tail(runner, UNIT)
         problem = f"the last snapshot failed: {log_line}" if log_line else "the last snapshot failed"
     elif not runner.run(["systemctl", "is-active", "--quiet", f"{UNIT}.timer"], timeout=10).ok:
         problem = f"{UNIT}.timer is not active"
-    return {"last": max(times, default=0.0), "wrong": problem}
+    return {"last": max(mtimes, default=0.0), "wrong": problem}
 
 
 def newest_backup(disk: Disk, directory: str) -> BackupStatus:
@@ -73,7 +76,7 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
 
 def slow_fsyncs() -> float:
     """The fraction of WAL fsyncs since etcd started that were slow enough to cause a leader election."""
-    with contextlib.closing(http.client.HTTPConnection(*METRICS, timeout=3)) as connection:
+    with contextlib.closing(http.client.HTTPConnection(*METRICS_ADDRESS, timeout=3)) as connection:
         connection.request("GET", "/metrics")
         return slow_fsync_ratio(connection.getresponse().read().decode())
 

@@ -37,7 +37,7 @@ class _ControlPlaneOption(TypedDict):
 
 
 class Params(TypedDict):
-    """The shared options. Only some modules have the last three."""
+    """The shared options. Only some modules have ``endpoints``, ``api_server_manifest`` and ``timeout``."""
 
     ca_cert: str
     client_cert: str

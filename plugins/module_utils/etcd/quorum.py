@@ -6,10 +6,10 @@ The pure function :func:`decide` takes the status of every member and the intend
 message for the user.
 
 ``target`` is the number of voting members after the step, and ``quorum = target // 2 + 1``. Voting members that do not
-respond or have an alarm count as unhealthy. So does a member that joins or restarts, unless it joins a single-member
-cluster, which could otherwise never grow. A step is allowed if and only if
+respond or have an alarm count as unhealthy. A member that joins or restarts counts as unhealthy too, except when it
+joins a single-member cluster, which could otherwise never grow. A step is allowed if and only if
 
-* it leaves no other learner behind, and
+* the cluster has no learner other than the member that is promoted or removed, and
 * a majority of the current voting members responds, because they must commit a membership change, and
 * ``target - unhealthy >= quorum``, and
 * it does not remove the last voting member, and
@@ -116,7 +116,7 @@ def decide(members: Sequence[MemberView], step: Step, control_planes: Sequence[C
 
 
 def _check_member_list(members: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision | None:
-    """Refuse a step that does not apply to the member, or that leaves another learner behind."""
+    """Refuse a step that does not apply to the member, and any step while the cluster has another learner."""
     if step.action == "add":
         subject = subject or next((m for url in step.peer_urls for m in [find_member(members, url)] if m), None)
         if subject is not None:

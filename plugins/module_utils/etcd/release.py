@@ -63,7 +63,7 @@ def expected_digest(checksum: str, version: str, arch: str) -> str:
     if match:
         return match.group(1)
     if checksum:
-        raise QuorumError("E2311", f"the checksum {checksum!r} is not sha256: followed by 64 hexadecimal digits")
+        raise QuorumError("E2311", f"the checksum {checksum!r} is not in the form sha256:<64 hex digits>")
     if (version, arch) not in KNOWN_DIGESTS:
         fix = "set kube_etcd_archive_checksum to sha256:HEX from a source that you trust"
         raise QuorumError("E2311", f"the checksum of etcd {version} for {arch} is unknown", fix)
@@ -79,8 +79,8 @@ def installed_version(runner: Runner, path: str) -> str:
 
 def require_upgradable(installed: str, target: str) -> None:
     """Raise QuorumError if etcd cannot be upgraded from ``installed`` to ``target``."""
-    before, after = versions.parse(installed), versions.parse(target)
-    problem = versions.etcd_upgrade_problem(before, after) if before and after else None
+    old, new = versions.parse(installed), versions.parse(target)
+    problem = versions.etcd_upgrade_problem(old, new) if old and new else None
     if problem:
         raise QuorumError("E2312", f"etcd cannot be upgraded from {installed} to {target}: {problem}")
 

@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Take and verify a snapshot of an etcd member, and prune old ones. Runs from a systemd timer and before upgrades.
 
-The host has no passphrase, so the file contains no PKI. To restore it, restore.yml also needs an earlier backup.
+etcd hosts do not have the backup passphrase, so a snapshot file contains no certificates or keys. To restore a
+snapshot, restore.yml also needs an earlier backup.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ REQUEST_TIMEOUT = 30.0
 
 @dataclass(frozen=True)
 class Job:
-    """What to save and where. ``endpoint`` is the member's URL. ``keep`` is the number of files to keep, 0 for all."""
+    """The options of a snapshot job. ``keep`` is the number of snapshots to retain; 0 disables pruning."""
 
     cluster: str
     directory: str
@@ -48,8 +49,8 @@ def require_healthy(member: Member) -> None:
 
 
 def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
-    """Write a snapshot file, which appears only after verification. Return its path and the snapshot's metadata."""
-    # Scratch directories are safe to remove: timer runs never overlap, and a killed upgrade does not reuse its own.
+    """Take a snapshot, verify it, then move it into the job's directory. Return its path and metadata."""
+    # Existing scratch directories are leftovers of killed runs, because timer runs never overlap.
     snapshots.prepare_directory(job.directory, SCRATCH, LEGACY_SCRATCH)
     member = etcd_client.local_member(gateway, job.endpoint)
     require_healthy(member)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Build the program that takes scheduled etcd snapshots: a Python zip application with modules of this collection.
 
-The timer thus runs the same code as the module etcd_snapshot, and the host needs only Python.
+This way the timer runs the same code as the etcd_snapshot module, and the host needs only Python.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 """etcd snapshots: take them from a healthy member, verify them with a test restore, and detect corruption.
 
 A snapshot file is the member's database, followed by its SHA-256 digest (32 bytes). ``etcdutl hashkv`` changes the file
-that it reads, so it only gets a restored copy. ``etcdutl snapshot status`` is read-only.
+that it reads, so it is run only on a restored copy. ``etcdutl snapshot status`` is read-only.
 """
 
 from __future__ import annotations
@@ -29,12 +29,13 @@ from .members import ClusterView, Member, disagreements
 DIGEST_BYTES = 32
 MIB = 1024 * 1024
 
-# Disk space for the snapshot and the restored copy, and for other files such as etcd's WAL (64 MiB).
+# A snapshot needs space for two copies of the database (the snapshot and its test restore), plus spare space for other
+# files such as etcd's WAL (64 MiB).
 COPIES = 2
 SPARE_MIB = 128
 
-# A restore increases revisions by at least this much, so that no watcher has seen the next one (the value in etcd's
-# recovery guide for Kubernetes).
+# A restore increases revisions by at least this much, so that they exceed any revision that a watcher has seen.
+# The value is from etcd's recovery guide for Kubernetes.
 BUMP_REVISION = 1_000_000_000
 
 # An upper bound: etcd cannot sustain this write rate.
@@ -51,7 +52,7 @@ LOW_MEMORY_ENV = {"GOGC": "20"}
 
 TEST_RESTORE_PREFIX = ".quorum-proof-"
 
-# Files in the scratch directories of the first release.
+# The files that the first release of this collection wrote to its scratch directories.
 _LEGACY_FILES = re.compile(
     r"((manifest\.json|kubeadm\.yaml|secrets\.sealed|snapshot\.db|.+Z.*\.tar)(\.part)?|\.proof-.{8})"
 )
@@ -72,7 +73,7 @@ class Status:
 
 @dataclass(frozen=True)
 class Hash:
-    """A hash of all keys up to ``revision``, without revisions that were compacted (up to ``compacted``)."""
+    """A hash of the key-value store from the last compacted revision (``compacted``) up to ``revision``."""
 
     value: int
     revision: int
@@ -113,9 +114,11 @@ def choose_member(cluster: ClusterView) -> Member:
     """The member to take a snapshot of: a healthy voter with the newest data, and preferably not the leader."""
     candidates = [member for member in cluster.members if member.healthy and not member.learner and member.view]
     if not candidates:
-        why = "; ".join(disagreements(cluster))
+        problems = "; ".join(disagreements(cluster))
         fix = "Check these members. docs/etcd.md explains how to replace one."
-        raise QuorumError("E2340", f"no etcd member is healthy, so a snapshot could be stale or corrupt: {why}", fix)
+        raise QuorumError(
+            "E2340", f"no etcd member is healthy, so a snapshot could be stale or corrupt: {problems}", fix
+        )
     return max(candidates, key=lambda m: (m.view.revision if m.view else 0, not m.leads, m.name))
 
 
@@ -152,10 +155,10 @@ def verify_digest(path: str) -> str:
 
 
 def require_compatible_version(storage_version: str, taken_from: str, program_version: str) -> None:
-    """Raise QuorumError unless etcd ``program_version`` has the same minor as the snapshot, or the next one.
+    """Raise QuorumError unless etcd ``program_version`` has the snapshot's minor version, or the next one.
 
-    The minor of a snapshot is that of the member it was ``taken_from``. The storage version in it may be older: in its
-    first seconds a member of etcd 3.7 has none, or 3.5.0, or 3.6.0 after an upgrade.
+    ``taken_from`` is the version of the member that the snapshot came from. The storage version alone is unreliable:
+    just after startup, an etcd 3.7 member may report none, 3.5.0 or 3.6.0. So the newer of the two is used.
     """
     known = [version for version in map(versions.parse, (storage_version, taken_from)) if version is not None]
     program = versions.parse(program_version)
@@ -223,10 +226,10 @@ def trial_restore(etcdutl: EtcdUtl, path: str, live: Hash | None) -> tuple[Statu
     pairs = [("revision", status.revision, restored.revision), ("number of keys", status.keys, restored.keys)]
     if live and data_hash and live.compacted == data_hash.compacted:
         pairs.append(("hash", live.value, data_hash.value))
-    for subject, before, after in pairs:
-        if before != after:
+    for subject, expected, actual in pairs:
+        if expected != actual:
             raise QuorumError(
-                "E2345", f"the restored copy differs from the snapshot: {subject} {after} instead of {before}"
+                "E2345", f"the restored copy differs from the snapshot: {subject} {actual} instead of {expected}"
             )
     return status, data_hash
 
@@ -234,7 +237,7 @@ def trial_restore(etcdutl: EtcdUtl, path: str, live: Hash | None) -> tuple[Statu
 def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
     """The running member's hash of all keys up to this revision. None if it has compacted the revision.
 
-    API servers compact everything older than five minutes, and a large snapshot takes longer.
+    API servers compact revisions older than five minutes, and taking a large snapshot can take longer than that.
     """
     try:
         return parse_hash(gateway.call(endpoint, etcd_client.HASHKV, {"revision": str(revision)}))
@@ -267,7 +270,7 @@ def remove_leftovers(directory: str, prefix: str) -> None:
 
 
 def remove_legacy_leftovers(directory: str, prefix: str) -> None:
-    """Remove scratch directories that killed runs of the first release left: copies of etcd with all Secrets.
+    """Remove scratch directories left by the first release of this collection. They contain all Secrets.
 
     Other tools may use similar names. So the name must have tempfile's random suffix rather than a date, and the
     directory must contain a snapshot and only files that the first release wrote.
@@ -359,7 +362,7 @@ def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str
 
 
 def bump(revision: int, now: float) -> int:
-    """By how much to increase the revisions of a snapshot that is restored ``now`` (epoch seconds).
+    """The --bump-revision value for a snapshot at ``revision`` that is restored at ``now`` (epoch seconds).
 
     A cluster may be rolled back twice, the second time to an older snapshot. The second restore must still start at a
     higher revision than the first. So the new revision depends on the time, not on the snapshot.

@@ -3,7 +3,7 @@
 
 """A single host: its packages, files, services, kernel and network, and the file formats that configure it.
 
-Some files do the job of a library or of another module: x509.py, openpgp.py, toml.py, dns.py and the apt code. Managed
-hosts need only Python's standard library, so cryptography, gpg, dig and python3-apt are not available. And every
-Ansible task is a round trip, so one module call does what would take a dozen tasks with ansible.builtin.
+x509.py, openpgp.py, toml.py, dns.py and the apt code reimplement parts of existing tools, because managed hosts may
+have only Python's standard library (no cryptography, gpg, dig or python3-apt). This also saves SSH round trips: one
+module call replaces a dozen ansible.builtin tasks.
 """

@@ -2,9 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Whether AppArmor denies signals between the processes of a container.
 
-With the sysctl `RESTRICTION` at 1, as on Ubuntu 26.04, the kernel stacks a container's label with `unconfined`. The
-default profile of older containerd versions allows signals only between unstacked labels, which breaks PostgreSQL and
-the preemption of Go programs. containerd never replaces a profile that is loaded, so an upgrade needs a reboot.
+If kernel.apparmor_restrict_unprivileged_unconfined is 1, as on Ubuntu 26.04, the kernel stacks a container's AppArmor
+label with `unconfined`. The default profile of older containerd versions denies signals between processes with stacked
+labels. This breaks PostgreSQL and goroutine preemption in Go programs. containerd never replaces a loaded profile, so
+upgrading containerd fixes this only after a reboot.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ _STACKED_LABEL = "cri-containerd.apparmor.d//&unconfined"
 
 
 class Exposure(TypedDict, total=False):
-    """`restricted`: the restriction is on. `stacked`: the number of processes with a stacked label."""
+    """The containerd version, whether the sysctl is 1 (`restricted`), and how many processes have a `stacked` label."""
 
     containerd: str
     restricted: bool
@@ -33,8 +34,8 @@ class Exposure(TypedDict, total=False):
 
 
 def state(disk: Disk) -> str:
-    """DISABLED if this collection's sysctl file turns the restriction off, RESTRICTED if it is on, otherwise ""."""
-    value = _value(disk)
+    """Return DISABLED if this collection's sysctl file sets the sysctl to 0, RESTRICTED if it is 1, otherwise ""."""
+    value = _sysctl_value(disk)
     if value and f"{RESTRICTION} = 0" in disk.read(_SYSCTL_FILE).splitlines():
         return DISABLED
     return RESTRICTED if value == "1" else ""
@@ -42,7 +43,7 @@ def state(disk: Disk) -> str:
 
 def exposure(disk: Disk, containerd: Callable[[], str]) -> Exposure:
     """How this host is affected, or {} if it is not. `containerd` returns the installed version."""
-    value = _value(disk)
+    value = _sysctl_value(disk)
     version = versions.parse_package(containerd()) if value else None
     if version is None or versions.containerd_allows_stacked_labels(version):
         return {}
@@ -51,5 +52,5 @@ def exposure(disk: Disk, containerd: Callable[[], str]) -> Exposure:
     return {"containerd": str(version), "restricted": value == "1", "stacked": stacked}
 
 
-def _value(disk: Disk) -> str:
+def _sysctl_value(disk: Disk) -> str:
     return disk.read(sysctl_path(RESTRICTION)).strip()

@@ -14,7 +14,7 @@ from ..core.runner import Result, Runner
 from .package_manager import Package as Package
 from .package_manager import Repository
 
-_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
+_QUERY_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
 
 ALLOW_HELD = "--allow-change-held-packages"
 
@@ -22,7 +22,7 @@ HEADER = "# Ansible managed (quorum.kubernetes)"
 """The first line of a repository's sources file."""
 
 PREINSTALLED = "# There before: "
-"""The prefix of its second line, which lists the packages that were installed before. They are never removed."""
+"""The prefix of the line that lists packages installed before the repository was added. They are never removed."""
 
 
 def sources_path(name: str) -> str:
@@ -93,36 +93,36 @@ class Installed(NamedTuple):
 
 def installed(runner: Runner, names: Sequence[str]) -> dict[str, Installed]:
     """Look up these packages in dpkg's database. Unknown ones are omitted."""
-    argv = ["dpkg-query", "--show", f"--showformat={_FORMAT}", *names]
-    # Without names it would list all packages. With an unknown name its status is 1, but it prints the others.
+    argv = ["dpkg-query", "--show", f"--showformat={_QUERY_FORMAT}", *names]
+    # Without names, dpkg-query would list all packages. Its exit status is ignored: an unknown name makes it 1.
     text = runner.run(argv, timeout=60).stdout if names else ""
     rows = [line.split("\t") for line in text.splitlines()]
     return {row[0]: Installed(row[1], row[2].strip()) for row in rows if len(row) == 3}
 
 
-def unheld(names: Iterable[str], installed: dict[str, Installed]) -> list[str]:
+def not_held(names: Iterable[str], installed: dict[str, Installed]) -> list[str]:
     """The packages that are not held yet, including those that are not installed."""
     return [name for name in names if name not in installed or not installed[name].held]
 
 
-def locks_held(result: Result) -> list[str]:
+def lock_errors(result: Result) -> list[str]:
     """The error lines of a failed command that report a lock held by another process."""
-    return [] if result.ok else _LOCKED.findall(result.stdout + result.stderr)
+    return [] if result.ok else _LOCK_ERROR.findall(result.stdout + result.stderr)
 
 
 # Messages of apt 2, apt 3 and dpkg. They do not match the lines that apt prints while it waits for a lock.
-_LOCKED = re.compile(
+_LOCK_ERROR = re.compile(
     r"^(?:E: Could not get lock|E: Unable to acquire the dpkg|dpkg: error: dpkg \w+ lock was locked).*", re.MULTILINE
 )
 
 
-def unfetched(result: Result) -> list[str]:
-    """The warnings of ``apt-get update`` about indexes that it could not fetch or verify. It still exits with 0."""
+def fetch_warnings(result: Result) -> list[str]:
+    """The warnings of ``apt-get update`` about indexes that it could not fetch or verify, despite exit status 0."""
     return [line for line in (result.stdout + result.stderr).splitlines() if line.startswith("W: Failed to fetch")]
 
 
 def apt_error(command: str, result: Result, earlier_warnings: Iterable[str] = ()) -> QuorumError:
-    """The error of a failed apt-get or dpkg, with a fix for its cause. An earlier warning may name the cause."""
+    """The error for a failed apt-get or dpkg, with a matching fix. `earlier_warnings` may show the cause."""
     output = "\n".join([*earlier_warnings, result.stdout + result.stderr])
     errors = [line.strip() for line in output.splitlines() if line.startswith(_ERROR_PREFIXES)]
     message = f"{command} failed: {' | '.join(errors[:4]) or result.reason()}"
@@ -135,9 +135,8 @@ def apt_error(command: str, result: Result, earlier_warnings: Iterable[str] = ()
 _ERROR_PREFIXES = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fetch")
 
 _EXPIRED_KEY_FIX = (
-    "the repository's signing key has expired; a run fetches a renewed key with the same fingerprint if the key URL "
-    "has one: set kube_package_key_url to the Release.key of the newest Kubernetes minor (for containerd.io, "
-    "kube_containerd_key_url)"
+    "the repository's signing key has expired: set kube_package_key_url to a URL with the renewed key, such as the "
+    "Release.key of the newest Kubernetes minor version (for containerd.io, set kube_containerd_key_url)"
 )
 UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 _WRONG_KEY_FIX = "the repository is signed with another key: correct its URL, or the URL and fingerprint of its key"
@@ -154,7 +153,7 @@ _FIXES = (
         "use a release that is still maintained, or a mirror with a stronger signature",
     ),
     ("remove is disabled", "remove the conflicting package if it is unused (apt-get install --simulate shows it)"),
-    ("without --allow-downgrades", "a newer version is installed (dpkg-query --show PACKAGE): request that version"),
+    ("without --allow-downgrades", "a newer version is installed (dpkg-query --show PACKAGE): use that version"),
     ("Certificate verification failed", UNTRUSTED_CERTIFICATE),
     ("Conflicting values set for option Signed-By", "remove the other entry of this repository from /etc/apt"),
     ("No space left on device", "free up disk space"),

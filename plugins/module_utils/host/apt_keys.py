@@ -13,14 +13,14 @@ from .download import download
 from .package_manager import Repository
 
 RENEW_BEFORE_SECONDS = 60 * 86400
-"""A key is renewed this many seconds before it expires."""
+"""Renewal of a key starts this many seconds before it expires."""
 
 _EXPIRY_IMPACT = "After that date apt may reject the repository, and no host can be added or upgraded."
 
 
 def pinned_key(text: str, fingerprint: str) -> bytes:
     """The key with this fingerprint in a key file. Empty if the file is corrupt or contains any other key."""
-    expected = openpgp.normal_fingerprint(fingerprint)
+    expected = openpgp.normalize_fingerprint(fingerprint)
     try:
         keys = openpgp.keys(text.encode())
     except QuorumError:

@@ -34,20 +34,20 @@ def lock_holder(path: str) -> str:
     try:
         with open(path, "rb") as stream:
             query = struct.pack(layout, fcntl.F_WRLCK, os.SEEK_SET, 0, 0, 0)
-            kind, _whence, _start, _length, pid = struct.unpack(layout, fcntl.fcntl(stream, fcntl.F_GETLK, query))
+            lock_type, _whence, _start, _length, pid = struct.unpack(layout, fcntl.fcntl(stream, fcntl.F_GETLK, query))
     except OSError:
         return ""
-    if kind == fcntl.F_UNLCK:
+    if lock_type == fcntl.F_UNLCK:
         return ""
     name = host_files.read(f"/proc/{pid}/comm").content or "a process that has exited"
     return f"{name.strip()} (pid {pid})"
 
 
 def wait_for_locks(timeout: float) -> None:
-    """Wait until all locks are free. After `timeout` seconds, raise a QuorumError that names the holders."""
+    """Wait until all locks are free. After `timeout` seconds, raise a QuorumError that names the locking processes."""
     wait_until(
         observe=lambda: {path: lock_holder(path) for path in LOCKS},
-        missing=lambda holders: [f"{holder} holds {path}" for path, holder in holders.items() if holder],
+        missing=lambda processes: [f"{process} holds {path}" for path, process in processes.items() if process],
         timeout=timeout,
         code="E2415",
         fix=FIX,
@@ -60,4 +60,4 @@ def retry_while_locked(run: Callable[[], Result], timeout: float) -> Result:
 
     apt itself waits only for dpkg's lock, and dpkg does not wait at all.
     """
-    return wait_until(run, apt.locks_held, timeout, code="E2415", fix=FIX, interval=INTERVAL)
+    return wait_until(run, apt.lock_errors, timeout, code="E2415", fix=FIX, interval=INTERVAL)

@@ -40,7 +40,7 @@ class Apt:
         self._check_mode = check_mode
         self._lock_timeout = lock_timeout
         self._now = now
-        self._unfetched: list[str] = []
+        self._fetch_warnings: list[str] = []
         self.warnings: list[str] = []
         self._host = HostConfig(runner, KernelView(), check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
@@ -49,34 +49,34 @@ class Apt:
         """See PackageManager."""
         return apt.installed(self._runner, names)
 
-    def settle(
+    def reconcile(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
     ) -> dict[str, Installed]:
         """See PackageManager."""
         names = [package.name for package in packages]
-        before = self.installed(names)
-        needed = missing(packages, before)
-        if needed and not self._check_mode:
+        installed_before = self.installed(names)
+        to_install = missing(packages, installed_before)
+        if to_install and not self._check_mode:
             wait_for_locks(self._lock_timeout)
-            needed = missing(packages, self.installed(names))
-        fetched = self.installed([package.name for package in fetch])
-        to_fetch = missing(fetch, fetched)
-        present = sorted(name for name, package in {**before, **fetched}.items() if package.unpacked)
-        self._write_repositories(repositories, present, refresh=bool(needed or to_fetch))
-        if needed:
-            self._install(needed)
+            to_install = missing(packages, self.installed(names))
+        fetch_status = self.installed([package.name for package in fetch])
+        to_fetch = missing(fetch, fetch_status)
+        present = sorted(name for name, package in {**installed_before, **fetch_status}.items() if package.unpacked)
+        self._write_repositories(repositories, present, refresh=bool(to_install or to_fetch))
+        if to_install:
+            self._install(to_install)
         if to_fetch and not self._check_mode:
-            self._fetch(to_fetch, updated=bool(needed))
-        after = self.installed(sorted({*names, *hold}))
-        self._hold(apt.unheld(hold, after))
-        return after
+            self._fetch(to_fetch, updated=bool(to_install))
+        installed_after = self.installed(sorted({*names, *hold}))
+        self._hold(apt.not_held(hold, installed_after))
+        return installed_after
 
     def remove(self, removal: Removal, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         """Purge the packages that this collection installed, then remove their leftover files and repositories."""
         plan = removal.plan(unwanted, repositories)
         if plan.packages and not self._check_mode:
             wait_for_locks(self._lock_timeout)
-            self._repair()
+            self._configure_pending()
             plan = removal.plan(unwanted, repositories)
         steps = plan.steps()
         self.changes.extend(steps)
@@ -92,8 +92,10 @@ class Apt:
             text = host_files.read(path).content or ""
             # Without a managed sources file, the packages that are present were not installed by this collection.
             preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
-            lists = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
-            files = [old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in lists]
+            source_files = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
+            files = [
+                old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in source_files
+            ]
             self._host.write_files(files)
             self._host.write_files([DesiredFile(path, apt.sources(repository, preinstalled))])
 
@@ -107,24 +109,24 @@ class Apt:
         self._host.write_files([DesiredFile(apt.key_path(repository.name), text)])
 
     def _install(self, packages: list[Package]) -> None:
-        before = self.installed([package.name for package in packages])
+        current = self.installed([package.name for package in packages])
         self.changes.extend(f"install {apt.argument(package)}" for package in packages)
         self.diff.append(
             {
                 "before_header": "installed packages",
                 "after_header": "installed packages",
-                "before": "".join(f"{name} {old.version} ({old.status})\n" for name, old in before.items()),
+                "before": "".join(f"{name} {old.version} ({old.status})\n" for name, old in current.items()),
                 "after": "".join(f"{package.name} {package.version or '(newest)'}\n" for package in packages),
             }
         )
         if self._check_mode:
             return
-        self._repair()
+        self._configure_pending()
         self._apt_get(["update"])
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
         options += [f"--option=Dpkg::Options::={option}" for option in KEEP_CONFIGURATION]
-        # apt allows downgrades only for a whole transaction, so the packages that may need one get their own.
-        present = {name for name, package in before.items() if package.unpacked}
+        # apt allows downgrades only for a whole transaction, so packages that may be downgraded are installed first.
+        present = {name for name, package in current.items() if package.unpacked}
         downgradable = [package for package in packages if package.allow_downgrade and package.name in present]
         remaining = [package for package in packages if package not in downgradable]
         if downgradable:
@@ -140,7 +142,7 @@ class Apt:
         options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
         self._apt_get(["install", *options, *map(apt.argument, packages)])
 
-    def _repair(self) -> None:
+    def _configure_pending(self) -> None:
         """Configure packages that an interrupted run left half installed."""
         audit = self._runner.run(["dpkg", "--audit"], timeout=60)
         journal = os.listdir(JOURNAL) if os.path.isdir(JOURNAL) else []
@@ -154,8 +156,8 @@ class Apt:
         with writeback.batched_sync(self._runner, Disk(), "/usr", "/var/cache/apt"):
             result = self._run(["apt-get", *options, *arguments])
         if not result.ok:
-            raise apt.apt_error(f"apt-get {arguments[0]}", result, self._unfetched)
-        self._unfetched += apt.unfetched(result)
+            raise apt.apt_error(f"apt-get {arguments[0]}", result, self._fetch_warnings)
+        self._fetch_warnings += apt.fetch_warnings(result)
         return result
 
     def _run(self, argv: list[str]) -> Result:

@@ -39,10 +39,11 @@ AptGet = Callable[[list[str]], Result]
 
 @dataclass(frozen=True)
 class PackageToRemove:
-    """A package to remove if this collection installed it, which the line `proof_line` in the file `proof` shows.
+    """A package to remove, but only if this collection installed it.
 
-    The package stays if a line of that file matches `theirs`, a regular expression for unmanaged configuration.
-    `service` is stopped first. `leaves` are leftover paths that the package created at run time.
+    `proof` is the path of the marker file, and `proof_line` is the line in it that marks the package as managed.
+    `theirs` is a regular expression for unmanaged configuration: if the marker file matches it, the package is kept.
+    `service` is stopped before the removal. `leaves` are leftover paths that the package created at run time.
     """
 
     name: str
@@ -98,13 +99,13 @@ class Removal:
         managed = [package for package in marked if not self._has_other_provider(package, installed.get(package.name))]
         to_purge = [package.name for package in managed if package.name in installed]
         self._check_dependants(to_purge)
-        leaves = [path for package in managed for path in package.leaves if self._has_leftovers(path)]
+        leftovers = [path for package in managed for path in package.leaves if self._has_leftovers(path)]
         paths = [path for name in repositories for path in self._repository_files(name)]
         sources = apt_sources.files(self._disk) if paths else []
         return Plan(
             packages=(*to_purge, *self._orphaned_dependencies(to_purge)),
             services=tuple(package.service for package in managed if package.service and package.name in to_purge),
-            leaves=tuple(leaves),
+            leaves=tuple(leftovers),
             files=tuple(paths),
             entries=tuple(path for path in sources if apt_sources.DISABLED in self._disk.read(path)),
         )
@@ -125,7 +126,7 @@ class Removal:
                 stream.write(text)
 
     def _purge(self, names: Sequence[str], apt_get: AptGet) -> None:
-        """Retry once: after an interrupted removal, the first apt-get purge leaves the configuration files."""
+        """Purge up to twice: after an interrupted removal, the first purge leaves the configuration files."""
         for _attempt in range(2):
             if names:
                 # Never autoremove unrelated packages, even if apt is configured to.
@@ -152,25 +153,25 @@ class Removal:
         return any(self._disk.has_content(f"{directory}/{package.service}.service") for directory in UNIT_DIRECTORIES)
 
     def _check_dependants(self, names: Sequence[str]) -> None:
-        """Query dpkg, because apt would remove the dependent packages too."""
+        """Raise QuorumError if other packages depend on these. Uses dpkg, because apt would remove them too."""
         if not names:
             return
         result = self._runner.run(["dpkg", "--no-act", "--purge", *names], timeout=60)
         if problems := "; ".join(dependants(result.stdout + result.stderr)):
-            fix = "remove the dependent packages first if they are unused, or keep all packages"
+            fix = "remove the dependent packages first if they are unused, or run again without removing packages"
             raise QuorumError("E2417", f"other packages depend on the packages to be removed: {problems}", fix)
 
     def _orphaned_dependencies(self, names: Sequence[str]) -> list[str]:
         """The dependencies that apt would autoremove only once these packages are gone."""
         if not names:
             return []
-        before = self._simulate(["autoremove"])
-        after = self._simulate([apt.ALLOW_HELD, "--auto-remove", "purge", *names])
-        if not (before.ok and after.ok):
+        without_purge = self._simulate(["autoremove"])
+        with_purge = self._simulate([apt.ALLOW_HELD, "--auto-remove", "purge", *names])
+        if not (without_purge.ok and with_purge.ok):
             # Packages are half installed, so apt cannot tell which dependencies become unneeded.
             return []
-        excluded = {*simulated_removals(before.stdout), *names}
-        return [name for name in simulated_removals(after.stdout) if name not in excluded]
+        excluded = {*simulated_removals(without_purge.stdout), *names}
+        return [name for name in simulated_removals(with_purge.stdout) if name not in excluded]
 
     def _simulate(self, arguments: list[str]) -> Result:
         return self._runner.run(["apt-get", "--simulate", *arguments], timeout=120)

@@ -35,7 +35,7 @@ def files(disk: Disk) -> list[str]:
 
 
 def disable_entries(path: str, text: str, repository: Repository) -> str:
-    """The content of a sources file with its entries for this repository commented out, unless it is the managed file.
+    """Comment out this repository's entries in the text of a sources file. The managed file is returned unchanged.
 
     Raises QuorumError if such an entry also lists other URIs, suites, types or components.
     """

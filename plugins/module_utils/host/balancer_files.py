@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Reads the API server's frontend and virtual IPs from the haproxy and keepalived configuration of this collection."""
+"""Reads the API frontend's bind addresses and virtual IPs from the managed haproxy and keepalived configuration."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Listeners(_Vrrp):
 
 
 def read(disk: Disk) -> Listeners:
-    """Where this host serves the API. `router_id` is present only with keepalived."""
+    """The addresses on which this host's load balancer listens. `router_id` is present only if keepalived is used."""
     keepalived = disk.read(KEEPALIVED)
     frontend, virtual_ips = _FRONTEND.search(disk.read(HAPROXY)), _ADDRESSES.search(keepalived)
     listeners = Listeners(

@@ -40,7 +40,7 @@ class Checkpoint:
 
 
 def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
-    """The current state of everything that `planned`, a run in check mode, would change, and of these packages."""
+    """Record the current state of `packages`, and of everything that the dry run `planned` would change."""
     installed = apt.installed(runner, list(packages))
     return Checkpoint(
         [files.read(path) for path in planned.touched_paths],
@@ -91,8 +91,8 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
         lambda: host.write_files([DesiredFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in existing]),
         lambda: host.remove_files([item.path for item in checkpoint.files if item.content is None]),
         lambda: host.set_sysctls(dict(reversed(checkpoint.sysctls.items()))),
-        lambda: _unload(runner, checkpoint.modules),
-        lambda: packages.settle([], versions, _held(runner, checkpoint)),
+        lambda: _unload_modules(runner, checkpoint.modules),
+        lambda: packages.reconcile([], versions, _held_packages(runner, checkpoint)),
         # systemd refuses to start a unit that has failed several times in a row.
         lambda: [runner.run(["systemctl", "reset-failed", item.name], timeout=30) for item in checkpoint.services],
         lambda: host.apply_services(list(checkpoint.services)),
@@ -107,11 +107,11 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
         raise errors[0]
 
 
-def _held(runner: Runner, checkpoint: Checkpoint) -> list[str]:
+def _held_packages(runner: Runner, checkpoint: Checkpoint) -> list[str]:
     """The packages to hold again, because apt releases the hold of a package that it installs."""
     return [name for name, package in apt.installed(runner, list(checkpoint.packages)).items() if package.held]
 
 
-def _unload(runner: Runner, modules: Sequence[str]) -> None:
+def _unload_modules(runner: Runner, modules: Sequence[str]) -> None:
     for name in modules:
         runner.run(["modprobe", "--remove", name], timeout=30)  # a module that is in use stays until the next boot

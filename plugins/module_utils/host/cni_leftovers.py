@@ -25,7 +25,10 @@ _BPF_FILTER = re.compile(r"^filter protocol (\S+) pref (\d+) bpf .*\bcil_", re.M
 
 
 class PodNetwork(NamedTuple):
-    """A CNI plugin. `chains` are prefixes of iptables chains, `comments` prefixes of its comments in other chains."""
+    """Patterns for everything that one CNI plugin creates on a host.
+
+    `chains` are prefixes of its iptables chains. `comments` are comment prefixes of its rules in other chains.
+    """
 
     interfaces: tuple[str, ...] = ()
     paths: tuple[str, ...] = ()
@@ -93,7 +96,7 @@ NETWORKS: dict[str, PodNetwork] = {
 
 
 def all_patterns(field: str) -> tuple[str, ...]:
-    """One field's patterns from all plugins."""
+    """The patterns of all plugins for one PodNetwork field."""
     return tuple(pattern for network in NETWORKS.values() for pattern in getattr(network, field))
 
 
@@ -128,7 +131,7 @@ def _has_routes(runner: Runner, route: Sequence[str]) -> bool:
 
 
 def _routing_rule_removals(runner: Runner) -> Iterator[tuple[str, ...]]:
-    """Cilium's routing rules. It also moves the rule for the local table from priority 0 to 100."""
+    """Commands that delete Cilium's routing rules, and move the local table's rule back from priority 100 to 0."""
     for family in ("-4", "-6"):
         output = runner.run(["ip", family, "rule", "show"], timeout=10).stdout
         if _MOVED_LOCAL_RULE.search(output) and not _PRIORITY_0.search(output):
@@ -139,10 +142,10 @@ def _routing_rule_removals(runner: Runner) -> Iterator[tuple[str, ...]]:
 
 
 def _bpf_filter_removals(runner: Runner) -> Iterator[tuple[str, ...]]:
-    """Cilium's BPF programs on interfaces that remain. Since Linux 6.6, removing /sys/fs/bpf/cilium detaches them."""
+    """Commands that detach Cilium's tc filters from the host's own interfaces. Linux 6.6+ uses BPF links instead."""
     devices = _CLSACT_DEVICE.findall(runner.run(["tc", "qdisc", "show"], timeout=10).stdout)
     for device in (name for name in devices if not matching([name], "interfaces")):
         for direction in ("ingress", "egress"):
             output = runner.run(["tc", "filter", "show", "dev", device, direction], timeout=10).stdout
-            for protocol, number in dict.fromkeys(_BPF_FILTER.findall(output)):
-                yield ("tc", "filter", "delete", "dev", device, direction, "protocol", protocol, "pref", number)
+            for protocol, priority in dict.fromkeys(_BPF_FILTER.findall(output)):
+                yield ("tc", "filter", "delete", "dev", device, direction, "protocol", protocol, "pref", priority)

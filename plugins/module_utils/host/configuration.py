@@ -26,8 +26,8 @@ SERVICE_TIMEOUT = 180.0
 class HostConfig:
     """Configures one host. In check mode it only records what would change.
 
-    The `touched_*` lists name what was changed. `validates` is false if the binary that would validate a file is about
-    to be replaced with another version.
+    The `touched_*` lists record what was changed. Pass `validates=False` to skip file validation, for example when the
+    validating binary is about to be upgraded.
     """
 
     def __init__(self, runner: Runner, kernel: KernelView, check_mode: bool, validates: bool = True) -> None:
@@ -120,7 +120,8 @@ class HostConfig:
         disk = self._kernel.disk
         self._rewrite_fstab(without_swap)
         devices = swap_devices(disk.read("/proc/swaps"))
-        # New nodes always get the drop-in, as inactive swap may return at boot. Existing nodes only if swap is on.
+        # A new node always gets the kubelet drop-in, because inactive swap may be activated at the next boot.
+        # An existing node gets it only if swap is active now.
         if devices or not disk.has_content(KUBELET_CONFIG):
             self.write_files([DesiredFile(disk.path(NO_SWAP), NO_SWAP_TEXT)])
         if devices:
@@ -134,10 +135,10 @@ class HostConfig:
 
     def restore_swap(self) -> None:
         """Undo `turn_swap_off`, and activate the swap that the host would have after a boot."""
-        before = len(self.changes)
+        previous_count = len(self.changes)
         self._rewrite_fstab(with_swap)
         self.allow_swap()
-        if len(self.changes) > before and not self._check_mode:
+        if len(self.changes) > previous_count and not self._check_mode:
             self._kernel.disk.remove_if_empty(os.path.dirname(NO_SWAP))
             # Failures are ignored: swap that cannot be activated now returns at the next boot.
             for verb in (["daemon-reload"], ["start", "swap.target"]):
@@ -152,7 +153,7 @@ class HostConfig:
     def apply_services(self, desired: list[DesiredService]) -> None:
         """Start, stop, restart, reload, enable and disable services where needed."""
         self.known_services += desired
-        current = {service.name: self._show(service.name) for service in desired}
+        current = {service.name: self._service_status(service.name) for service in desired}
         if any(state.needs_daemon_reload for state in current.values()):
             self.changes.append("reload systemd")
             if not self._check_mode:
@@ -174,7 +175,7 @@ class HostConfig:
             fix = f"read its log: journalctl -u {service.name}"
             run_checked(self._runner, ["systemctl", verb, service.name], "E2407", fix, timeout=SERVICE_TIMEOUT)
 
-    def _show(self, name: str) -> ServiceStatus:
+    def _service_status(self, name: str) -> ServiceStatus:
         fix = "make sure that systemd is running on this host"
         text = run_checked(self._runner, ["systemctl", *services.SHOW, name], "E2407", fix, timeout=30).stdout
         return services.parse_show(text, services.boot_time())
@@ -188,12 +189,14 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
             if not files:
                 return
             fix = "use another host, or move that file away if it is unused"
-            raise QuorumError("E2420", f"{entry['path']} also configures other services and would be overwritten", fix)
+            raise QuorumError(
+                "E2420", f"{entry['path']} contains unmanaged configuration that would be overwritten", fix
+            )
     host.load_modules(options["kernel_modules"])
     host.write_files(files)
     paths = {file.path for file in files}
     stale = [
-        path for one in options["purge"] for path in host_files.leftovers(one["pattern"], one["first_line"], paths)
+        path for rule in options["purge"] for path in host_files.leftovers(rule["pattern"], rule["first_line"], paths)
     ]
     host.remove_files([*options["absent"], *stale])
     host.set_sysctls({name: str(value) for name, value in options["sysctls"].items()})

@@ -25,7 +25,7 @@ DROP_INS = "/etc/containerd/conf.d/*.toml"
 _RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
 _IMAGES = ("plugins", "io.containerd.cri.v1.images")
 _VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
-# Each setting maps to its default values, or to None if it is ignored. The first match counts; * matches any key.
+# Each setting maps to its default values, or to None if it is ignored. The first match wins; * matches any key.
 _TRACKED_SETTINGS: Mapping[Path, tuple[object, ...] | None] = {
     ("root",): (CONTAINERD.data_directory,),
     ("state",): ("/run/containerd",),
@@ -53,13 +53,13 @@ def manual_settings(text: str) -> Json:
     if checksum and hashlib.sha256(checksummed.encode()).hexdigest().startswith(checksum[1]):
         return {}
     result: Json = {}
-    for path, value in _settings(text):
+    for path, value in _parse_settings(text):
         if path == ("imports",) and isinstance(value, list):
             extra_imports = [pattern for pattern in value if pattern not in (DROP_INS, CONTAINERD.config)]
             result.update({"imports": extra_imports} if extra_imports else {})
         defaults = _TRACKED_SETTINGS.get(_tracked_pattern(path))
         if defaults is not None and value not in defaults:
-            _put(result, path, HIDDEN if path[-2:-1] == ("auth",) else value)
+            _set_nested(result, path, HIDDEN if path[-2:-1] == ("auth",) else value)
     return result
 
 
@@ -72,19 +72,21 @@ def lost_settings(edits: Mapping[str, object], config: Json) -> Json:
             extra_imports = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
             result.update({"imports": extra_imports} if extra_imports else {})
         elif _setting_of(path) not in settings:
-            _put(result, path, value)
+            _set_nested(result, path, value)
     return result
 
 
 def names(edits: Mapping[str, object]) -> list[str]:
     """Short names of these settings for a message, such as ``runtimes.nvidia`` or ``root``."""
     settings = dict.fromkeys(_setting_of(path) for path, _value in _flatten(edits))
-    return [".".join(one[len(_RUNTIME) :] if one[:3] == _RUNTIME else one[2:] or one) for one in settings]
+    return [".".join(entry[len(_RUNTIME) :] if entry[:3] == _RUNTIME else entry[2:] or entry) for entry in settings]
 
 
 def _tracked_pattern(path: Path) -> Path:
     """The first pattern in _TRACKED_SETTINGS that the path starts with, or ()."""
-    return next((one for one in _TRACKED_SETTINGS if len(path) >= len(one) and all(map(fnmatchcase, path, one))), ())
+    return next(
+        (entry for entry in _TRACKED_SETTINGS if len(path) >= len(entry) and all(map(fnmatchcase, path, entry))), ()
+    )
 
 
 def _setting_of(path: Path) -> Path:
@@ -109,33 +111,35 @@ def _flatten(table: Mapping[str, object], prefix: Path = ()) -> Iterator[tuple[P
             yield (*prefix, key), value
 
 
-def _settings(text: str) -> Iterator[tuple[Path, object]]:
+def _parse_settings(text: str) -> Iterator[tuple[Path, object]]:
     table: Path = ()
     for statement in _STATEMENT.finditer(text):
         if statement["table"]:
-            table = _path(statement["table"])
+            table = _parse_key(statement["table"])
             continue
-        key, value = (*table, *_path(statement["key"])), statement["value"]
+        key, value = (*table, *_parse_key(statement["key"])), statement["value"]
         inline = re.finditer(_PAIR, value[1:-1]) if value.startswith("{") else None
-        for path, item in [((*key, *_path(one["key"])), one["value"]) for one in inline] if inline else [(key, value)]:
-            yield _to_version_3(path), _value(item)
+        for path, item in (
+            [((*key, *_parse_key(entry["key"])), entry["value"]) for entry in inline] if inline else [(key, value)]
+        ):
+            yield _to_version_3(path), _parse_value(item)
 
 
-def _path(dotted: str) -> Path:
+def _parse_key(dotted: str) -> Path:
     return tuple("".join(groups) for groups in _KEY_PART.findall(dotted))
 
 
-def _value(text: str) -> object:
+def _parse_value(text: str) -> object:
     """A scalar, or a list of strings."""
     if text.startswith("["):
-        return [_value(item) for item in _STRING.findall(text)]
+        return [_parse_value(item) for item in _STRING.findall(text)]
     try:
         return json.loads(text)
     except ValueError:
         return text.strip("'\"")
 
 
-def _put(target: Json, path: Path, value: object) -> None:
+def _set_nested(target: Json, path: Path, value: object) -> None:
     for key in path[:-1]:
         target = target.setdefault(key, {})
     target[path[-1]] = value

@@ -54,5 +54,5 @@ def lookup_error(server: str, name: str, timeout: float = 2.0, tries: int = 2, p
         except OSError as error:
             # kube-proxy rejects packets to a Service that has no ready endpoints.
             rejected = error.errno in (errno.EPERM, errno.ECONNREFUSED, errno.EHOSTUNREACH)
-            problem = "rejected, as happens when no CoreDNS pod is ready" if rejected else str(error)
+            problem = "connection rejected (possibly no CoreDNS pod is ready)" if rejected else str(error)
     return problem

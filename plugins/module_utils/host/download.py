@@ -29,13 +29,13 @@ _TOO_MANY_REQUESTS = 429
 
 
 def download(url: str, retry: bool = True) -> bytes:
-    """Download a small file. Without `retry` there is one short attempt. Raises QuorumError if it fails."""
+    """Download a small file. If `retry` is false, try once with a short timeout. Raises QuorumError on failure."""
     content = io.BytesIO()
     try:
         if retry:
             fetch(url, content)
         else:
-            _copy(url, content, SHORT_TIMEOUT)
+            _download_once(url, content, SHORT_TIMEOUT)
     except (OSError, ValueError) as error:
         is_untrusted = "CERTIFICATE_VERIFY_FAILED" in str(error)
         fix = UNTRUSTED_CERTIFICATE if is_untrusted else "check the URL, the network and the proxy"
@@ -58,15 +58,15 @@ def fetch(url: str, target: IO[bytes]) -> None:
     """Write the content of `url` to `target`. Raises OSError, or ValueError for a bad URL."""
     for pause in PAUSES:
         try:
-            return _copy(url, target)
+            return _download_once(url, target)
         except OSError as error:
             if isinstance(error, urllib.error.HTTPError) and error.code < 500 and error.code != _TOO_MANY_REQUESTS:
                 raise  # a retry would get the same response
         time.sleep(pause)
-    return _copy(url, target)
+    return _download_once(url, target)
 
 
-def _copy(url: str, target: IO[bytes], timeout: int = TIMEOUT) -> None:
+def _download_once(url: str, target: IO[bytes], timeout: int = TIMEOUT) -> None:
     target.seek(0)
     target.truncate()
     try:

@@ -69,7 +69,7 @@ def differs(desired: DesiredFile, current: CurrentFile) -> bool:
 
 
 def diff_of(desired: DesiredFile, current: CurrentFile) -> dict[str, str]:
-    """Ansible's diff for a file that changes. It is redacted, because no_log does not know the old credentials."""
+    """Ansible's diff for a file that changes. Redacted here, because no_log cannot mask the old credentials."""
     before, after = redact(current.content or ""), redact(desired.content)
     if desired.content == current.content:
         before = f"owner {current.owner}:{current.group}, mode {current.mode:04o}\n"
@@ -88,7 +88,9 @@ def read(path: str) -> CurrentFile:
     with open(path, encoding="utf-8", errors="replace") as stream:
         content = stream.read()
     mode = stat.S_IMODE(info.st_mode)
-    return CurrentFile(path, content, mode, _name(pwd.getpwuid, info.st_uid), _name(grp.getgrgid, info.st_gid))
+    return CurrentFile(
+        path, content, mode, _name_or_id(pwd.getpwuid, info.st_uid), _name_or_id(grp.getgrgid, info.st_gid)
+    )
 
 
 def has_unmanaged_config(content: str, pattern: str) -> bool:
@@ -113,7 +115,7 @@ def put(desired: DesiredFile, current: CurrentFile) -> None:
 def make_directory(path: str) -> None:
     """Create a directory and its parents with mode 0755.
 
-    With the umask of a hardened host, the etcd user could not read its certificates.
+    The umask is overridden: on a hardened host it would prevent the etcd user from reading its certificates.
     """
     umask = os.umask(0o022)
     try:
@@ -147,7 +149,7 @@ def _set_attributes(path: str, desired: DesiredFile) -> None:
     os.chmod(path, desired.mode)
 
 
-def _name(find: Callable[[int], tuple[object, ...]], number: int) -> str:
+def _name_or_id(find: Callable[[int], tuple[object, ...]], number: int) -> str:
     """The name of a user or group, or its number if it has none."""
     try:
         return str(find(number)[0])

@@ -57,7 +57,7 @@ def kube_nft_tables(output: str) -> list[tuple[str, str]]:
 
 
 def kube_ipvs_services(dump: str, addresses: Iterable[str]) -> list[list[str]]:
-    """Arguments of ``ipvsadm`` that delete the services of ``ipvsadm --save --numeric`` on kube-ipvs0's addresses."""
+    """ipvsadm arguments that delete each service on these addresses. `dump` is from ``ipvsadm --save --numeric``."""
     vips = set(addresses)
     services = [match.groups() for match in map(_IPVS_SERVICE.match, dump.splitlines()) if match]
     return [["--delete-service", protocol, f"{ip}:{port}"] for protocol, ip, port in services if ip.strip("[]") in vips]

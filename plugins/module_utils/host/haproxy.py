@@ -22,8 +22,8 @@ TIMEOUT_SECONDS = 5.0
 POLL_SECONDS = 0.2
 _READ_LOG = "read its log: journalctl -u haproxy"
 
-# Columns of `show servers state` (haproxy's management guide). Operational state 2 means running. Each of these bits of
-# the administrative state stops new connections. 0x08 is set by `state drain`.
+# Columns of `show servers state` (haproxy's management guide). Operational state 2 means running. Each bit of
+# OUT_OF_SERVICE in the administrative state stops new connections. 0x08 is set by `state drain`.
 RUNNING = 2
 OUT_OF_SERVICE = 0x01 | 0x02 | 0x04 | 0x08 | 0x10 | 0x20
 DRAINED = 0x08
@@ -53,7 +53,7 @@ def connect(path: str) -> Socket:
 def old_workers(master: Socket) -> list[int]:
     """The PIDs of the workers from before a reload. `master` is the socket of the master process.
 
-    They keep their connections but run no health checks, so their clients would stay on a server that shuts down.
+    Old workers keep their connections but run no health checks, so their clients would stay on a stopped server.
     """
     old = master("show proc").partition("# old workers")[2].partition("\n#")[0]
     return [int(line.split()[0]) for line in old.splitlines() if line.strip()]
@@ -86,7 +86,7 @@ def parse(response: str) -> list[State]:
 
 
 def drained(path: str) -> list[str]:
-    """The drained API servers. [] if haproxy does not respond: it starts with no server drained."""
+    """The names of the drained API servers. Empty if haproxy does not respond, because a restart clears draining."""
     try:
         return [state.name for state in parse(connect(path)(f"show servers state {BACKEND}")) if state.admin & DRAINED]
     except QuorumError:
@@ -119,7 +119,7 @@ class Server:
         return this_server[0], [state for state in servers if state.name != self.name]
 
     def drain(self, grace: float, cut: bool = True) -> bool:
-        """Stop new connections and, with `cut`, close open ones after `grace` seconds. Return whether it changed.
+        """Stop new connections. If `cut` is set, close open ones after `grace` seconds. Return True if drained now.
 
         Does nothing if no other server accepts connections.
         """
@@ -133,7 +133,7 @@ class Server:
         return True
 
     def ready(self, timeout: float) -> bool:
-        """Re-enable the server and wait until it is up, unless `timeout` is 0. Return whether it changed."""
+        """Re-enable the server and, unless `timeout` is 0, wait until it is up. Return whether it had been drained."""
         changed = bool(self.states()[0].admin & DRAINED)
         if changed:
             self._execute(f"set server {self.backend}/{self.name} state ready")

@@ -67,7 +67,7 @@ def parse_addresses(text: str) -> list[Address]:
 def router_interfaces(disk: Disk) -> list[str]:
     """The interfaces that have IPv6 routes from router advertisements.
 
-    Interfaces in the sysctl file of the node role count too, because advertisements may pause for a while.
+    Interfaces that the node role has already configured for them are included, because such routes can lapse briefly.
     """
     routes = [line.split() for line in disk.read("/proc/net/ipv6_route").splitlines()]
     learned = {words[9] for words in routes if len(words) == 10 and int(words[8], 16) & _RTF_ADDRCONF}

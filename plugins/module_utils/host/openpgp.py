@@ -35,7 +35,7 @@ class Packet:
     octets: bytes
 
 
-def normal_fingerprint(text: str) -> str:
+def normalize_fingerprint(text: str) -> str:
     """A fingerprint in upper case, without spaces and colons."""
     return re.sub(r"[\s:]", "", text).upper()
 
@@ -88,7 +88,7 @@ def packets(octets: bytes) -> Iterator[Packet]:
     position = 0
     while position < len(octets):
         start = position
-        tag, length, position = _header(octets, position)
+        tag, length, position = _read_header(octets, position)
         end = position + length
         if end > len(octets):
             raise QuorumError("E2411", "the key file is truncated")
@@ -96,33 +96,33 @@ def packets(octets: bytes) -> Iterator[Packet]:
         position = end
 
 
-def _header(octets: bytes, position: int) -> tuple[int, int, int]:
+def _read_header(octets: bytes, position: int) -> tuple[int, int, int]:
     """Type and length of the packet at `position`, and where its content begins."""
     first = octets[position]
     if not first & 0x80:
         raise QuorumError("E2411", "the key file is not OpenPGP data")
     try:
         if first & 0x40:
-            length, position = _new_length(octets, position + 1)
+            length, position = _read_new_format_length(octets, position + 1)
             return first & 0x3F, length, position
         size = {0: 1, 1: 2, 2: 4}[first & 0x03]
-        return first >> 2 & 0x0F, _number(octets, position + 1, size), position + 1 + size
+        return first >> 2 & 0x0F, _read_integer(octets, position + 1, size), position + 1 + size
     except (KeyError, IndexError) as error:
         raise QuorumError("E2411", "the key file has a packet of unknown length") from error
 
 
-def _new_length(octets: bytes, position: int) -> tuple[int, int]:
+def _read_new_format_length(octets: bytes, position: int) -> tuple[int, int]:
     first = octets[position]
     if first < 192:
         return first, position + 1
     if first < 224:
         return ((first - 192) << 8) + octets[position + 1] + 192, position + 2
     if first == 255:
-        return _number(octets, position + 1, 4), position + 5
+        return _read_integer(octets, position + 1, 4), position + 5
     raise KeyError(first)
 
 
-def _number(octets: bytes, position: int, size: int) -> int:
+def _read_integer(octets: bytes, position: int, size: int) -> int:
     if position + size > len(octets):
         raise IndexError(position)
     return int.from_bytes(octets[position : position + size], "big")
@@ -153,11 +153,11 @@ def keys(data: bytes) -> dict[str, bytes]:
 def extract(data: bytes, expected: str) -> bytes:
     """The key with this fingerprint. If it is missing, QuorumError lists the fingerprints in the file."""
     all_keys = keys(data)
-    key = all_keys.get(normal_fingerprint(expected))
+    key = all_keys.get(normalize_fingerprint(expected))
     if key is None:
         raise QuorumError(
             "E2412",
-            f"expected the signing key {normal_fingerprint(expected)}, but found {', '.join(all_keys) or 'no key'}",
+            f"expected the signing key {normalize_fingerprint(expected)}, but found {', '.join(all_keys) or 'no key'}",
             "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
         )
     return key
@@ -189,16 +189,18 @@ _CREATED, _LIFETIME, _ISSUER, _ISSUER_FINGERPRINT = 2, 9, 16, 33
 def _subpackets(signature: bytes) -> dict[int, bytes]:
     """The subpackets of a version 4 signature by type. Hashed subpackets override unhashed ones."""
     try:
-        hashed_end = 6 + _number(signature, 4, 2)
-        unhashed_end = hashed_end + 2 + _number(signature, hashed_end, 2)
-        return dict([*_split(signature[hashed_end + 2 : unhashed_end]), *_split(signature[6:hashed_end])])
+        hashed_end = 6 + _read_integer(signature, 4, 2)
+        unhashed_end = hashed_end + 2 + _read_integer(signature, hashed_end, 2)
+        return dict(
+            [*_split_subpackets(signature[hashed_end + 2 : unhashed_end]), *_split_subpackets(signature[6:hashed_end])]
+        )
     except (KeyError, IndexError) as error:
         raise QuorumError("E2411", "the key file has a corrupt signature") from error
 
 
-def _split(area: bytes) -> Iterator[tuple[int, bytes]]:
+def _split_subpackets(area: bytes) -> Iterator[tuple[int, bytes]]:
     position = 0
     while position < len(area):
-        length, start = _new_length(area, position)
+        length, start = _read_new_format_length(area, position)
         position = start + length
         yield area[start] & 0x7F, area[start + 1 : position]

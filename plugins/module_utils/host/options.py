@@ -89,7 +89,7 @@ ROLLOUT = {
 
 
 class PackageOptions(TypedDict):
-    """The entries are passed on as the arguments of Repository and Package."""
+    """The options of apt_packages. List items are keyword arguments for Repository or Package."""
 
     repositories: list[Json]
     packages: list[Json]
@@ -98,23 +98,26 @@ class PackageOptions(TypedDict):
     lock_timeout: int
 
 
-class Purge(TypedDict):
+class PurgeRule(TypedDict):
     pattern: str
     first_line: str
 
 
-class SharedFile(TypedDict):
+class UnmanagedConfigPattern(TypedDict):
     path: str
     pattern: str
 
 
 class ConfigurationOptions(TypedDict):
-    """`files` and `services` are passed on as the arguments of DesiredFile and DesiredService."""
+    """The options of host_config. `files` and `services` hold arguments for DesiredFile and DesiredService.
+
+    `theirs` lists files that must not be overwritten if they contain unmanaged configuration.
+    """
 
     files: list[Json]
     absent: list[str]
-    purge: list[Purge]
-    theirs: list[SharedFile]
+    purge: list[PurgeRule]
+    theirs: list[UnmanagedConfigPattern]
     kernel_modules: list[str]
     sysctls: dict[str, object]
     swap_off: bool | None

@@ -25,7 +25,7 @@ class Repository(NamedTuple):
 
 
 class Package(NamedTuple):
-    """A desired package. `version` may end with ``*``; empty means any version."""
+    """A desired package. `version` may end with ``*``. If it is empty, any installed version is accepted."""
 
     name: str
     version: str = ""
@@ -53,10 +53,13 @@ class PackageManager(Protocol):
     def installed(self, names: Sequence[str]) -> Mapping[str, InstalledPackage]:
         """Look up these packages in the database. Unknown ones are omitted."""
 
-    def settle(
+    def reconcile(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
     ) -> Mapping[str, InstalledPackage]:
-        """Configure repositories, install `packages`, download `fetch` and hold `hold`. Return what is installed."""
+        """Configure the repositories, install `packages`, and return what is installed.
+
+        The packages in `fetch` are only downloaded. The packages in `hold` are held at their installed version.
+        """
 
 
 def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage]) -> list[Package]:
@@ -74,5 +77,5 @@ def install(manager: PackageManager, options: PackageOptions, proxy: Mapping[str
     repositories = [Repository(**entry) for entry in options["repositories"]]
     os.environ.update(environment(proxy, [url for repo in repositories for url in (*repo.uris, repo.key_url)]))
     packages, fetch = ([Package(**entry) for entry in entries] for entries in (options["packages"], options["fetch"]))
-    installed = manager.settle(repositories, packages, options["hold"], fetch)
+    installed = manager.reconcile(repositories, packages, options["hold"], fetch)
     return {name: package.version for name, package in installed.items()}

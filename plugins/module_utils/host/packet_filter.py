@@ -54,7 +54,7 @@ class Packet:
 
 
 class Rule(NamedTuple):
-    """`conditions` are (name, negated, values). `fully_parsed` is false if the rule has unsupported ones too."""
+    """A rule. `conditions` are (name, negated, values). `fully_parsed` is false if a condition is unsupported."""
 
     conditions: tuple[tuple[str, bool, tuple[str, ...]], ...]
     fully_parsed: bool
@@ -63,7 +63,7 @@ class Rule(NamedTuple):
 
 
 class Chain(TypedDict):
-    """`hook` is "" for a chain that is only reached by jump or goto."""
+    """A chain of rules. `hook` is "" for a chain that is only reached by jump or goto."""
 
     hook: str
     policy: str
@@ -80,7 +80,7 @@ def chains(runner: Runner) -> dict[str, Chain]:
             ruleset.update(read(runner.run(translate, saved, timeout=20).stdout))
     reachable = [name for name, chain in ruleset.items() if chain["hook"] in (INPUT, FORWARD)]
     for name in reachable:  # the loop appends the targets of jumps
-        targets = (f"{name.rpartition(' ')[0]} {_rule(text).chain}" for text in ruleset[name]["rules"])
+        targets = (f"{name.rpartition(' ')[0]} {_parse_rule(text).chain}" for text in ruleset[name]["rules"])
         reachable += [target for target in dict.fromkeys(targets) if target in ruleset and target not in reachable]
     return {name: ruleset[name] for name in reachable}
 
@@ -99,11 +99,11 @@ def read(text: str) -> dict[str, Chain]:
         elif match := _TRANSLATED.match(line):
             chain, line = f"{match[1]} {match[2]}", match[3]
         if chain:
-            _add(ruleset.setdefault(chain, {"hook": "", "policy": "accept", "rules": []}), line.strip())
+            _add_line(ruleset.setdefault(chain, {"hook": "", "policy": "accept", "rules": []}), line.strip())
     return ruleset
 
 
-def _add(chain: Chain, line: str) -> None:
+def _add_line(chain: Chain, line: str) -> None:
     line = _NO_EFFECT.sub("", line)
     if match := _HOOK.search(line):
         chain["hook"], chain["policy"] = match[1], match[2] or "accept"
@@ -128,26 +128,26 @@ def refused_by(ruleset: Mapping[str, Chain], packet: Packet) -> str:
 
 def _verdict(ruleset: Mapping[str, Chain], name: str, packet: Packet) -> str:
     """The chain's verdict: accept, drop, or "" if evaluation continues in the calling chain."""
-    for rule in map(_rule, ruleset[name]["rules"] if name in ruleset else ()):
+    for rule in map(_parse_rule, ruleset[name]["rules"] if name in ruleset else ()):
         matches = [_evaluate(*condition, packet) for condition in rule.conditions]
         if False in matches:
             continue
-        certain = rule.fully_parsed and None not in matches
+        surely_matches = rule.fully_parsed and None not in matches
         if rule.verdict in ("jump", "goto"):
             verdict = _verdict(ruleset, f"{name.rpartition(' ')[0]} {rule.chain}", packet)
-            if verdict == "accept" or (verdict and certain):
+            if verdict == "accept" or (verdict and surely_matches):
                 return verdict
-            if rule.verdict == "goto" and certain:
+            if rule.verdict == "goto" and surely_matches:
                 return ""
         elif rule.verdict in ("accept", "return"):
             return rule.verdict.replace("return", "")
-        elif certain:
+        elif surely_matches:
             return "drop"
     return ""
 
 
 @lru_cache(maxsize=8192)  # similar hosts have the same rules
-def _rule(text: str) -> Rule:
+def _parse_rule(text: str) -> Rule:
     verdict, match_text = _VERDICT.search(text), _VERDICT.sub("", text)
     conditions = tuple(
         (key, bool(negation), tuple(re.findall(r"[^\s{},]+", values)))
@@ -159,29 +159,31 @@ def _rule(text: str) -> Rule:
 
 def _evaluate(key: str, negated: bool, values: tuple[str, ...], packet: Packet) -> bool | None:
     """Whether the packet matches a condition; None if that is unknown, as for a named set."""
-    kind, _blank, part = key.partition(" ")
+    selector, _blank, field = key.partition(" ")
     applies = {"ip": ":" not in packet.source, "ip6": ":" in packet.source, **_NO_PROTOCOL}
-    if not {**applies, packet.protocol: True}.get(kind, True):
+    if not {**applies, packet.protocol: True}.get(selector, True):
         return False  # a condition on another protocol never matches, even if it is negated
     try:
         return (
-            None if any(value.startswith("@") for value in values) else _matches(kind, part, values, packet) != negated
+            None
+            if any(value.startswith("@") for value in values)
+            else _matches(selector, field, values, packet) != negated
         )
     except ValueError:  # unsupported syntax, such as an address range
         return None
 
 
-def _matches(kind: str, part: str, values: tuple[str, ...], packet: Packet) -> bool:
-    if kind in ("iif", "iifname", "oif", "oifname"):
-        name = packet.out if kind.startswith("o") else packet.interface
+def _matches(selector: str, field: str, values: tuple[str, ...], packet: Packet) -> bool:
+    if selector in ("iif", "iifname", "oif", "oifname"):
+        name = packet.out if selector.startswith("o") else packet.interface
         return any(fnmatchcase(name, value.strip('"')) for value in values)
-    if part in ("saddr", "daddr"):
-        address = ipaddress.ip_address(packet.source if part == "saddr" else packet.target)
+    if field in ("saddr", "daddr"):
+        address = ipaddress.ip_address(packet.source if field == "saddr" else packet.target)
         return any(address in ipaddress.ip_network(value, strict=False) for value in values)
-    if part in ("sport", "dport"):
-        port = packet.port if part == "dport" else _CLIENT_PORT
+    if field in ("sport", "dport"):
+        port = packet.port if field == "dport" else _CLIENT_PORT
         ranges = (value.partition("-") for value in values)
         return any(int(low) <= port <= int(high or low) for low, _dash, high in ranges)
-    if part in ("l4proto", "protocol", "nexthdr"):
+    if field in ("l4proto", "protocol", "nexthdr"):
         return packet.protocol in values or _PROTOCOLS[packet.protocol] in values
-    return {"state": "new", "daddr type": "local"}.get(part, "") in values  # never ICMP or DNAT
+    return {"state": "new", "daddr type": "local"}.get(field, "") in values  # never ICMP or DNAT

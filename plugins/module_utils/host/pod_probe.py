@@ -23,8 +23,8 @@ from ..core.runner import Runner
 
 NAME = "quorum-check"
 CONFIG_DIRECTORY, PLUGIN_DIRECTORY = "/etc/cni/net.d", "/opt/cni/bin"
-SECONDS = 8
-#: Plugins that treat all pods alike. Others look the pod up in the API, where this one does not exist.
+TIMEOUT_SECONDS = 8
+#: CNI plugins that work without a Pod object. Other plugins query the API server, which does not know the probe.
 GENERIC_CNIS = ("flannel", "bridge", "ptp")
 _CLONE_NEWNET = 0x40000000
 
@@ -99,7 +99,7 @@ def _call_plugins(runner: Runner, config: Network, command: str, path: str) -> N
             [f"{PLUGIN_DIRECTORY}/{plugin['type']}"],
             stdin=json.dumps({**plugin, **common, **previous}),
             env={**variables, "CNI_NETNS": path},
-            timeout=SECONDS,
+            timeout=TIMEOUT_SECONDS,
         )
         if not result.ok:
             raise NoNetworkError(_error_message(plugin["type"], result.stdout) or result.reason())
@@ -115,7 +115,7 @@ def _error_message(plugin: str, text: str) -> str:
 
 
 def run_in_namespace(path: str, job: Callable[[], _T]) -> _T | None:
-    """Run a job, and all that it starts, in a network namespace. Returns None if it fails."""
+    """Run a job and its subprocesses in a network namespace. Returns None if it fails."""
 
     def run() -> _T:
         handle = os.open(path, os.O_RDONLY)
@@ -133,7 +133,7 @@ def _in_thread(job: Callable[[], _T]) -> _T | None:
     results: list[_T] = []
     thread = threading.Thread(target=lambda: results.append(job()), daemon=True)
     thread.start()
-    thread.join(SECONDS)
+    thread.join(TIMEOUT_SECONDS)
     return results[0] if results else None
 
 

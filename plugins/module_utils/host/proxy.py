@@ -18,11 +18,11 @@ def environment(proxy: Mapping[str, str], urls: Iterable[str]) -> dict[str, str]
     """
     if not proxy:
         return {}
-    direct = proxy["no_proxy"].split(",")
+    no_proxy = proxy["no_proxy"].split(",")
     hosts = sorted({urlsplit(url).hostname or "" for url in urls})
     return {
         **proxy,
-        "no_proxy": ",".join(direct + [host for host in hosts if any(_is_in_cidr(host, cidr) for cidr in direct)]),
+        "no_proxy": ",".join(no_proxy + [host for host in hosts if any(_is_in_cidr(host, cidr) for cidr in no_proxy)]),
     }
 
 

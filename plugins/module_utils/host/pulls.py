@@ -48,7 +48,7 @@ def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> No
 
 
 def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> list[str]:
-    """Apply a task's options. Return the references that were pulled, or would be in check mode."""
+    """Pull the images that the host lacks. Return the references that were pulled, or would be in check mode."""
     present = host_images.present(runner, options["cri_socket"])
     if present is None and not check_mode:
         fix = f"read the container runtime's log: {CONTAINERD.log_command}"

@@ -19,22 +19,25 @@ _PROXY = re.compile(r"^https?_proxy=(?:https?://)?(?:\S*@)?([^/\s]+)", re.MULTIL
 _HOST_NAME = re.compile(r"(?=.*[a-z])([a-z0-9.-]+)(:\d+)?")
 
 
-def _host(url: str) -> dict[str, object]:
-    """containerd appends ``/v2`` to a mirror's URL. Turn that off if the URL already has it, as with Harbor."""
+def _mirror_settings(url: str) -> dict[str, object]:
+    """A mirror's settings. override_path stops containerd from appending /v2 to a URL that has it, as with Harbor."""
     settings: dict[str, object] = {"capabilities": ["pull", "resolve"]}
     return {**settings, "override_path": True} if "/v2/" in url.rstrip("/") else settings
 
 
 def hosts_files(mirrors: Mapping[str, Sequence[str]], directory: str) -> list[dict[str, str]]:
     """One file (`path`, `content`) for each registry. containerd tries the mirrors in this order, then the registry."""
-    texts = {registry: toml.dump({"host": {url: _host(url) for url in urls}}) for registry, urls in mirrors.items()}
+    texts = {
+        registry: toml.dump({"host": {url: _mirror_settings(url) for url in urls}})
+        for registry, urls in mirrors.items()
+    }
     return [{"path": f"{directory}/{name}/hosts.toml", "content": f"{HEADER}\n{text}"} for name, text in texts.items()]
 
 
 def manifest_urls(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:
     """The URLs from which containerd requests an image's manifest: the registry's mirrors, or else the registry."""
     urls = mirrors.get(registry) or mirrors.get("_default") or ()
-    roots = [url.rstrip("/") if _host(url).get("override_path") else f"{url.rstrip('/')}/v2" for url in urls]
+    roots = [url.rstrip("/") if _mirror_settings(url).get("override_path") else f"{url.rstrip('/')}/v2" for url in urls]
     if roots:
         return [f"{root}/{path}/manifests/{tag}?ns={registry}" for root in roots]
     host = "registry-1.docker.io" if registry == "docker.io" else registry

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """One host's step of a rollout: save a checkpoint, apply the change, verify it, and roll back if that fails.
 
-A change is verified by comparison: every probe that passed before it has to pass again, with newer evidence. So a
-cluster without DNS, or a site without a registry, needs no exception, and a broken host can still be repaired.
+Health probes run before and after the change. Every probe that passed before must pass again afterwards. Probes that
+already failed are not required, so a broken host can be repaired, and a cluster without DNS can still be changed.
 """
 
 from __future__ import annotations
@@ -20,24 +20,24 @@ from .probes import Probe
 
 INTERVAL = 1.0
 BASELINE_ATTEMPTS = 2
-"""A probe may hit an endpoint that was just removed, or the kubelet may remove its sandbox."""
+"""A probe is retried, because it may hit an endpoint that was just removed, or the kubelet may delete its sandbox."""
 
 
 def failures(probes: Sequence[Probe]) -> dict[str, str]:
     """The probes that fail before any change, with their reasons."""
-    found = {}
+    reasons = {}
     for probe in probes:
         for _attempt in range(BASELINE_ATTEMPTS):
             reason = probe.run(0.0)
             if not reason:
                 break
         else:
-            found[probe.name] = reason
-    return found
+            reasons[probe.name] = reason
+    return reasons
 
 
 def is_broken(probes: Sequence[Probe]) -> bool:
-    """Whether the host is out of service. Such hosts go first: they have the least to lose."""
+    """Whether a vital probe fails. Broken hosts are changed first, because that cannot reduce availability."""
     return bool(failures([probe for probe in probes if probe.vital]))
 
 
@@ -59,7 +59,10 @@ class Change:
 
 @dataclass(frozen=True)
 class Rollout:
-    """`peers`: for the name of a probe, the same probe for the other hosts with that role. `timeout` is in seconds."""
+    """Applies a change to one host and verifies it with `probes`. `timeout` is in seconds.
+
+    `peers` maps a probe's name to health checks of the other hosts that provide the same service.
+    """
 
     probes: Sequence[Probe]
     peers: Mapping[str, Sequence[Callable[[], str]]]
@@ -69,13 +72,13 @@ class Rollout:
     sleep: Callable[[float], None] = time.sleep
 
     def baseline(self, passed_earlier: Collection[str] = ()) -> Baseline:
-        """Run the probes before a change. `passed_earlier` are those that passed before an unfinished change."""
+        """Run the probes before a change. `passed_earlier` names probes that passed before an interrupted run."""
         failed = failures(self.probes)
         passing = [probe for probe in self.probes if probe.name not in failed]
         return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in passed_earlier])
 
     def run(self, change: Change, baseline: Baseline | None = None) -> list[str]:
-        """Make the change and return warnings. After a QuorumError the host is as before, unless it says otherwise."""
+        """Apply and verify the change, and return warnings. On failure, roll back and raise QuorumError."""
         passing, required = baseline or self.baseline()
         self._require_peers(passing)
         try:
@@ -84,7 +87,7 @@ class Rollout:
         except QuorumError as error:
             raise self._roll_back(change, required, error) from error
         except OSError as error:  # a full disk, or a read-only or immutable file
-            cause = QuorumError("E2440", str(error), "make the file writable or free some space, and run again")
+            cause = QuorumError("E2440", str(error), "make the file writable or free up disk space, then run again")
             raise self._roll_back(change, required, cause) from error
         change.commit()
         return self.await_recovery([probe for probe in self.probes if probe.vital and probe not in required])
@@ -92,15 +95,15 @@ class Rollout:
     def _require_peers(self, passing: Sequence[Probe]) -> None:
         for name in (probe.name for probe in passing if self.peers.get(probe.name)):
             try:
-                self._wait(partial(self._without_peer, name), self.timeout)
+                self._wait(partial(self._peer_problems, name), self.timeout)
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"this host has the last healthy {name}, so it was not changed. Its peers: {error.problem}",
-                    "repair another one, or remove it from the inventory, and run again",
+                    f"not changed: this host has the last healthy {name}. Waiting for another one {error.problem}",
+                    f"repair the {name} on another host, or remove the failed hosts from the inventory, then run again",
                 ) from error
 
-    def _without_peer(self, name: str) -> str:
+    def _peer_problems(self, name: str) -> str:
         reasons = []
         for peer in self.peers[name]:
             reasons.append(peer())
@@ -123,25 +126,25 @@ class Rollout:
         )
 
     def _roll_back(self, change: Change, required: Sequence[Probe], cause: QuorumError) -> QuorumError:
-        observed = cause.problem.rstrip(".")
+        problem = cause.problem.rstrip(".")
         try:
             change.roll_back()
-            # Nothing is gained by giving up early now.
+            # Wait longer than usual, because a failed rollback needs manual repair.
             self._verify(required, self.timeout * 4)
         except QuorumError as error:
             return QuorumError(
                 "E2442",
-                f"the change failed ({cause.code} {observed}), and so did its rollback: {error.problem}",
-                "repair this host; the next run begins with its rollback",
+                f"the change failed ({cause.code} {problem}), and the rollback failed too: {error.problem}",
+                "repair this host, then run again to retry the rollback",
             )
         change.commit()
         fix = cause.fix or "correct the setting and run again"
-        return QuorumError(cause.code, f"{observed}. The change was rolled back, and the host works as before", fix)
+        return QuorumError(cause.code, f"{problem}. The change was rolled back, and the host works as before", fix)
 
     def await_recovery(self, probes: Sequence[Probe]) -> list[str]:
-        """Give a repaired host the time to come back, since the next host may need it. Returns warnings."""
+        """Wait for an unhealthy host to recover, because the next host may depend on it. Returns warnings."""
         try:
             self._verify(probes, self.timeout)
         except QuorumError as error:
-            return [f"This host was unhealthy before its change, and {error.problem}"]
+            return [f"This host was already unhealthy before the change and has not recovered: {error.problem}"]
         return []

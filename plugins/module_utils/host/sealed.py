@@ -33,9 +33,9 @@ CIPHER = ("enc", "-aes-256-cbc", "-pbkdf2", "-iter", str(ITERATIONS), "-md", "sh
 MINIMUM_LENGTH = 12
 
 # A tmpfs on every host with systemd, so that unencrypted secrets never reach a disk.
-MEMORY = "/run/quorum"
+TMPFS_DIRECTORY = "/run/quorum"
 PREFIX = "sealed-"
-STALE_SECONDS = 600.0  # an older directory is left from a killed run: openssl times out after 120 s
+STALE_SECONDS = 600.0  # openssl times out after 120 s, so older directories are leftovers of killed runs
 
 
 def validate_passphrase(passphrase: str) -> None:
@@ -157,14 +157,14 @@ def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) ->
 
 def _tmpfs_directory() -> str | None:
     """Create the tmpfs directory and remove the leftovers of killed runs. None if /run is not writable."""
-    if not os.access(os.path.dirname(MEMORY), os.W_OK):
+    if not os.access(os.path.dirname(TMPFS_DIRECTORY), os.W_OK):
         return None
-    os.makedirs(MEMORY, mode=0o700, exist_ok=True)
-    for entry in os.scandir(MEMORY):
+    os.makedirs(TMPFS_DIRECTORY, mode=0o700, exist_ok=True)
+    for entry in os.scandir(TMPFS_DIRECTORY):
         # Ignore errors: another run may remove the same leftover now.
         if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > STALE_SECONDS:
             shutil.rmtree(entry.path, ignore_errors=True)
-    return MEMORY
+    return TMPFS_DIRECTORY
 
 
 def _b64(data: bytes) -> str:

@@ -43,7 +43,7 @@ class DesiredService:
 class ServiceStatus:
     """The current state of a service. Times are Unix timestamps, or 0 if it never started.
 
-    While it is activating, it is `running` but not `ready`. `settled_at` is its last state change, such as a reload.
+    An activating service is `running` but not `ready`. `settled_at` is the time of its last state change or reload.
     """
 
     exists: bool = False
@@ -62,7 +62,7 @@ def boot_time() -> float:
 
 
 def log_tail(runner: Runner, unit: str) -> str:
-    """The last log lines of a service, without systemd's own messages about it, which `--unit` would include."""
+    """The most relevant recent log line of a service. Avoids `--unit`, which would include systemd's own messages."""
     argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]
     return log_lines.exit_reason(runner.run(argv, timeout=10).stdout.splitlines())
 

@@ -1,6 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Installs packages, applies configuration and pulls images: directly on a new host, as a rollout step on a node."""
+"""Installs packages, applies configuration and pulls images on a host.
+
+A new host is changed directly. On a cluster node, the change is verified and rolled back if it fails (rollout.py).
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ class Setup:
         self._check_mode = check_mode
         self._packages: PackageManager = self._package_manager(check_mode)
         self._to_install = self._missing_packages()
-        self._host = self._new_host(check_mode)
+        self._host = self._new_host_config(check_mode)
         self._other_changes: list[str] = []
         self._warnings: list[str] = []
 
@@ -68,7 +71,7 @@ class Setup:
     def stage(self) -> str:
         """Validate the change. Return BROKEN or HEALTHY if the host needs a rollout step, otherwise "".
 
-        In that last case only repositories, holds and images can differ. They are not disruptive and are applied now.
+        If no rollout step is needed, changes to repositories, holds and images are applied now: they disrupt nothing.
         """
         if checkpoint.load(self._kernel.disk):
             return BROKEN
@@ -118,7 +121,7 @@ class Setup:
         return [package.name for package in missing(desired, installed)]
 
     def _plan(self) -> HostConfig:
-        planned = self._new_host(check_mode=True)
+        planned = self._new_host_config(check_mode=True)
         self._configure(planned)
         return planned
 
@@ -133,7 +136,7 @@ class Setup:
 
     def _roll_back(self) -> None:
         saved = checkpoint.load(self._kernel.disk) or checkpoint.Checkpoint()
-        checkpoint.restore(self._runner, self._new_host(False), self._package_manager(False), saved)
+        checkpoint.restore(self._runner, self._new_host_config(False), self._package_manager(False), saved)
 
     def _rollout(self, changed_paths: Sequence[str] = ()) -> rollout.Rollout:
         options = self._steps["rollout"]
@@ -147,6 +150,6 @@ class Setup:
     def _package_manager(self, check_mode: bool) -> Apt:
         return Apt(self._runner, check_mode, self._steps["packages"]["lock_timeout"], time.time())
 
-    def _new_host(self, check_mode: bool) -> HostConfig:
+    def _new_host_config(self, check_mode: bool) -> HostConfig:
         # The installed containerd may reject a configuration that is meant for the version to be installed.
         return HostConfig(self._runner, self._kernel, check_mode, validates=not (check_mode and self._to_install))

@@ -32,9 +32,9 @@ PACKAGES = (
     "haproxy",
     "keepalived",
 )
-# Only the administrator's units: the mount units of packages are not for disks.
+# Search only the administrator's mount units. Mount units from packages are for virtual file systems, not disks.
 _UNIT_DIRECTORY = "/etc/systemd/system"
-_WHERE = re.compile(r"^Where=(/\S*)", re.MULTILINE)
+_MOUNT_UNIT_PATH = re.compile(r"^Where=(/\S*)", re.MULTILINE)
 _VERSION_OPTIONS = {"kubeadm": ("version", "--output=short"), "kubelet": ("--version",), "containerd": ("--version",)}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
 
@@ -63,7 +63,10 @@ class Machine(TypedDict):
 
 
 class DiskSpace(TypedDict):
-    """A file system. `free_mib` is for root; the kubelet uses `available_mib`. `inodes` is 0 if they are unlimited."""
+    """The capacity of a file system. `inodes` is 0 if their number is unlimited.
+
+    `free_mib` includes the blocks reserved for root. `available_mib` excludes them, as the kubelet does.
+    """
 
     free_mib: int
     available_mib: int
@@ -119,11 +122,11 @@ def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, DiskSpace]:
     """The file system of each path, or of its nearest existing parent."""
     space: dict[str, DiskSpace] = {}
     for path in paths:
-        real = disk.path(path)
-        while not os.path.exists(real) and real != os.path.dirname(real):
-            real = os.path.dirname(real)
+        real_path = disk.path(path)
+        while not os.path.exists(real_path) and real_path != os.path.dirname(real_path):
+            real_path = os.path.dirname(real_path)
         try:
-            status = os.statvfs(real)
+            status = os.statvfs(real_path)
         except OSError:
             continue
         space[path] = {
@@ -144,7 +147,7 @@ def unmounted(disk: Disk) -> list[str]:
     configured = [words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/")]
     for name in disk.names(_UNIT_DIRECTORY):
         if name.endswith(".mount"):
-            configured += _WHERE.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))
+            configured += _MOUNT_UNIT_PATH.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))
     mounted = set(disk.mount_points())
     missing = {path.rstrip("/") or "/" for path in configured} - mounted
     # If the mount point is a symlink, the kernel lists its target.

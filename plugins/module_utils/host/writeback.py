@@ -21,7 +21,7 @@ from ..core.runner import Runner
 BATCH_KIB = 4096
 POLL_SECONDS = 0.05
 SYNC_SECONDS = 60.0
-# The kernel counts dirty pages for the whole host, so a busy database would cause one flush after another.
+# The pause after a flush. Dirty pages are counted host-wide, so a busy database would otherwise cause constant flushes.
 PAUSE_SECONDS = 0.2
 
 _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
@@ -31,7 +31,7 @@ _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
 def batched_sync(runner: Runner, disk: Disk, *directories: str) -> Iterator[None]:
     """While the block runs, sync the file systems of these directories whenever a batch of dirty pages builds up.
 
-    A host that is not a node yet writes at full speed.
+    Does nothing on a host that has not joined the cluster yet.
     """
     if not disk.has_content(KUBELET_CONFIG):
         yield

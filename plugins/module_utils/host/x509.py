@@ -46,7 +46,7 @@ class Tlv(NamedTuple):
 
 
 def ca_cert_hash(pem: str) -> str:
-    """The pin of the first certificate in a PEM text, as ``sha256:`` and 64 hex digits.
+    """The public key hash of the first certificate in a PEM text, as ``sha256:`` and 64 hex digits.
 
     The same as ``openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | openssl dgst -sha256``.
     """
@@ -66,12 +66,12 @@ def certificate_der(pem: str) -> bytes:
 
 def public_key_info(der: bytes) -> bytes:
     """The encoded SubjectPublicKeyInfo of a DER certificate."""
-    return _field(der, _SPKI_POSITION).encoded
+    return _certificate_field(der, _SPKI_POSITION).encoded
 
 
 def node_name(pem: str) -> str:
     """The node's name in a kubelet's client certificate (CN ``system:node:NAME``), or "" when it has none."""
-    subject = _field(certificate_der(pem), _SUBJECT_POSITION)
+    subject = _certificate_field(certificate_der(pem), _SUBJECT_POSITION)
     for relative_name in _children(subject.content):
         for attribute in _children(relative_name.content):
             value = _children(attribute.content)[-1].content
@@ -82,7 +82,7 @@ def node_name(pem: str) -> str:
 
 def not_after(pem: str) -> float:
     """When the first certificate in a PEM text expires, as a Unix timestamp (RFC 5280, section 4.1.2.5)."""
-    value = _children(_field(certificate_der(pem), _VALIDITY_POSITION).content)[-1]
+    value = _children(_certificate_field(certificate_der(pem), _VALIDITY_POSITION).content)[-1]
     text = value.content.decode(errors="replace")
     if value.tag == _UTC_TIME:
         text = ("19" if text >= "5" else "20") + text
@@ -94,12 +94,12 @@ def not_after(pem: str) -> float:
 
 def alternative_names(pem: str) -> list[str]:
     """The DNS and IP SANs of the first certificate in a PEM text (RFC 5280, section 4.2.1.6)."""
-    to_be_signed = _children(_read(certificate_der(pem)).content)[0]
+    to_be_signed = _children(_read_element(certificate_der(pem)).content)[0]
     extensions = [field for field in _children(to_be_signed.content) if field.tag == _EXPLICIT_EXTENSIONS]
-    for extension in _children(_read(extensions[0].content).content) if extensions else []:
+    for extension in _children(_read_element(extensions[0].content).content) if extensions else []:
         identifier, *_critical, value = _children(extension.content)
         if identifier.content == _SUBJECT_ALTERNATIVE_NAME:
-            names = _children(_read(value.content).content)
+            names = _children(_read_element(value.content).content)
             return [_general_name(name) for name in names if name.tag in (_DNS_NAME, _IP_ADDRESS)]
     return []
 
@@ -110,9 +110,9 @@ def _general_name(name: Tlv) -> str:
     return name.content.decode(errors="replace").lower()
 
 
-def _field(der: bytes, position: int) -> Tlv:
+def _certificate_field(der: bytes, position: int) -> Tlv:
     """A sequence in the to-be-signed part of a DER certificate; positions do not count the optional version."""
-    certificate = _read(der)
+    certificate = _read_element(der)
     if certificate.tag != _SEQUENCE or len(certificate.encoded) != len(der):
         raise QuorumError("E2150", "the certificate is not a single DER sequence")
     to_be_signed = _children(certificate.content)[0]
@@ -125,7 +125,7 @@ def _field(der: bytes, position: int) -> Tlv:
 def _children(content: bytes) -> list[Tlv]:
     children = []
     while content:
-        child = _read(content)
+        child = _read_element(content)
         children.append(child)
         content = content[len(child.encoded) :]
     if not children:
@@ -133,7 +133,7 @@ def _children(content: bytes) -> list[Tlv]:
     return children
 
 
-def _read(data: bytes) -> Tlv:
+def _read_element(data: bytes) -> Tlv:
     """The element at the start of data. Tags above 30 and indefinite lengths do not occur in certificates."""
     if len(data) < 2:
         raise QuorumError("E2150", "the certificate is truncated")

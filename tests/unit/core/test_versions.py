@@ -67,7 +67,7 @@ def test_end_of_life_dates(line: str, ends: date) -> None:
 
 def test_supported_releases_were_maintained_when_last_verified() -> None:
     assert versions.SUPPORTED == ("1.35", "1.36", "1.37", "1.38")
-    assert all(versions.RELEASES[line].end_of_life > versions.READ for line in versions.SUPPORTED)
+    assert all(versions.RELEASES[line].end_of_life > versions.LAST_REVIEWED for line in versions.SUPPORTED)
 
 
 @pytest.mark.parametrize(

@@ -64,7 +64,7 @@ def test_metrics_are_read_from_etcd(monkeypatch: pytest.MonkeyPatch) -> None:
             """Stay quiet."""
 
     with HTTPServer(("127.0.0.1", 0), Etcd) as server:
-        monkeypatch.setattr(monitoring, "METRICS", server.server_address)
+        monkeypatch.setattr(monitoring, "METRICS_ADDRESS", server.server_address)
         threading.Thread(target=server.handle_request, daemon=True).start()
         assert round(monitoring.slow_fsyncs(), 3) == 0.1
 

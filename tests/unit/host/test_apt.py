@@ -34,9 +34,9 @@ def test_a_version_is_passed_to_apt_as_a_pattern() -> None:
     assert [apt.argument(KUBEADM), apt.argument(Package("haproxy"))] == ["kubeadm=1.37.1-*", "haproxy"]
 
 
-def test_unheld_includes_packages_that_are_not_installed() -> None:
+def test_not_held_includes_packages_that_are_not_installed() -> None:
     installed = {"kubeadm": Installed("hi ", "1"), "kubelet": Installed("ii ", "1")}
-    assert apt.unheld(["kubeadm", "kubelet", "kubectl"], installed) == ["kubelet", "kubectl"]
+    assert apt.not_held(["kubeadm", "kubelet", "kubectl"], installed) == ["kubelet", "kubectl"]
 
 
 def test_a_flat_repository_in_deb822_form() -> None:
@@ -91,7 +91,7 @@ def test_network_failure_is_not_reported_as_a_wrong_version() -> None:
         "W: Some index files failed to download. They have been ignored, or old ones used instead.\n",
     )
     install = Result(100, "", "E: Version '1.37.1-*' for 'kubeadm' was not found\n")
-    error = apt.apt_error("apt-get install", install, apt.unfetched(update))
+    error = apt.apt_error("apt-get install", install, apt.fetch_warnings(update))
     assert (
         "Temporary failure resolving 'example.com' | E: Version '1.37.1-*' for 'kubeadm' was not found" in error.problem
     )
@@ -116,5 +116,5 @@ def test_network_failure_is_not_reported_as_a_wrong_version() -> None:
     ],
 )
 def test_lock_errors_are_distinguished_from_other_failures(line: str, is_held: bool) -> None:
-    assert apt.locks_held(Result(100, "Reading package lists...\n", f"{line}\n")) == ([line] if is_held else [])
-    assert apt.locks_held(Result(0, "", line)) == []
+    assert apt.lock_errors(Result(100, "Reading package lists...\n", f"{line}\n")) == ([line] if is_held else [])
+    assert apt.lock_errors(Result(0, "", line)) == []

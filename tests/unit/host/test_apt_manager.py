@@ -75,7 +75,7 @@ def test_new_host_gets_repository_packages_and_holds(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", Result(1), Result(1), Result(1), NEW).on("dpkg --audit").on("apt")
     runner.on("apt-get").on("apt-mark")
     host = _apt(runner)
-    seen = host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
+    seen = host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
     assert host.changes == [
         "write /etc/apt/keyrings/kubernetes.asc",
         "write /etc/apt/sources.list.d/kubernetes.sources",
@@ -97,7 +97,7 @@ def test_nothing_is_downloaded_when_everything_is_there(disk: Disk, monkeypatch:
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", HELD)
     host = _apt(runner)
-    host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
+    host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
     assert (host.changes, _commands(runner)) == ([], [])
 
 
@@ -106,12 +106,12 @@ def test_preinstalled_packages_are_recorded_once(disk: Disk) -> None:
     found = Result(1, "kubectl\tii \t1.36.3-1.1\nkubeadm\tii \t1.37.1-1.1\ncri-tools\trc \t1.36.0-1.1\n")
     wanted = [KUBEADM, Package("kubectl"), Package("cri-tools"), Package("kubelet")]
     runner = FakeRunner().on("dpkg-query", found).on("dpkg --audit").on("apt-get").on("apt-mark")
-    _apt(runner).settle([REPOSITORY], wanted, [])
+    _apt(runner).reconcile([REPOSITORY], wanted, [])
     first = disk.files[apt.sources_path(REPOSITORY.name)]
     assert first.splitlines()[:2] == ["# Ansible managed (quorum.kubernetes)", "# There before: kubeadm kubectl"]
     assert first.splitlines()[2:] == apt.sources(REPOSITORY).splitlines()[1:]
     host = _apt(FakeRunner().on("dpkg-query", Result(0, "".join(f"{each.name}\tii \t1.37.1-1.1\n" for each in wanted))))
-    host.settle([REPOSITORY], wanted, [])
+    host.reconcile([REPOSITORY], wanted, [])
     assert (host.changes, disk.files[apt.sources_path(REPOSITORY.name)]) == ([], first)
 
 
@@ -119,13 +119,13 @@ def test_fetched_packages_can_be_preinstalled_too(disk: Disk) -> None:
     """A cluster that somebody else built is upgraded: kubeadm is installed, the other packages are fetched."""
     older = Result(0, "containerd.io\tii \t2.2.0-1\n")
     runner = FakeRunner().on("dpkg-query kubeadm", NEW).on("dpkg-query containerd.io", older).on("apt-get")
-    _apt(runner).settle([REPOSITORY], [KUBEADM], [], [Package("containerd.io", "2.3.7-*")])
+    _apt(runner).reconcile([REPOSITORY], [KUBEADM], [], [Package("containerd.io", "2.3.7-*")])
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["containerd.io", "kubeadm"])
 
 
 def test_packages_from_the_repository_are_not_preinstalled(disk: Disk) -> None:
     disk.files = {apt.sources_path(REPOSITORY.name): apt.sources(REPOSITORY).replace("example.com", "example.org")}
-    _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
+    _apt(FakeRunner().on("dpkg-query", NEW)).reconcile([REPOSITORY], [KUBEADM], [])
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY)
 
 
@@ -135,14 +135,14 @@ def test_unmanaged_entry_for_the_same_repository_is_disabled(disk: Disk, monkeyp
     disk.files = {unmanaged: "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://example.com /\n"}
     for expected in (f"write {unmanaged}", "write /etc/apt/sources.list.d/kubernetes.sources"), ():
         host = _apt(FakeRunner().on("dpkg-query", HELD))
-        host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
+        host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
         assert tuple(host.changes[-2:]) == expected
     assert disk.files[unmanaged].startswith(apt_sources.DISABLED)
 
 
 def test_unmanaged_sources_file_does_not_mark_packages_as_managed(disk: Disk) -> None:
     disk.files = {apt.sources_path(REPOSITORY.name): "Types: deb\nURIs: https://example.org/\nSuites: /\n"}
-    _apt(FakeRunner().on("dpkg-query", NEW)).settle([REPOSITORY], [KUBEADM], [])
+    _apt(FakeRunner().on("dpkg-query", NEW)).reconcile([REPOSITORY], [KUBEADM], [])
     assert disk.files[apt.sources_path(REPOSITORY.name)] == apt.sources(REPOSITORY, ["kubeadm"])
 
 
@@ -154,7 +154,7 @@ def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
             apt.sources_path(ENDING.name): apt.sources(ENDING),
         }
     host = _apt(FakeRunner().on("dpkg-query", HELD), check_mode, now)
-    host.settle([ENDING], [KUBEADM], ["kubeadm"])
+    host.reconcile([ENDING], [KUBEADM], ["kubeadm"])
     return host
 
 
@@ -182,7 +182,7 @@ def test_failed_key_download_is_not_an_error_unless_required(disk: Disk, monkeyp
     host = _settle_ending(disk, DECEMBER)
     assert (host.changes, ["connection refused" in warning for warning in host.warnings]) == ([], [True])
     with pytest.raises(QuorumError, match="E2413"):
-        _apt(FakeRunner().on("dpkg-query", OLD), now=DECEMBER).settle([ENDING], [KUBEADM], [])
+        _apt(FakeRunner().on("dpkg-query", OLD), now=DECEMBER).reconcile([ENDING], [KUBEADM], [])
     assert waited_for == [False, True]
 
 
@@ -190,7 +190,7 @@ def test_a_wrong_key_stops_before_anything_is_installed(disk: Disk, monkeypatch:
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: openpgp.extract(TWO_KEYS, SECOND))
     runner = FakeRunner().on("dpkg-query", OLD)
     with pytest.raises(QuorumError, match="E2412"):
-        _apt(runner).settle([REPOSITORY], [KUBEADM], [])
+        _apt(runner).reconcile([REPOSITORY], [KUBEADM], [])
     assert (_commands(runner), disk.files) == ([], {})
 
 
@@ -198,7 +198,7 @@ def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk, mon
     monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", OLD)
     host = _apt(runner, check_mode=True)
-    host.settle([REPOSITORY], [KUBEADM], ["kubeadm"])
+    host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
     assert host.changes == [
         "write /etc/apt/keyrings/kubernetes.asc",
         "write /etc/apt/sources.list.d/kubernetes.sources",
@@ -213,7 +213,7 @@ def test_half_installed_packages_are_configured_first(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", Result(0, "kubeadm\tiF \t1.37.1-1.1\n")).on("apt-get").on("apt-mark")
     runner.on("dpkg --audit", Result(0, "The following packages are only half configured")).on("dpkg --configure")
     host = _apt(runner)
-    host.settle([], [KUBEADM], [])
+    host.reconcile([], [KUBEADM], [])
     assert "configure the packages that were left half installed" in host.changes
     assert [line.split()[0] for line in _commands(runner)] == ["dpkg", "apt-get", "apt-get"]
 
@@ -221,7 +221,7 @@ def test_half_installed_packages_are_configured_first(disk: Disk) -> None:
 def test_installation_in_progress_is_not_repeated(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", OLD, NEW)
     host = _apt(runner)
-    host.settle([], [KUBEADM], [])
+    host.reconcile([], [KUBEADM], [])
     assert (host.changes, _commands(runner)) == ([], [])
 
 
@@ -233,7 +233,7 @@ def test_fetched_packages_are_not_installed(disk: Disk) -> None:
         .on("apt-get")
     )
     host = _apt(runner)
-    host.settle([REPOSITORY], [KUBEADM], [], [Package("kubelet", "1.37.1-*")])
+    host.reconcile([REPOSITORY], [KUBEADM], [], [Package("kubelet", "1.37.1-*")])
     update, fetch = _commands(runner)
     assert update.endswith(" update")
     assert "--download-only" in fetch
@@ -243,10 +243,10 @@ def test_fetched_packages_are_not_installed(disk: Disk) -> None:
 
 def test_nothing_is_fetched_in_check_mode_or_twice(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", OLD)
-    _apt(runner, check_mode=True).settle([], [], [], [KUBEADM])
+    _apt(runner, check_mode=True).reconcile([], [], [], [KUBEADM])
     assert _commands(runner) == []
     runner = FakeRunner().on("dpkg-query", NEW)
-    _apt(runner).settle([], [], [], [KUBEADM])
+    _apt(runner).reconcile([], [], [], [KUBEADM])
     assert _commands(runner) == []
 
 
@@ -254,7 +254,7 @@ def test_failed_transaction_reports_the_cause(disk: Disk) -> None:
     failed = Result(100, "", "E: Version '1.37.1-*' for 'kubeadm' was not found")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update").on("apt-get install", failed)
     with pytest.raises(QuorumError, match=r"apt-get install failed: E: Version.*apt-cache madison"):
-        _apt(runner).settle([], [KUBEADM], [])
+        _apt(runner).reconcile([], [KUBEADM], [])
 
 
 def test_network_failure_is_reported_when_the_installation_fails(disk: Disk) -> None:
@@ -265,7 +265,7 @@ def test_network_failure_is_reported_when_the_installation_fails(disk: Disk) -> 
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", update)
     runner.on("apt-get install", failed)
     with pytest.raises(QuorumError, match=r"Temporary failure resolving 'example.com'.*Fix: .*DNS"):
-        _apt(runner).settle([], [KUBEADM], [])
+        _apt(runner).reconcile([], [KUBEADM], [])
 
 
 def test_lock_taken_between_two_steps_is_awaited(disk: Disk) -> None:
@@ -276,7 +276,7 @@ def test_lock_taken_between_two_steps_is_awaited(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit")
     runner.on("apt-get update", lists, Result(0)).on("apt-get install", archives, Result(0))
     runner.on("apt-mark hold", database, Result(0))
-    _apt(runner).settle([], [KUBEADM], ["kubeadm"])
+    _apt(runner).reconcile([], [KUBEADM], ["kubeadm"])
     assert [line.split()[0] for line in _commands(runner)] == ["apt-get"] * 4 + ["apt-mark"] * 2
 
 
@@ -284,14 +284,14 @@ def test_lock_timeout_names_the_holder(disk: Disk) -> None:
     held = Result(100, "", "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)")
     runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get update", held)
     with pytest.raises(QuorumError, match=r"E2415 .*held by process 7 \(apt-get\)"):
-        Apt(runner, check_mode=False, lock_timeout=0, now=OCTOBER).settle([], [KUBEADM], [])
+        Apt(runner, check_mode=False, lock_timeout=0, now=OCTOBER).reconcile([], [KUBEADM], [])
 
 
 def test_only_the_packages_that_allow_it_may_be_downgraded(disk: Disk) -> None:
     newer = Result(1, "kubeadm\tii \t1.37.3-1.1\nhaproxy\tii \t3.0.1-1\n")
     runner = FakeRunner().on("dpkg-query", newer).on("dpkg --audit").on("apt-get")
     wanted = [Package("kubeadm", "1.37.1-*", True), Package("kubelet", "1.37.1-*", True), Package("haproxy", "2.6.*")]
-    _apt(runner).settle([], wanted, [])
+    _apt(runner).reconcile([], wanted, [])
     _update, first, second = _commands(runner)
     assert first.endswith(" --allow-downgrades kubeadm=1.37.1-*")
     assert second.endswith(" kubelet=1.37.1-* haproxy=2.6.*")
@@ -300,6 +300,6 @@ def test_only_the_packages_that_allow_it_may_be_downgraded(disk: Disk) -> None:
 
 def test_a_bare_host_needs_one_transaction_even_if_downgrades_are_allowed(disk: Disk) -> None:
     runner = FakeRunner().on("dpkg-query", Result(1)).on("dpkg --audit").on("apt-get")
-    _apt(runner).settle([], [Package("kubeadm", "1.37.1-*", True), Package("haproxy")], [])
+    _apt(runner).reconcile([], [Package("kubeadm", "1.37.1-*", True), Package("haproxy")], [])
     _update, install = _commands(runner)
     assert install.endswith(" kubeadm=1.37.1-* haproxy")

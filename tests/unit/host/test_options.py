@@ -33,8 +33,8 @@ def test_option_names_match_constructor_arguments(option, taken_by):
     [
         (options.PACKAGES, options.PackageOptions),
         (options.CONFIGURATION, options.ConfigurationOptions),
-        (options.CONFIGURATION["purge"]["options"], options.Purge),
-        (options.CONFIGURATION["theirs"]["options"], options.SharedFile),
+        (options.CONFIGURATION["purge"]["options"], options.PurgeRule),
+        (options.CONFIGURATION["theirs"]["options"], options.UnmanagedConfigPattern),
         (options.IMAGES, options.ImageOptions),
     ],
 )

@@ -37,7 +37,7 @@ def make_keys_quickly(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture(autouse=True)
 def memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Where openssl reads and writes."""
-    monkeypatch.setattr(sealed, "MEMORY", str(tmp_path / "memory"))
+    monkeypatch.setattr(sealed, "TMPFS_DIRECTORY", str(tmp_path / "memory"))
     return tmp_path / "memory"
 
 
