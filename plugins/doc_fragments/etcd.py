@@ -19,7 +19,7 @@ options:
     type: path
     default: /etc/kubernetes/pki/etcd/healthcheck-client.crt
   client_key:
-    description: Key of the client certificate.
+    description: Private key of the client certificate.
     type: path
     default: /etc/kubernetes/pki/etcd/healthcheck-client.key
   request_timeout:
@@ -34,7 +34,7 @@ options:
     elements: dict
     suboptions:
       name:
-        description: Node name, which is also the name of its member with stacked etcd.
+        description: Node name. With stacked etcd, this is also the etcd member name.
         type: str
         required: true
       healthy:
@@ -48,7 +48,7 @@ requirements:
     ENDPOINTS = r"""
 options:
   endpoints:
-    description: Client URLs of members. The member list is read from the first one that responds.
+    description: Client URLs of etcd members. The member list is read from the first one that responds.
     type: list
     elements: str
     default: ["https://127.0.0.1:2379"]

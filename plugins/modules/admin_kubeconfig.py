@@ -26,7 +26,7 @@ options:
     required: true
   identity:
     description:
-      - The C(cluster.admin) value that M(quorum.kubernetes.kubeadm_info) returns for the host.
+      - Identifies the host's kubeconfig. Pass the C(cluster.admin) value from M(quorum.kubernetes.kubeadm_info).
       - If the local copy is up to date, the task is skipped without connecting to the host.
     type: str
     default: ''
@@ -41,7 +41,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 exists:
-  description: Whether the host has the file. It can be missing only in check mode.
+  description: Whether the host has C(admin.conf). Outside check mode, a missing file fails the task.
   returned: success
   type: bool
 """

@@ -13,8 +13,8 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane before its API server is restarted. Changes nothing.
-  - Returns as soon as another API server is ready. Returns immediately if this one is not ready, because restarting
-    it then loses no requests.
+  - Returns as soon as another API server is ready. Returns immediately if the local API server is not ready,
+    because a restart then interrupts no requests.
 options:
   others:
     description: Addresses of the other control planes. Their API servers must listen on the same port as this one.
@@ -28,7 +28,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Checks once, and fails as a real run would.
+    description: Checks once without waiting, and fails if this is the last ready API server.
   diff_mode:
     support: none
     description: Returns no diff.
@@ -67,8 +67,8 @@ from ..module_utils.core.threads import parallel
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.kubeadm import cluster_facts, pod_manifest
 
-PROBE_SECONDS = 15.0
-FIX = "repair another control plane first; run check.yml to find the cause"
+PROBE_TIMEOUT_SECONDS = 15.0
+REPAIR_PEER_FIX = "repair the API server on another control plane first (check.yml shows the cause)"
 
 
 def run(
@@ -92,11 +92,11 @@ def run(
         return ["refusing to restart the last ready API server", *(f"{peer}: {reasons[peer]}" for peer in peers)]
 
     def observe() -> dict[str, str]:
-        probed = parallel(probes, PROBE_SECONDS)
-        return {**probed.results, **probed.failed}
+        probe_outcome = parallel(probes, PROBE_TIMEOUT_SECONDS)
+        return {**probe_outcome.results, **probe_outcome.failed}
 
     timeout = 0 if module.check_mode else module.params["timeout"]
-    reasons = wait_until(observe, blockers, timeout, "E2580", FIX, 1.0, clock, sleep)
+    reasons = wait_until(observe, blockers, timeout, "E2580", REPAIR_PEER_FIX, 1.0, clock, sleep)
     return {"changed": False, "ready": not reasons[local_address], "etcd_endpoints": list(map(etcd_client_url, probes))}
 
 

@@ -14,8 +14,8 @@ description:
   - Configures signed apt repositories, installs the requested package versions, and holds the packages.
   - Downloads a repository's signing key if something must be installed, or if the key on the host expires within 60
     days. Only the key with the given OpenPGP fingerprint is kept, even if the file contains others.
-  - First configures packages that an interrupted run left half installed. Waits while other processes hold locks.
-  - Downloads nothing else if everything is installed. Never removes a package to install another one.
+  - First configures packages that an interrupted run left half installed. Waits for apt and dpkg locks.
+  - Downloads no packages if all are installed. Never removes a package to install another one.
   - With O(absent) it purges packages and the dependencies that nothing else needs. If another package depends on one of
     them, the task fails (E2417) and changes nothing.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
@@ -27,7 +27,7 @@ options:
     default: []
     suboptions:
       name:
-        description: Base name of its files in C(/etc/apt).
+        description: Base name of the repository's files in C(/etc/apt).
         type: str
         required: true
       uris:
@@ -64,7 +64,7 @@ options:
         type: str
         required: true
       version:
-        description: Version, optionally ending with C(*). Empty accepts any version.
+        description: Version, optionally ending with C(*). If empty, any version is accepted.
         type: str
         default: ""
       allow_downgrade:
@@ -85,7 +85,7 @@ options:
   absent:
     description:
       - Packages to remove, before anything else happens.
-      - Packages that this collection did not install are kept. The repository's sources file lists them.
+      - Packages that this collection did not install are kept. They are listed in the repository's sources file.
     type: list
     elements: dict
     default: []
@@ -95,7 +95,7 @@ options:
         type: str
         required: true
       proof:
-        description: Marker file that shows that this collection installed the package. Without it the package is kept.
+        description: Marker file that this collection wrote with the package. If it is missing, the package is kept.
         type: path
         required: true
       proof_line:
@@ -121,7 +121,7 @@ options:
     elements: str
     default: []
   proxy:
-    description: Proxy for downloads, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
   lock_timeout:
@@ -179,10 +179,10 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import apt, options
-from ..module_utils.host.apt_manager import Apt
-from ..module_utils.host.apt_removal import PackageToRemove, Removal
-from ..module_utils.host.package_manager import install
+from ..module_utils.package_manager import apt, options
+from ..module_utils.package_manager.apt_manager import Apt
+from ..module_utils.package_manager.apt_removal import PackageToRemove, Removal
+from ..module_utils.package_manager.package_manager import install
 
 
 def main() -> None:
@@ -200,21 +200,21 @@ def main() -> None:
             **options.PACKAGES,
             "absent": {**options.DICT_LIST, "options": absent},
             "absent_repositories": options.STRING_LIST,
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
         },
         supports_check_mode=True,
     )
     params = module.params
-    host = Apt(SubprocessRunner(), module.check_mode, params["lock_timeout"], time.time())
-    unwanted = [PackageToRemove(**entry) for entry in params["absent"]]
+    manager = Apt(SubprocessRunner(), module.check_mode, params["lock_timeout"], time.time())
+    to_remove = [PackageToRemove(**entry) for entry in params["absent"]]
     try:
-        host.remove(Removal(SubprocessRunner(), Disk()), unwanted, params["absent_repositories"])
-        versions = install(host, params, params["proxy"])
+        manager.remove(Removal(SubprocessRunner(), Disk()), to_remove, params["absent_repositories"])
+        versions = install(manager, params, params["proxy"])
     except QuorumError as error:
-        module.fail_json(msg=str(error), changes=host.changes)
-    for warning in host.warnings:
+        module.fail_json(msg=str(error), changes=manager.changes)
+    for warning in manager.warnings:
         module.warn(warning)
-    module.exit_json(changed=bool(host.changes), changes=host.changes, versions=versions, diff=host.diff)
+    module.exit_json(changed=bool(manager.changes), changes=manager.changes, versions=versions, diff=manager.diff)
 
 
 if __name__ == "__main__":

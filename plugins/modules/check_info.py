@@ -24,7 +24,7 @@ options:
     default: [/, /run, /tmp, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /var/log]
   version:
     description: >-
-      The desired Kubernetes version. If a node is older, the facts include the APIs in use that this version removes.
+      The desired Kubernetes version. If a node is older, the facts list the APIs in use that this version removes.
     type: str
     default: ''
   service:
@@ -33,7 +33,7 @@ options:
     default: ''
   probe:
     description: >-
-      Whether to also probe from a pod network namespace, which the node's CNI plugins create and remove again.
+      Whether to also test connectivity from a temporary network namespace that the node's CNI plugins set up.
     type: bool
     default: false
   backups:

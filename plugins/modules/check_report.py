@@ -27,11 +27,11 @@ options:
     type: bool
     default: false
   json:
-    description: File on the controller to which the report is written as JSON. Empty means none.
+    description: File on the controller to which the report is written as JSON. If empty, no file is written.
     type: path
     default: ''
   page:
-    description: File on the controller to which the report is written as an HTML page. Empty means none.
+    description: File on the controller to which the report is written as HTML. If empty, no file is written.
     type: path
     default: ''
 """
@@ -49,7 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 older:
-  description: Whether a node is older than the version that was passed to M(quorum.kubernetes.check_info).
+  description: Whether a node runs an older Kubernetes version than the one passed to M(quorum.kubernetes.check_info).
   returned: always
   type: bool
 report:

@@ -27,8 +27,8 @@ options:
       - >-
         C(manifest) is the URL of a manifest without C(https://). It is verified against C(checksum) (C(sha256:HEX)),
         patched with the strategic merge C(patches), and applied first.
-      - C(shared) means that other software also installs the manifest's objects. Objects that it manages are skipped.
-      - C(signs) lists objects, as kind/name, that exist only if this add-on is installed, by whatever tool.
+      - C(shared) marks a manifest that other tools may also install. Objects that another tool manages are skipped.
+      - C(signs) lists marker objects, as kind/name, that detect an existing installation of the add-on by any tool.
       - C(measures) is a metrics API path that lists every Ready node once the add-on works.
       - C(webhook) is an object that is created in a server-side dry run to test the add-on's admission webhook.
     type: dict
@@ -38,11 +38,11 @@ options:
     type: str
     default: "https:/"
   proxy:
-    description: Proxy for the download, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
   measured:
-    description: The nodes that must report metrics at the path C(measures). By default, all Ready nodes.
+    description: The nodes that an add-on's metrics API (C(measures)) must list. By default, all Ready nodes.
     type: list
     elements: str
     default: []
@@ -77,7 +77,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 removed:
-  description: The objects that were deleted, or would be.
+  description: The objects that were deleted, or would be in check mode.
   returned: success
   type: list
   elements: str
@@ -115,7 +115,7 @@ from ..module_utils.host import proxy
 
 REQUEST_SECONDS = 30
 INTERVAL_SECONDS = 2.0
-FIX = "check the add-on's pods (kubectl get pods -A), then run again"
+NOT_READY_FIX = "check the add-on's pods (kubectl get pods -A), then run again"
 
 
 def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
@@ -134,19 +134,19 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     manifests = [addons.with_one_default(kubectl, item) for objects, _skipped in loaded.values() for item in objects]
     # Record objects before creating them, so that the next run can prune them if this one is killed.
     recorded = installed | {name: list(dict.fromkeys(installed.get(name, []) + new)) for name, new in desired.items()}
-    # The old pods of an updated add-on need their objects until its rollout is verified.
+    # Obsolete objects of an updated add-on are deleted only after its rollout, because the old pods still use them.
     superseded = [ref for ref in removed if any(ref in installed.get(name, ()) for name in desired)]
     if not check_mode:
-        # Delete first, because a broken aggregated API can prevent kubectl from applying anything.
+        # Delete removed add-ons first, because a broken aggregated API can prevent kubectl from applying anything.
         delete(kubectl, [ref for ref in removed if ref not in superseded])
-    text = apply.stream([addons.record_of(recorded), *manifests], [])
+    manifest_text = apply.stream([addons.record_of(recorded), *manifests], [])
 
     def verify(workloads: Sequence[Reference]) -> None:
         _wait_ready(module, kubectl, {name: objects for name, objects in desired.items() if {*workloads} & {*objects}})
 
     timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVED_TIMEOUT)
     transaction = Transaction(kubectl, "addons", timeout, api_timeout, verify, verify_traffic=False)
-    result = transaction.settle(text, check_mode) if recorded else {}
+    result = transaction.settle(manifest_text, check_mode) if recorded else {}
     if not check_mode:
         delete(kubectl, superseded)
         if recorded != desired:
@@ -173,8 +173,8 @@ def _load_objects(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tupl
     if "manifest" not in addon:
         return list(addon["objects"]), []
     archive = charts.Archive(f"{module.params['mirror']}/{addon['manifest']}", addon["checksum"])
-    text = charts.manifest(kubectl, archive, addon.get("patches", ()), module.check_mode)
-    objects = kubectl.yaml_to_json(text.split("\n---\n"))
+    manifest_text = charts.manifest(kubectl, archive, addon.get("patches", ()), module.check_mode)
+    objects = kubectl.yaml_to_json(manifest_text.split("\n---\n"))
     managed, skipped = addons.skip_unmanaged(kubectl, objects) if addon.get("shared") else (objects, [])
     return [*managed, *addon["objects"]], skipped
 
@@ -192,7 +192,9 @@ def _wait_ready(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list
         return [f"{name}: {reason}" for reason in unmet]
 
     for name in objects:
-        wait_until(partial(unmet_conditions, name), list, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+        wait_until(
+            partial(unmet_conditions, name), list, module.params["timeout"], "E2211", NOT_READY_FIX, INTERVAL_SECONDS
+        )
 
 
 def main() -> None:
@@ -201,7 +203,7 @@ def main() -> None:
         argument_spec={
             "addons": {"type": "dict", "default": {}},
             "mirror": {"type": "str", "default": "https:/"},
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "measured": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 600},

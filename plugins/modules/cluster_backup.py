@@ -15,7 +15,7 @@ description:
   - Adds the PKI, encrypted with a passphrase, the kubeadm configuration, and a manifest with versions and digests.
   - The encrypted part includes the API server's EncryptionConfiguration, which is located through the volume mounts of
     its pod. Fails if the API server uses one and the file is missing.
-  - The file appears only when it is complete. Older backups are then removed; see O(keep).
+  - The backup gets its final file name only when it is complete. Older backups are then removed; see O(keep).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -30,7 +30,7 @@ options:
     type: path
     default: /var/backups/kubernetes
   keep:
-    description: Number of backups of this cluster to keep. 0 keeps all.
+    description: Number of backups of this cluster to keep. With V(0), none are deleted.
     type: int
     default: 7
   passphrase:
@@ -97,13 +97,13 @@ from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed
 from ..module_utils.kubeadm import cluster_facts
 
-# A distinctive prefix, because other tools may use the directory too.
+# Prefixes of temporary directories. The current one is distinctive, because other tools may share the directory.
 SCRATCH_PREFIX = ".quorum-backup-"
 LEGACY_SCRATCH_PREFIX = ".backup-"
 
 
-def encryption_config(runner: Runner, manifest_path: str) -> str:
-    """The API server's EncryptionConfiguration on this host, "" if it has none. Raises if the file is missing."""
+def encryption_config_path(runner: Runner, manifest_path: str) -> str:
+    """The host path of the API server's EncryptionConfiguration, or "" if none is set. Raises if it is missing."""
     manifest = host_files.read(manifest_path).content or ""
     path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
     if path:
@@ -124,8 +124,8 @@ def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifes
     manifest["versions"] = {"kubernetes": version["gitVersion"], "etcd": manifest["snapshot"]["etcd_version"]}
     manifest["files"] = {backups.CONFIGURATION: backups.text_digest(configuration)}
     text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
-    other_hosts = {backups.OTHER_HOSTS + host: archive for host, archive in module.params["more_secrets"].items()}
-    content = sealed.pack(backups.secret_paths(manifest["encryption_config"]), {backups.MANIFEST: text, **other_hosts})
+    archives = {backups.OTHER_HOSTS + host: archive for host, archive in module.params["more_secrets"].items()}
+    content = sealed.pack(backups.secret_paths(manifest["encryption_config"]), {backups.MANIFEST: text, **archives})
     write_private_file(parts[backups.MANIFEST], text)
     write_private_file(parts[backups.CONFIGURATION], configuration)
     write_private_file(parts[backups.SEALED], sealed.seal(runner, content, module.params["passphrase"]))
@@ -135,20 +135,24 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
     params = module.params
     sealed.validate_passphrase(params["passphrase"])
-    key_file = encryption_config(runner, params["api_server_manifest"])
+    encryption_path = encryption_config_path(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
     cluster, directory, timestamp = params["cluster"], params["directory"], backups.now()
     path = os.path.join(directory, f"{cluster}-{timestamp}.tar")
     if module.check_mode:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
-    # No other run uses the scratch directories, because this one holds the cluster lock.
+    # Leftover scratch directories can be deleted safely, because this run holds the cluster lock.
     snapshots.prepare_directory(directory, SCRATCH_PREFIX, LEGACY_SCRATCH_PREFIX)
     with backups.assemble(path, backups.PARTS, SCRATCH_PREFIX) as parts:
         etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
         snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], etcdutl)
         manifest = backups.Manifest(
-            format=backups.FORMAT, cluster=cluster, created=timestamp, snapshot=snapshot, encryption_config=key_file
+            format=backups.FORMAT,
+            cluster=cluster,
+            created=timestamp,
+            snapshot=snapshot,
+            encryption_config=encryption_path,
         )
         write_parts(module, runner, manifest, parts)
     removed = backups.prune(directory, cluster, params["keep"])

@@ -13,8 +13,8 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Prints every package, image, archive and manifest that a cluster of this inventory needs.
-  - Queries the registries, or the mirrors in the inventory, for image digests. A digest is C(unknown) if none of them
-    responds with it within a few seconds.
+  - Queries the registries, or the mirrors in the inventory, for image digests. A digest is C(unknown) if no
+    registry returns it within a few seconds.
   - Does not connect to any host.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller

@@ -35,12 +35,12 @@ options:
   ca_cert_hash:
     description:
       - Hash of the CA of the cluster that runs on these hosts, as C(sha256:HEX). A backup with another CA is refused.
-      - Empty if no cluster runs.
+      - Leave it empty if no cluster is running.
     type: str
     default: ""
   etcd_ca:
     description:
-      - Path of the CA certificate of an etcd cluster that keeps its data. A backup with another CA is refused.
+      - CA certificate of an external etcd whose data is not restored. A backup with another CA is refused.
       - The check is skipped if the file does not exist.
     type: path
     default: ""
@@ -115,7 +115,7 @@ snapshot:
 bump_revision:
   description:
     - Amount by which M(quorum.kubernetes.etcd_restore) must bump the revision, so that it exceeds all earlier ones.
-    - It depends on the time, so all members must use the value of the same host.
+    - The value depends on the current time, so take it from one host and pass it to all members.
   returned: success
   type: int
 encryption_config:
@@ -171,7 +171,7 @@ def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[
     backups.require_same_ca(sealed.read_text(archive, backups.CA_CERTIFICATE), params["ca_cert_hash"])
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
-        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_cas(archive))
+        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_ca_certificates(archive))
     verify_snapshot(module, os.path.join(directory, backups.SNAPSHOT), manifest["snapshot"], runner)
     return manifest, archive
 
@@ -182,13 +182,13 @@ def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner:
         backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
         text = read_part(scratch, backups.MANIFEST)
         manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
-        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_cas(archive))
+        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_ca_certificates(archive))
         verify_snapshot(module, os.path.join(scratch, backups.SNAPSHOT), manifest["snapshot"], runner)
         os.replace(os.path.join(scratch, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
     return manifest
 
 
-def etcd_cas(archive: bytes) -> list[str]:
+def etcd_ca_certificates(archive: bytes) -> list[str]:
     """The etcd CA certificates among the secrets of a backup."""
     return [pem for pem in (sealed.read_text(archive, name) for name in backups.ETCD_CA_CERTIFICATES) if pem]
 
@@ -218,7 +218,7 @@ def refuse_mounts_below(disk: Disk, directory: str) -> None:
 
 
 def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes, runner: Runner) -> bytes:
-    """The decrypted secrets of the first other host that had all these paths."""
+    """Decrypt the per-host archives in the backup, and return the first one that contains all these paths."""
     required = {path.lstrip("/") for path in paths}
     for name in sealed.names(archive):
         if name.startswith(backups.OTHER_HOSTS):
@@ -229,9 +229,9 @@ def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes,
     raise QuorumError("E2357", f"no host in the backup has {' and '.join(paths)}", fix)
 
 
-def missing_keys_warning(directory: str, key_files: Sequence[str]) -> list[str]:
-    """Warn if the backup lacks the EncryptionConfiguration. Earlier releases missed it if mounted at another path."""
-    if key_files or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
+def encryption_config_warnings(directory: str, encryption_paths: Sequence[str]) -> list[str]:
+    """Warn if the backup lacks the EncryptionConfiguration, as backups from earlier releases sometimes do."""
+    if encryption_paths or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
         return []
     return [
         f"the API server used --{encryption.FLAG}, but the backup does not contain that file. "
@@ -240,10 +240,10 @@ def missing_keys_warning(directory: str, key_files: Sequence[str]) -> list[str]:
 
 
 def restore_files(
-    paths: Sequence[str], mode: str, archive: bytes, key_files: Sequence[str]
+    paths: Sequence[str], mode: str, archive: bytes, encryption_paths: Sequence[str]
 ) -> tuple[list[str], list[str]]:
     """Restore the requested files. Return their paths, and warnings. `mode` is the option encryption_config."""
-    restored_separately = key_files if mode else ()
+    restored_separately = encryption_paths if mode else ()
     written = [file for path in paths for file in sealed.unpack(archive, path, without=restored_separately)]
     warnings = []
     for path in restored_separately:
@@ -267,22 +267,25 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         if params["snapshot"]:
             newer, snapshot = open_snapshot(module, directory, archive, runner), NEWER_SNAPSHOT
             manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
-        key_files = encryption.in_backup(manifest, archive)
-        warnings = missing_keys_warning(directory, key_files)
+        encryption_paths = encryption.in_backup(manifest, archive)
+        warnings = encryption_config_warnings(directory, encryption_paths)
         if params["of_other_host"]:
-            archive, key_files = secrets_of_other_host(params["paths"], params["passphrase"], archive, runner), []
+            archive, encryption_paths = (
+                secrets_of_other_host(params["paths"], params["passphrase"], archive, runner),
+                [],
+            )
         revision = snapshots.expected_of(manifest["snapshot"]).revision
         result: Result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
             "bump_revision": snapshots.bump(revision, time.time()),
-            "encryption_config": key_files,
+            "encryption_config": encryption_paths,
             "written": [],
         }
         if not check_mode:
             result["written"], more_warnings = restore_files(
-                params["paths"], params["encryption_config"], archive, key_files
+                params["paths"], params["encryption_config"], archive, encryption_paths
             )
             warnings += more_warnings
             os.makedirs(target, mode=0o700, exist_ok=True)

@@ -12,12 +12,12 @@ short_description: Pre-pull container images in parallel
 version_added: 0.1.0
 description:
   - Pulls missing images in parallel, with crictl.
-  - Otherwise kubeadm would pull them one by one during init, join or upgrade.
-  - On an existing node, flushes them to disk in small batches, so that etcd on the same storage is not stalled.
+  - This is faster than kubeadm, which pulls them one by one during init, join or upgrade.
+  - On an existing node, flushes the image data in small batches, so that the writes do not stall etcd on the same disk.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   images:
-    description: Full references with a tag or a digest.
+    description: Fully qualified image names with a tag or a digest.
     type: list
     elements: str
     required: true
@@ -40,7 +40,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Reports what would be pulled. If no container runtime is running, that is every image.
+    description: Reports what would be pulled. If no container runtime is running, all images are reported.
   diff_mode:
     support: none
     description: RV(pulled) lists the images.
@@ -56,7 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 pulled:
-  description: References that were pulled, or would be in check mode.
+  description: Images that were pulled, or would be in check mode.
   returned: always
   type: list
   elements: str

@@ -18,7 +18,7 @@ description:
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
-    description: What to do on this host.
+    description: Whether to request certificates for this host, or to sign the requests of all hosts.
     type: str
     choices: [requested, signed]
     required: true
@@ -37,11 +37,11 @@ options:
     default: []
     suboptions:
       name:
-        description: Base name of its files.
+        description: Base name of the certificate and key files.
         type: str
         required: true
       common_name:
-        description: Common name of its subject.
+        description: Common name (CN) of the certificate's subject.
         type: str
         required: true
       names:
@@ -50,13 +50,13 @@ options:
         elements: str
         default: []
       usages:
-        description: Whether it is for a client, a server, or both.
+        description: Extended key usages, for client authentication, server authentication, or both.
         type: list
         elements: str
         choices: [client, server]
         required: true
       owner:
-        description: User that owns its key. By default O(owner).
+        description: User that owns the private key. By default O(owner).
         type: str
         default: ""
   renew_days:
@@ -110,7 +110,7 @@ requests:
   type: list
   elements: dict
 certificates:
-  description: Certificates as PEM. With V(requested) those of this host, with V(signed) the signed ones by host.
+  description: Certificates as PEM. V(requested) returns this host's, and V(signed) the new ones by host.
   returned: success
   type: dict
 changes:
@@ -154,7 +154,7 @@ def secure_key(pki: Pki, name: str, owner: str, check_mode: bool) -> list[str]:
     return [f"make {path} readable only by {owner}"]
 
 
-def request(module: AnsibleModule, pki: Pki) -> Result:
+def request_certificates(module: AnsibleModule, pki: Pki) -> Result:
     """Generate missing keys. Return CSRs for the certificates that must be issued or renewed."""
     params, check_mode = module.params, module.check_mode
     changes, requests = [], []
@@ -190,7 +190,7 @@ def create_ca(pki: Pki, common_name: str) -> None:
     host_files.put(host_files.DesiredFile(path, pki.new_ca(common_name), 0o644), host_files.CurrentFile(path))
 
 
-def sign(module: AnsibleModule, pki: Pki) -> Result:
+def sign_requests(module: AnsibleModule, pki: Pki) -> Result:
     """Sign all CSRs in the plan."""
     params, check_mode = module.params, module.check_mode
     plan: SigningPlan = params["plan"] or SigningPlan()
@@ -212,7 +212,7 @@ def sign(module: AnsibleModule, pki: Pki) -> Result:
 
 def run(module: AnsibleModule, pki: Pki) -> Result:
     """Request or sign certificates, depending on the state."""
-    return request(module, pki) if module.params["state"] == "requested" else sign(module, pki)
+    return request_certificates(module, pki) if module.params["state"] == "requested" else sign_requests(module, pki)
 
 
 def main() -> None:

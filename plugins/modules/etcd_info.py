@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Check whether etcd is healthy, and whether a step is safe."""
+"""Check whether etcd is healthy, and whether a membership change or restart is safe."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ version_added: 0.1.0
 description:
   - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.
-  - Can wait until all members are healthy and agree, until all expected members exist, and until a step is safe for
-    quorum. On timeout, it fails with the reasons.
+  - Can wait until all members are healthy and consistent, until all expected members exist, and until O(step) cannot
+    cause a loss of quorum. On timeout, it fails with the reasons.
   - Changes nothing. The host does not need etcdctl.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
@@ -22,7 +22,7 @@ extends_documentation_fragment:
   - quorum.kubernetes.etcd.endpoints
 options:
   healthy:
-    description: Fail unless all members are healthy and agree.
+    description: Fail unless all members are healthy and report the same leader, term and member list.
     type: bool
     default: false
   members:
@@ -32,17 +32,17 @@ options:
     default: []
   only_nodes:
     description:
-      - Fail if etcd stores Kubernetes nodes other than these. An empty list allows any.
+      - Fail if etcd stores Kubernetes nodes other than these. If the list is empty, nodes are not checked.
       - This prevents creating a new cluster over an existing one, even if its control planes were reinstalled.
     type: list
     elements: str
     default: []
   step:
-    description: Fail unless this step is safe for etcd's quorum.
+    description: A planned membership change or restart. The task fails if it would endanger etcd's quorum.
     type: dict
     suboptions:
       action:
-        description: The step.
+        description: The planned operation on the member.
         type: str
         choices: [add, promote, remove, restart]
         required: true
@@ -173,7 +173,7 @@ def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_c
         raise QuorumError(
             "E2335",
             f"etcd already stores a Kubernetes cluster, with the nodes {', '.join(unexpected)}",
-            "if its control planes are lost, run restore.yml with kube_restore_keep_etcd, which keeps etcd's data; "
+            "to rebuild its lost control planes from this etcd data, run restore.yml with kube_restore_keep_etcd; "
             "if the cluster is no longer needed, run reset.yml",
         )
 
@@ -186,7 +186,7 @@ def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
         lambda current: unmet_conditions(module, current),
         params["timeout"],
         "E2305",
-        "check the etcd log of these members; to replace a member, see docs/etcd.md",
+        "check the etcd log on the affected members; to replace a member, see docs/etcd.md",
     )
     decision = step_decision(module, view)
     require_only_nodes(params["only_nodes"], view, gateway)

@@ -24,7 +24,7 @@ options:
     type: str
     required: true
   url:
-    description: URL of the archive. C({version}) and C({arch}) are filled in.
+    description: URL of the archive. C({version}) and C({arch}) are replaced with the etcd version and architecture.
     type: str
     default: https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz
   checksum:
@@ -42,7 +42,7 @@ options:
     type: path
     default: /usr/local/bin
   proxy:
-    description: Proxy for the download, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
   data_directory:
@@ -112,7 +112,7 @@ def download(url: str, digest: str, path: str) -> None:
         raise QuorumError("E2315", problem, "check the URL and the checksum; do not use this archive until they match")
 
 
-def user_id() -> int | None:
+def etcd_uid() -> int | None:
     """The UID of the etcd user, or None if the user does not exist."""
     try:
         return pwd.getpwnam(USER).pw_uid
@@ -121,12 +121,12 @@ def user_id() -> int | None:
 
 
 def refuse_unmanaged_service(disk: Disk) -> None:
-    """Raise QuorumError if the etcd role did not install the etcd service. systemd uses the first unit file found."""
+    """Raise QuorumError if the etcd unit that systemd uses (the first one found) was not written by the etcd role."""
     unit = next(filter(disk.has_content, disk_facts.ETCD_UNITS), "")
     if unit and host_files.has_unmanaged_config(disk.read(unit), _UNMANAGED_UNIT_LINE):
-        fix = "use another host, or remove that service with its package if it is not needed"
+        fix = "use another host, or uninstall the existing etcd if it is not needed"
         raise QuorumError(
-            "E2420", f"{unit} runs an etcd that this collection does not manage, and would be replaced", fix
+            "E2420", f"refusing to overwrite {unit}, which runs an etcd that this collection does not manage", fix
         )
 
 
@@ -148,7 +148,7 @@ def install(module: AnsibleModule) -> list[str]:
 def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) -> list[str]:
     """Create the system user and its data directory, which nobody else can read. Return the changes."""
     changes = []
-    if user_id() is None:
+    if etcd_uid() is None:
         changes.append(f"create the user {USER}")
         if not check_mode:
             argv = [
@@ -162,7 +162,7 @@ def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) 
                 USER,
             ]
             run_checked(runner, argv, "E2316")
-    if not data_directory.is_owned_by(directory, user_id()):
+    if not data_directory.is_owned_by(directory, etcd_uid()):
         changes.append(f"create {directory} with owner {USER} and mode 0700")
         if not check_mode:
             data_directory.create_for(directory, USER)
@@ -175,7 +175,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     data_dir, directory = params["data_directory"], params["directory"]
     if data_dir:
         refuse_unmanaged_service(Disk())
-    if data_dir and not data_directory.is_owned_by(data_dir, user_id()):
+    if data_dir and not data_directory.is_owned_by(data_dir, etcd_uid()):
         data_directory.require_dedicated(data_dir)
     installed = {
         name: etcd_release.installed_version(runner, os.path.join(directory, name)) for name in params["programs"]
@@ -205,7 +205,7 @@ def main() -> None:
             "checksum": {"type": "str", "default": ""},
             "programs": {"type": "list", "elements": "str", "choices": programs, "default": programs},
             "directory": {"type": "path", "default": "/usr/local/bin"},
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "data_directory": {"type": "path", "default": ""},
         },
         supports_check_mode=True,

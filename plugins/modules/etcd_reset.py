@@ -28,7 +28,7 @@ options:
     default: etcd
   data_directory:
     description:
-      - Data directory of the member. Its data is removed, including old data that a restore has kept.
+      - Data directory of the member. Its data is removed, including copies that earlier restores left.
       - The directory itself is removed if it is empty, unless it is a mount point or a link.
       - Use V("") on a host without a member.
     type: path
@@ -38,7 +38,7 @@ options:
     type: path
     default: /etc/etcd
   programs:
-    description: Directory of the binaries. With V("") they are kept.
+    description: Directory of the binaries. If empty, the binaries are not removed.
     type: path
     default: /usr/local/bin
 attributes:
@@ -58,7 +58,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 removed:
-  description: What was stopped and removed, or would be.
+  description: What was stopped and removed, or would be in check mode.
   returned: success
   type: list
   elements: str
@@ -80,13 +80,13 @@ from ..module_utils.etcd import release as etcd_release
 from ..module_utils.etcd.client import Credentials, Gateway, HttpGateway
 from ..module_utils.etcd.options import LOCAL_ENDPOINT
 
-UNITS = "/etc/systemd/system"
+UNIT_DIRECTORY = "/etc/systemd/system"
 SETTINGS_FILE = "etcd.env"
 CONFIG_ENTRIES = ("pki", SETTINGS_FILE, "bootstrap.env")
 
 
 def managed_paths(disk: Disk, config_dir: str, data_dir: str, bin_dir: str) -> list[str]:
-    """The existing files of the etcd role in these three directories. A directory of "" is skipped."""
+    """The paths that the etcd role created in these directories. An empty `data_dir` or `bin_dir` is skipped."""
     candidates = [os.path.join(config_dir, name) for name in CONFIG_ENTRIES]
     candidates += [os.path.join(bin_dir, name) for name in etcd_release.PROGRAMS if bin_dir]
     candidates += [
@@ -108,7 +108,7 @@ def emptied_directories(disk: Disk, candidates: Sequence[str], paths: Sequence[s
 
 
 def refuse_active_member(gateway: Gateway) -> None:
-    """Refuse if other members may need this one for quorum. An unresponsive member already has no vote."""
+    """Raise QuorumError if the local member responds and has peers, which may need it for quorum."""
     members = etcd_client.query_cluster(gateway, [LOCAL_ENDPOINT]).members
     if len(members) > 1:
         fix = "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster"
@@ -119,7 +119,7 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
     """Stop the service, remove its files, and return the module's result."""
     params, disk = module.params, disk or Disk()
     config_dir, data_dir, bin_dir = params["configuration"], params["data_directory"], params["programs"]
-    unit = os.path.join(UNITS, f"{params['service']}.service")
+    unit = os.path.join(UNIT_DIRECTORY, f"{params['service']}.service")
     installed = os.path.lexists(unit)
     if installed and f"EnvironmentFile={config_dir}/{SETTINGS_FILE}" not in disk.read(unit):
         # This etcd is unmanaged, so the role can only have installed client certificates here.
@@ -139,7 +139,7 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
             disk.clear(path)
         for directory in directories:
             os.rmdir(directory)
-        if installed:  # last, so that the next run can finish an interrupted removal
+        if installed:  # remove the unit last, so that the next run can finish an interrupted removal
             disk.remove(unit)
             run_checked(runner, ["systemctl", "daemon-reload"], "E2336", timeout=60)
     return {"changed": bool(removed), "removed": removed}

@@ -16,7 +16,7 @@ description:
   - Creates the data of one member of a new cluster. Stop etcd on the hosts of all members and run this module on each,
     with the same snapshot and members.
   - Bumps the revision and marks older revisions as compacted, so that controllers do not mistake old data for new.
-  - Replaces existing data only with O(replace), and keeps it under another name. Fails if etcd is still using the data.
+  - Replaces existing data only with O(replace), and renames the old data. Fails if etcd is still using the data.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   snapshot:
@@ -41,7 +41,7 @@ options:
     elements: dict
     default: []
   token:
-    description: Token of the new cluster. With a new token, old members cannot join.
+    description: The C(--initial-cluster-token). A new token keeps members of the old cluster from joining.
     type: str
     default: kubernetes
   data_directory:
@@ -57,7 +57,7 @@ options:
     type: bool
     default: false
   bump_revision:
-    description: Amount by which the revision is increased. 0 leaves it unchanged.
+    description: Amount by which the revision is increased. With V(0), the revision is not changed.
     type: int
     default: 1000000000
   etcdutl:
@@ -144,24 +144,24 @@ def restore_member(params: Params, etcdutl: EtcdUtl) -> str:
     """Restore next to the old data, then swap them with two renames. Return where the old data is kept, or ""."""
     peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], params["name"]))
     cluster = etcd_bootstrap.initial_cluster(params["members"])
-    data_dir, old_data = params["data_directory"], ""
+    data_dir, old_data_path = params["data_directory"], ""
     member_dir = os.path.join(data_dir, data_directory.MEMBER)
-    if not os.path.isdir(member_dir):  # otherwise etcd already owns the directory
+    if not os.path.isdir(member_dir):  # a directory with member data already has the right owner
         data_directory.create_for(data_dir, params["owner"])
     snapshots.remove_leftovers(data_dir, data_directory.SCRATCH)
-    # Inside the data directory, which may be a mount point: a rename must not cross file systems.
+    # Restore inside the data directory, because it may be a mount point and a rename cannot cross file systems.
     scratch = tempfile.mkdtemp(prefix=data_directory.SCRATCH, dir=data_dir)
     try:
         options = snapshots.restore_options(params["name"], cluster, peer_url, params["token"], params["bump_revision"])
         etcdutl.restore(params["snapshot"], os.path.join(scratch, "data"), *options)
         chown_tree(os.path.join(scratch, "data"), params["owner"])
         if os.path.isdir(member_dir):
-            old_data = data_directory.new_backup_directory(data_dir)
-            os.rename(member_dir, old_data)
+            old_data_path = data_directory.new_backup_directory(data_dir)
+            os.rename(member_dir, old_data_path)
         os.rename(os.path.join(scratch, "data", "member"), member_dir)
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
-    return old_data
+    return old_data_path
 
 
 def run(params: Params, runner: Runner, check_mode: bool) -> Result:

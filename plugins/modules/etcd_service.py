@@ -17,13 +17,13 @@ description:
   - With V(joined), a member without data joins as a learner and is promoted when it has caught up. If it has lost its
     data, its old entry is first removed from the member list.
   - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as that
-    is safe for quorum. The module then waits until all members are healthy and agree.
+    is safe for quorum. The module then waits until all members are healthy and consistent.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
 options:
   state:
-    description: What to do.
+    description: Whether to start the member, join it to an existing cluster, or restart it.
     type: str
     choices: [started, joined, restarted]
     default: started
@@ -91,7 +91,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 needs:
-  description: The pending action, V(join), V(restart) or empty. Run it on one member at a time.
+  description: The action that this member still needs, V(join), V(restart) or empty. Do it on one member at a time.
   returned: success
   type: str
 steps:
@@ -138,12 +138,12 @@ class Service:
         return "restart" in services.actions(desired, self.state, (), services.file_times(desired))
 
     def control(self, verb: str) -> None:
-        """Start, stop or restart. Do not wait, because a member is ready only when a majority is."""
+        """Start, stop or restart the service without waiting, because etcd is not ready until it has quorum."""
         self._systemctl("--no-block", verb, self.name)
 
     def log(self, since: float) -> str:
-        """The last lines of its journal since this time (seconds since the epoch), newest first."""
-        # With only --since and --lines, older versions of journalctl show the first lines.
+        """The last lines of the service's journal since this time (seconds since the epoch), newest first."""
+        # Without --reverse, older versions of journalctl return the first lines after --since instead of the last.
         filters = [f"--since=@{int(since)}", "--reverse", "--lines=100"]
         argv = ["journalctl", f"--unit={self.name}", *filters, "--output=cat", "--no-pager"]
         return self._runner.run(argv, timeout=30).stdout
@@ -158,7 +158,7 @@ def _still_running(service: Service) -> list[str]:
 
 
 class LocalMember:
-    """The member of this host."""
+    """The etcd member that runs on this host."""
 
     def __init__(self, module: AnsibleModule, membership: Membership, runner: Runner) -> None:
         self._params = params = module.params
@@ -194,7 +194,7 @@ class LocalMember:
         """Start the member, unless it must join first. Return the pending action: "join", "restart" or ""."""
         if self._has_data:
             if not self._service.state.running:
-                self._apply("start the member", "start")
+                self._control_service("start the member", "start")
             elif self._service.state.ready:
                 self._remove_bootstrap_file()
             return "restart" if self._needs_restart else ""
@@ -210,7 +210,7 @@ class LocalMember:
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
         self._write_bootstrap(cluster, etcd_bootstrap.NEW)
-        self._apply(
+        self._control_service(
             "bootstrap a new cluster" if start.action == "form" else "finish bootstrapping the cluster", "start"
         )
         return ""
@@ -227,7 +227,7 @@ class LocalMember:
         if start.lost:
             self.steps += self._membership.remove(*self._identifiers).steps
         if self._has_stale_data:
-            self._apply("stop the member", "stop")
+            self._control_service("stop the member", "stop")
             self._set_data_aside()
         self.steps += self._membership.add_learner(*self._identifiers).steps
         if self._membership.dry_run:
@@ -236,7 +236,7 @@ class LocalMember:
         view = self._membership.query()
         cluster = etcd_bootstrap.existing_cluster(view, self._name, self._peer_url)
         self._write_bootstrap(cluster, etcd_bootstrap.EXISTING)
-        self._apply("start the member", "restart" if self._service.state.running else "start")
+        self._control_service("start the member", "restart" if self._service.state.running else "start")
         self.steps += self._membership.promote(*self._identifiers).steps
         self._wait_until_healthy()
 
@@ -258,14 +258,14 @@ class LocalMember:
             data_directory.set_aside(Disk(), self._params["data_directory"])
 
     def restart(self) -> None:
-        """Restart the member as soon as that is safe for quorum. Wait until all members agree again."""
+        """Restart the member as soon as that is safe for quorum. Then wait until the cluster is healthy."""
         if not self._needs_restart:
             return
         self._check_version()
         self._wait_until_restart_is_safe()
         if self._has_peers:
             self.steps += self._membership.follow(*self._identifiers).steps
-        self._apply("restart the member", "restart")
+        self._control_service("restart the member", "restart")
         self._wait_until_healthy()
 
     @property
@@ -273,9 +273,9 @@ class LocalMember:
         return len(self._params["members"]) > 1
 
     def _decide_start(self) -> etcd_bootstrap.Start:
-        no_data = self._params["nobody_has_data"]
-        view = ClusterView(()) if no_data else self._query_peers()
-        return etcd_bootstrap.decide(self._name, self._peer_url, no_data, view, self._params["in_use"])
+        all_members_empty = self._params["nobody_has_data"]
+        view = ClusterView(()) if all_members_empty else self._query_peers()
+        return etcd_bootstrap.decide(self._name, self._peer_url, all_members_empty, view, self._params["in_use"])
 
     def _query_peers(self) -> ClusterView:
         """The status of the other members. They may still be starting, so wait for them. A timeout is not an error."""
@@ -293,7 +293,7 @@ class LocalMember:
         path = self._params["bootstrap_file"]
         host_files.put(host_files.DesiredFile(path, text), host_files.read(path))
 
-    def _apply(self, step: str, verb: str) -> None:
+    def _control_service(self, step: str, verb: str) -> None:
         self.steps.append(step)
         if not self._membership.dry_run:
             self._service.control(verb)
@@ -312,7 +312,7 @@ class LocalMember:
         wait_until(self._membership.query, blockers, self._params["timeout"], "E2307", "repair the other members first")
 
     def _wait_until_healthy(self) -> None:
-        """Wait until the new process is ready and all members agree. The old process may still respond briefly."""
+        """Wait until the new process is ready and etcd is healthy. The old process may still respond briefly."""
         if self._membership.dry_run:
             return
 
@@ -321,8 +321,8 @@ class LocalMember:
 
         def blockers(observed: tuple[Service, ClusterView]) -> list[str]:
             service, view = observed
-            is_new = service.state.ready and service.state.started_at != self._service.state.started_at
-            return disagreements(view) if is_new else [f"{self._name} has not started yet"]
+            has_restarted = service.state.ready and service.state.started_at != self._service.state.started_at
+            return disagreements(view) if has_restarted else [f"{self._name} has not started yet"]
 
         fix = f"check journalctl -u {self._service.name}"
         wait_until(observe, blockers, self._params["timeout"], "E2305", fix)
@@ -345,10 +345,10 @@ def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result
     return {**changed(member.steps), "steps": member.steps, "needs": needs, **warnings}
 
 
-def endpoints_of_others(members: list[etcd_bootstrap.MemberSpec], own_name: str) -> list[str]:
+def peer_endpoints(members: list[etcd_bootstrap.MemberSpec], local_name: str) -> list[str]:
     """The client URLs of the other members, or of this one if it is the only one."""
     urls = {str(member.get("name")): str(member.get("client_url")) for member in members}
-    return [url for name, url in urls.items() if name != own_name] or list(urls.values())
+    return [url for name, url in urls.items() if name != local_name] or list(urls.values())
 
 
 def main() -> None:
@@ -370,7 +370,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    endpoints = endpoints_of_others(module.params["members"], module.params["name"])
+    endpoints = peer_endpoints(module.params["members"], module.params["name"])
     membership = etcd_options.membership_of(module.params, endpoints, module.check_mode)
     finish(module, lambda: run(module, membership, SubprocessRunner()))
 

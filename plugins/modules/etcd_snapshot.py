@@ -13,10 +13,10 @@ version_added: 0.1.0
 description:
   - Takes a snapshot from a healthy member, restores it to a scratch directory, and compares revision, number of keys
     and the hash of all keys with the running member.
-  - Like those of M(quorum.kubernetes.etcd_snapshot_timer), the file has a manifest but no PKI. Restoring it also
-    requires an earlier backup; see M(quorum.kubernetes.cluster_restore).
-  - The file name contains the cluster, the time and the member, so no earlier file is overwritten. The file appears
-    only after verification, and a failure leaves nothing behind. Older files are then removed; see O(keep).
+  - As with M(quorum.kubernetes.etcd_snapshot_timer), the file contains the snapshot and a manifest, but no PKI. A
+    restore takes the PKI from an earlier backup; see M(quorum.kubernetes.cluster_restore).
+  - The file name contains the cluster, the time and the member, so no earlier file is overwritten.
+  - The snapshot is saved under that name only if it passes verification. Older files are then removed; see O(keep).
   - Fails if there is not enough disk space for the snapshot and the restored copy.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
@@ -34,7 +34,7 @@ options:
     type: path
     required: true
   keep:
-    description: Number of snapshots of this cluster to keep. 0 keeps all.
+    description: Number of snapshots of this cluster to keep. With V(0), none are deleted.
     type: int
     default: 0
   etcdutl:
@@ -43,7 +43,7 @@ options:
     default: /usr/local/bin/etcdutl
   api_server_manifest:
     description:
-      - Manifest of the API server. If it exists, endpoints and certificates come from it.
+      - Manifest of the API server. If it exists, the etcd endpoints and certificates are read from it.
       - This lets the same task work with both stacked and external etcd.
     type: path
     default: ""
@@ -137,7 +137,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    os.umask(0o077)  # also for parent directories that are created
+    os.umask(0o077)  # make new files and their new parent directories readable only by root
     finish(module, lambda: run(module, SubprocessRunner()))
 
 

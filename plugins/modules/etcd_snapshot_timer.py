@@ -13,13 +13,13 @@ version_added: 0.1.0
 description:
   - Installs a program that takes and verifies a snapshot like M(quorum.kubernetes.etcd_snapshot), and a systemd timer
     that runs it.
-  - A snapshot is one file with a manifest. Restoring it also requires an earlier backup; see
+  - Each file contains a snapshot and a manifest, but no PKI. A restore takes the PKI from an earlier backup; see
     M(quorum.kubernetes.cluster_restore).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
     description:
-      - With V(present) the timer runs.
+      - With V(present) the timer is installed and started.
       - With V(absent) the timer and the program are removed. Snapshots are kept.
     type: str
     choices: [present, absent]
@@ -99,9 +99,9 @@ def install(module: AnsibleModule, paths: snapshot_program.Paths, host: HostConf
         host.changes.append(f"write {paths.program}")
         if not check_mode:
             snapshot_program.put(paths.program, program)
-    names = os.path.basename(paths.service), os.path.basename(paths.timer)
+    service_unit, timer_unit = os.path.basename(paths.service), os.path.basename(paths.timer)
     host.apply_services(
-        [DesiredService(names[0]), DesiredService(names[1], "started", enabled=True, restart_on=(paths.timer,))]
+        [DesiredService(service_unit), DesiredService(timer_unit, "started", enabled=True, restart_on=(paths.timer,))]
     )
 
 
@@ -112,9 +112,9 @@ def remove(paths: snapshot_program.Paths, host: HostConfig, runner: Runner, chec
     """
     existing = [path for path in paths if os.path.lexists(path)]
     if paths.timer in existing and not check_mode:
-        units = os.path.basename(paths.timer), os.path.basename(paths.service)
-        run_checked(runner, ["systemctl", "disable", "--now", units[0]], "E2356", timeout=60)
-        run_checked(runner, ["systemctl", "stop", units[1]], "E2356", timeout=60)
+        timer_unit, service_unit = os.path.basename(paths.timer), os.path.basename(paths.service)
+        run_checked(runner, ["systemctl", "disable", "--now", timer_unit], "E2356", timeout=60)
+        run_checked(runner, ["systemctl", "stop", service_unit], "E2356", timeout=60)
     host.remove_files(existing)
     if existing and not check_mode:
         run_checked(runner, ["systemctl", "daemon-reload"], "E2356", timeout=60)

@@ -45,7 +45,7 @@ options:
         type: str
         default: root
       validate:
-        description: Command that must accept the new file before it is installed, as a list. C(%s) is its path.
+        description: Command that must accept the new file before it is installed, as a list. C(%s) is the file's path.
         type: list
         elements: str
         default: []
@@ -61,13 +61,13 @@ options:
     default: []
   purge:
     description: >-
-      Removes files that earlier runs wrote and that are no longer in O(files). Only files with C(first_line) match.
+      Removes files that earlier runs wrote and that are no longer in O(files). A file must start with C(first_line).
     type: list
     elements: dict
     default: []
     suboptions:
       pattern:
-        description: Glob that matches their paths.
+        description: Glob that matches the paths of these files.
         type: str
         required: true
       first_line:
@@ -103,7 +103,7 @@ options:
     description:
       - With V(true), turn swap off now and before each start of the kubelet, and comment out its lines in
         C(/etc/fstab).
-      - With V(false), the kubelet no longer turns swap off. Without this option swap is left as it is.
+      - With V(false), swap is no longer turned off when the kubelet starts. If omitted, swap is not changed.
     type: bool
   services:
     description: Services and their desired state.
@@ -116,19 +116,19 @@ options:
         type: str
         required: true
       state:
-        description: Whether it runs. Without this option a running service is only restarted or reloaded.
+        description: Whether the service runs. If omitted, a running service is only restarted or reloaded.
         type: str
         choices: [started, stopped]
       enabled:
-        description: Whether it starts at boot.
+        description: Whether the service starts at boot.
         type: bool
       restart_on:
-        description: Files that need a restart when they change.
+        description: Restart the service when one of these files changes.
         type: list
         elements: path
         default: []
       reload_on:
-        description: Files that need a reload when they change.
+        description: Reload the service when one of these files changes.
         type: list
         elements: path
         default: []

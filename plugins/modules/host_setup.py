@@ -33,12 +33,12 @@ options:
     default: {}
   rollout:
     description:
-      - Settings for changing a host in a running cluster. Check mode ignores it.
+      - Settings for changing a host in a running cluster. They are ignored in check mode.
       - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns RV(rollout).
         If only repositories and images have to change, it applies them; otherwise it changes nothing.
       - V(apply) saves a checkpoint on the host and makes the change. Every probe that passed before has to pass again
-        within C(timeout) seconds (15). Otherwise files, sysctls and package versions are rolled back and the task
-        fails. The checkpoint of an interrupted run is rolled back first.
+        within C(timeout) seconds (default 15). Otherwise files, sysctls and package versions are rolled back and the
+        task fails. The checkpoint of an interrupted run is rolled back first.
       - The other keys select the probes. With C(cri_socket), the container runtime must respond, start a pod sandbox
         and, if its files change, pull C(image). The Lease of C(node_name) must be renewed. A pod must reach each of the
         C(services), and the C(api_server) must be ready; both are given as C(address:port). With C(load_balancer),
@@ -122,37 +122,37 @@ from ..module_utils.host import files, options
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.setup import Setup, Steps
 
-EARLIER_RUN_TIMEOUT = 900
-STEPS = {
+PREVIOUS_RUN_TIMEOUT = 900
+STEP_SPECS = {
     "packages": {"type": "dict", "options": options.PACKAGES},
     "configurations": {**options.DICT_LIST, "options": options.CONFIGURATION},
     "images": {"type": "dict", "options": {**options.IMAGES, "images": options.STRING_LIST}},
     "rollout": {"type": "dict", "options": options.ROLLOUT},
 }
-"""Validated here, because AnsibleModule would require the documentation of three modules to be repeated."""
+"""The argument spec of each step. It is not passed to AnsibleModule, which would require documenting it again."""
 
 
 class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
-    """Redacts syslog messages: Ansible's password heuristic runs before `no_log`, and then misses a token in a URL."""
+    """An AnsibleModule that redacts its syslog messages, because Ansible's own masking misses a token in a URL."""
 
     def log(self, msg: str, log_args: object = None) -> None:
-        """Log the line, without the fields that repeat it."""
+        """Log the redacted message. Drop `log_args`, which holds the same values unredacted."""
         super().log(files.redact(msg))
 
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Result:
     """Run all steps. The result has `warnings`, and `failed` and `msg` if a step fails."""
-    validation = ArgumentSpecValidator(STEPS).validate({name: params.get(name, {}) for name in STEPS})
+    validation = ArgumentSpecValidator(STEP_SPECS).validate({name: params.get(name, {}) for name in STEP_SPECS})
     if validation.error_messages:
         return {"failed": True, "msg": validation.errors.msg, "changes": [], "warnings": []}
     steps: Steps = validation.validated_parameters
     step = "none" if check_mode else steps["rollout"]["step"]
     setup = Setup(runner, kernel, steps, params["proxy"] if any(params["proxy"].values()) else {}, check_mode)
     result: Result = {"rollout": ""}
-    # A module keeps running if ansible-playbook is killed. The next run must wait while this one restarts containerd.
-    exclusive = step == "apply" or (steps["images"]["images"] and not check_mode)
+    # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until this one is done.
+    needs_lock = step == "apply" or (steps["images"]["images"] and not check_mode)
     try:
-        with command.sequence(EARLIER_RUN_TIMEOUT) if exclusive else contextlib.nullcontext():
+        with command.sequence(PREVIOUS_RUN_TIMEOUT) if needs_lock else contextlib.nullcontext():
             if step == "stage":
                 result["rollout"] = setup.stage()
             elif step == "apply":
@@ -169,7 +169,7 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
 
 def main() -> None:
     """Run the module."""
-    url = {"type": "str", "default": "", "no_log": True}  # it may have a password
+    url = {"type": "str", "default": "", "no_log": True}  # a proxy URL may contain a password
     proxy = {"http_proxy": url, "https_proxy": url, "no_proxy": {"type": "str", "default": ""}}
     module = Module(
         argument_spec={

@@ -14,7 +14,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads Helm, verifies its SHA-256 digest, and links C(/usr/local/bin/helm) to it.
   - Sets up bash completion for helm and kubectl, which requires the package C(bash-completion).
-  - Removes both if O(tools) is empty.
+  - Removes Helm and the completions if O(tools) is empty.
   - Changes nothing if C(/usr/local/bin/helm) exists and was not installed by this module.
 options:
   tools:
@@ -32,7 +32,7 @@ options:
     type: str
     default: ""
   proxy:
-    description: Proxy for the download, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
 attributes:
@@ -88,7 +88,7 @@ def main() -> None:
             "tools": {"type": "list", "elements": "str", "choices": ["helm"], "default": []},
             "helm_url": {"type": "str", "default": ""},
             "helm_checksum": {"type": "str", "default": ""},
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
         },
         supports_check_mode=True,
     )

@@ -12,9 +12,9 @@ short_description: Apply objects to a cluster with server-side apply
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), also to fields that other
-    managers have set.
-  - First queries the API server for what would change (C(kubectl diff)), and applies nothing if nothing would.
+  - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), and takes over
+    conflicting fields from other managers.
+  - First runs C(kubectl diff), and skips the apply if there is no difference.
   - >-
     A change that replaces working pods of a DaemonSet or Deployment starts with one canary pod, on a worker if
     possible, and the module waits for the rollout on all nodes that are up. If a pod fails, it restores the previous
@@ -59,11 +59,11 @@ options:
     type: str
     default: ""
   checksum:
-    description: Checksum of this manifest as C(sha256:HEX). The collection has the checksums of some releases built in.
+    description: Checksum of this manifest as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
   patches:
-    description: Strategic merge patches for objects in this manifest. Each names its object.
+    description: Strategic merge patches for objects in this manifest. Each is matched to its object by kind and name.
     type: list
     elements: dict
     default: []
@@ -74,13 +74,13 @@ options:
     type: bool
     default: false
   proxy:
-    description: Proxy for the download, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
 attributes:
   check_mode:
     support: full
-    description: Runs C(kubectl diff). Without a cluster, reports everything as changed.
+    description: Runs C(kubectl diff). If no cluster exists yet, reports all objects as changed.
   diff_mode:
     support: full
     description: Shows the output of C(kubectl diff).
@@ -137,14 +137,14 @@ from ..module_utils.kubeadm import pod_manifest
 REQUEST_SECONDS = 30
 
 
-def server(params: Json, disk: Disk) -> str | None:
-    """The local API server's URL if the cluster is new, because its virtual IP may not be up yet. Otherwise None."""
+def local_server_url(params: Json, disk: Disk) -> str | None:
+    """The local API server's URL in a new cluster, whose virtual IP may not be up yet. None in an existing one."""
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST)) if params["new"] else None
     return server_url(*api) if api and params["kubeconfig"] == paths.ADMIN_CONF else None
 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
-    """Apply the objects that differ. Check mode caches nothing on the host."""
+    """Apply the objects that differ from the cluster. In check mode, downloads are not cached on the host."""
     text = apply.stream(params["objects"], params["manifests"])
     if not (text or params["url"]):
         return {"changed": False}
@@ -172,14 +172,14 @@ def main() -> None:
             "checksum": {"type": "str", "default": ""},
             "patches": {"type": "list", "elements": "dict", "default": []},
             "new": {"type": "bool", "default": False},
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
     )
     os.environ.update(proxy.environment(module.params["proxy"], [module.params["url"]]))
     kubectl = DirectKubectl(
-        SubprocessRunner(), module.params["kubeconfig"], server(module.params, Disk()), REQUEST_SECONDS
+        SubprocessRunner(), module.params["kubeconfig"], local_server_url(module.params, Disk()), REQUEST_SECONDS
     )
     with exclusive(module.params["kubeconfig"]):
         finish(module, lambda: converge(module.params, module.check_mode, kubectl))

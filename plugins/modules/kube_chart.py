@@ -17,11 +17,11 @@ description:
   - Downloads helm and the chart, verifies their SHA-256 digests, and keeps both in C(/var/cache/quorum.kubernetes).
   - Skips the chart's hooks.
   - >-
-    The chart sees the cluster's API versions. If it cannot be rendered without the cluster, or if it generates Cilium's
+    Helm is given the cluster's API versions. If it cannot be rendered without the cluster, or if it generates Cilium's
     certificates, it is rendered with C(--dry-run=server), so that C(lookup) works.
   - >-
     Lists the objects in the ConfigMap C(quorum-chart-NAME), and deletes those that the chart no longer renders.
-    CustomResourceDefinitions, namespaces, volumes and Secrets stay.
+    CustomResourceDefinitions, namespaces, volumes and Secrets are never deleted.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -38,7 +38,7 @@ options:
     type: str
     required: true
   checksum:
-    description: Checksum of this archive as C(sha256:HEX). The collection has the checksums of some releases built in.
+    description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
   values:
@@ -50,11 +50,11 @@ options:
     type: str
     required: true
   helm_url:
-    description: URL of the Helm release archive. C({arch}) is filled in.
+    description: URL of the Helm release archive. C({arch}) is replaced with the host's architecture.
     type: str
     required: true
   helm_checksum:
-    description: Checksum of this archive as C(sha256:HEX). The collection has the checksums of some releases built in.
+    description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
   timeout:
@@ -76,13 +76,13 @@ options:
     type: bool
     default: true
   proxy:
-    description: Proxy for the downloads, with C(http_proxy), C(https_proxy) and C(no_proxy). Empty means none.
+    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
     type: dict
     default: {}
 attributes:
   check_mode:
     support: full
-    description: Runs C(kubectl diff). Without a cluster, reports everything as changed.
+    description: Runs C(kubectl diff). If no cluster exists yet, reports all objects as changed.
   diff_mode:
     support: full
     description: Shows the output of C(kubectl diff).
@@ -108,7 +108,7 @@ applied:
   elements: str
   sample: [daemonset.apps/cilium serverside-applied]
 removed:
-  description: The objects that were deleted, or would be.
+  description: The objects that were deleted, or would be in check mode.
   returned: when there is a cluster
   type: list
   elements: str
@@ -132,7 +132,7 @@ REQUEST_SECONDS = 30
 
 
 def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -> Result:
-    """Apply the objects that differ. Check mode caches nothing on the host."""
+    """Apply the objects that differ from the cluster. In check mode, downloads are not cached on the host."""
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": True, "diff": {"prepared": f"+ the objects of {params['url']}\n"}}
     with tempfile.TemporaryDirectory() as scratch:
@@ -140,21 +140,21 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
         helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), cache_dirs)
         chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), cache_dirs)
         text = charts.render(runner, kubectl, helm, chart, params)
-    name, namespace, record = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
+    name, namespace, record_name = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
     desired = objects.parse(kubectl, text) if text.strip() else []
-    recorded = addons.read(kubectl.config_map(record, namespace)).get(name, [])
+    recorded = addons.read(kubectl.config_map(record_name, namespace)).get(name, [])
     if not (recorded or params["overwrite"]):
         charts.refuse_overwrite(kubectl, name, desired)
     rendered = [objects.reference(item) for item in desired]
     # Secrets are never pruned, because other clusters of a mesh may trust Cilium's CA.
     obsolete = [ref for ref in objects.obsolete(recorded, rendered) if ref.kind != "Secret"]
-    # Obsolete objects stay on record until they are deleted, which is after the rollout: the previous pods need them.
-    text = apply.stream([addons.record_of({name: rendered + obsolete}, record, namespace)], [text])
+    # The old pods need the obsolete objects until the rollout ends, so keep them in the ConfigMap and delete them last.
+    text = apply.stream([addons.record_of({name: rendered + obsolete}, record_name, namespace)], [text])
     transaction = Transaction(kubectl, f"chart-{name}", params["timeout"], verify_traffic=params["verify_traffic"])
     result = transaction.settle(text, check_mode)
     if obsolete and not check_mode:
         objects.delete(kubectl, obsolete)
-        apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record, namespace)], []))
+        apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record_name, namespace)], []))
     result["diff"]["prepared"] += "".join(f"- {ref}\n" for ref in obsolete)
     return {**result, "changed": result["changed"] or bool(obsolete), "removed": [str(ref) for ref in obsolete]}
 
@@ -174,7 +174,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 300},
             "verify_traffic": {"type": "bool", "default": True},
             "overwrite": {"type": "bool", "default": True},
-            "proxy": {"type": "dict", "default": {}, "no_log": True},  # its URL may have a password
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,

@@ -14,7 +14,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused
     eviction is retried until O(timeout). The error then names the pods, the budget and its allowed disruptions.
-  - DaemonSet pods and static pods stay. After a successful drain, all other pods are gone.
+  - DaemonSet pods and static pods are not evicted. The drain succeeds when all other pods have terminated.
   - If a drain fails, the node is uncordoned, unless it was cordoned for another purpose.
   - The annotation C(quorum.kubernetes/cordoned) lets later runs distinguish this module's cordon from a manual one.
     A drain is aborted if another drain takes over or the node is uncordoned.
@@ -38,7 +38,7 @@ options:
   purpose:
     description:
       - Why the node is cordoned.
-      - With V(run) the same run uncordons it, or the next one after an interruption.
+      - With V(run) the cordon is temporary. This playbook run removes it, or the next run if this one is interrupted.
       - With V(maintenance) it stays cordoned until an administrator has finished the work on the host.
     type: str
     choices: [run, maintenance]

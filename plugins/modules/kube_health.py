@@ -62,7 +62,7 @@ options:
     type: str
     default: ""
   kube_proxy:
-    description: Whether the rollout of kube-proxy must be complete. Unlike O(daemon_set), it may have no pods.
+    description: Whether the rollout of kube-proxy must be complete. A DaemonSet without pods is accepted.
     type: bool
     default: false
   etcd:
@@ -71,8 +71,8 @@ options:
     default: false
   static_pods:
     description:
-      - Whether to wait until the kubelet has restarted this host's static pods. After an upgrade to another minor
-        version it restarts all of them, some seconds after its own start.
+      - Whether to wait until the kubelet has restarted this host's static pods. After a minor version upgrade, the
+        kubelet restarts all of them a few seconds after it starts.
       - An API server container that the kubelet is replacing is stopped after 5 seconds instead of 30.
       - A scheduler or controller manager in CrashLoopBackOff is restarted once, as soon as the API server is ready.
     type: bool
@@ -115,7 +115,7 @@ next:
   elements: str
 moved:
   description: The CoreDNS pod that was deleted to spread the replicas, or would be.
-  returned: when a pod was moved
+  returned: when a CoreDNS pod was moved
   type: str
 elapsed:
   description: Duration in seconds.
@@ -150,14 +150,14 @@ from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import members as etcd_members
 from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, kubelet, static_pods
 
-DNS_SECONDS = 1.0  # short, because the pod may be unreachable from this host
+DNS_TIMEOUT = 1.0  # seconds; short because the pod may be unreachable from this host
 INTERVAL_SECONDS = 1.0
 OBSERVE_SECONDS = 60.0
 PROBE_ANNOTATION = "quorum.kubernetes/probe-requested"
-FIX = "inspect the named objects (kubectl describe, or journalctl -u kubelet on the node), then run again"
+UNHEALTHY_FIX = "inspect the affected nodes and pods (kubectl describe, journalctl -u kubelet), then run again"
 
 
-def requirements(module: AnsibleModule, disk: Disk) -> Requirements:
+def requirements_from_params(module: AnsibleModule, disk: Disk) -> Requirements:
     """The conditions that the options request. The local API server's address is read from its manifest."""
     params = module.params
     apis = list(params["api_servers"])
@@ -169,7 +169,7 @@ def requirements(module: AnsibleModule, disk: Disk) -> Requirements:
     return Requirements(
         apis=tuple(dict.fromkeys(apis)),
         nodes_ready=tuple(params["nodes_ready"]),
-        nodes_changed=() if module.check_mode else tuple(params["nodes_changed"]),  # check mode changed no node
+        nodes_changed=() if module.check_mode else tuple(params["nodes_changed"]),  # no node changes in check mode
         versions=tuple(params["node_versions"].items()),
         coredns=params["coredns"],
         spread=params["spread_coredns"],
@@ -180,13 +180,13 @@ def requirements(module: AnsibleModule, disk: Disk) -> Requirements:
     )
 
 
-def api_reason(name: str, ca_path: str) -> str:
+def api_server_problem(name: str, ca_path: str) -> str:
     """Why the API server at ``host:port`` is not ready, or "" if it is."""
     host, _separator, port = name.rpartition(":")
     return cluster_facts.readyz(host.strip("[]"), port, ca_path)
 
 
-def etcd_reasons(disk: Disk) -> list[str]:
+def etcd_problems(disk: Disk) -> list[str]:
     """Why etcd is not healthy. Its endpoints are read from the API server's manifest."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
     if connection is None:
@@ -198,8 +198,11 @@ def etcd_reasons(disk: Disk) -> list[str]:
         return [error.problem]
 
 
-def static_pod_reasons(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
-    """The local static pods that do not match their manifests yet. Shortens the kubelet's grace period and back-off."""
+def static_pod_problems(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
+    """Describe the local static pods that do not match their manifests yet.
+
+    To shorten the wait, this also stops a replaced API server container early and resets restart back-offs.
+    """
     manifests = host_state.static_pods(disk.has_content)
     try:
         desired, running = kubelet.pods(disk), containers.running()
@@ -226,10 +229,10 @@ def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requir
         return state
     # A DaemonSet's status does not say on which nodes its pods are not ready.
     unfinished = [ds for ds in daemon_sets if health.rollout_missing(ds, 0)]
-    return replace(state, daemon_pods={ds["metadata"]["name"]: _pods_of(kubectl, ds) for ds in unfinished})
+    return replace(state, daemon_pods={ds["metadata"]["name"]: _daemon_set_pods(kubectl, ds) for ds in unfinished})
 
 
-def _pods_of(kubectl: Kubectl, daemon_set: Workload) -> list[Pod]:
+def _daemon_set_pods(kubectl: Kubectl, daemon_set: Workload) -> list[Pod]:
     labels = daemon_set["spec"]["selector"].get("matchLabels") or {}
     selector = ",".join(f"{key}={value}" for key, value in labels.items())
     return kubectl.pods(daemon_set["metadata"]["namespace"], selector)
@@ -245,14 +248,14 @@ def observe(
 ) -> Observation:
     """Observe the cluster once, running independent queries in parallel.
 
-    Static pods are checked first: once no old container runs, only the new ones can respond to the other queries.
+    Static pods are checked first, so that an old container that is about to stop cannot answer the other queries.
     """
-    static_reasons = static_pod_reasons(disk, containers, check_mode) if required.static_pods else []
+    pod_problems = static_pod_problems(disk, containers, check_mode) if required.static_pods else []
     queries: dict[str, Callable[[], object]] = {
-        f"api {name}": partial(api_reason, name, disk.path(paths.CA_CERTIFICATE)) for name in required.apis
+        f"api {name}": partial(api_server_problem, name, disk.path(paths.CA_CERTIFICATE)) for name in required.apis
     }
     if required.etcd:
-        queries["etcd"] = partial(etcd_reasons, disk)
+        queries["etcd"] = partial(etcd_problems, disk)
     if required.needs_objects:
         queries["objects"] = partial(read_objects, kubectl, monitor, required)
     results, failed, _timed_out = parallel(queries, OBSERVE_SECONDS)
@@ -261,7 +264,7 @@ def observe(
         state,
         apis={name: failed.get(f"api {name}") or results[f"api {name}"] for name in required.apis},
         etcd=tuple([f"etcd: {failed['etcd']}"] if "etcd" in failed else results.get("etcd", ())),
-        static_pods=tuple(static_reasons),
+        static_pods=tuple(pod_problems),
     )
 
 
@@ -281,13 +284,13 @@ class Poller:
         if self._required.coredns and state.objects is not None and not health.coredns(state.workloads("Deployment")):
             fix = "run cluster.yml, which restores it, or set dns.disabled in kube_cluster_configuration"
             raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
-        starting = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
+        unready_pods = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
         name = health.pod_to_move(state) if self._required.spread and not self.moved else None
         if name:
             # An unready pod has no clients, so it needs no grace period.
-            self._kubectl.delete("pod", [name], "kube-system", now=starting.pop(name, None) is not None)
+            self._kubectl.delete("pod", [name], "kube-system", now=unready_pods.pop(name, None) is not None)
             self.moved = name
-        for pod in starting.values() if self._required.coredns else ():
+        for pod in unready_pods.values() if self._required.coredns else ():
             if pods.node_name(pod) not in state.down:
                 self._request_probe(pod)
         return state
@@ -298,25 +301,25 @@ class Poller:
         This saves up to 10 s until the pod becomes a kube-dns endpoint. A failure only makes the wait longer.
         """
         name, address = pod["metadata"]["name"], pod["status"].get("podIP")
-        if address and name not in self._probed and kubelet.passes_probe(pod, health.COREDNS, address, DNS_SECONDS):
+        if address and name not in self._probed and kubelet.passes_probe(pod, health.COREDNS, address, DNS_TIMEOUT):
             self._probed.add(name)
             patch = {"metadata": {"annotations": {PROBE_ANNOTATION: str(int(time.time()))}}}
             with contextlib.suppress(QuorumError):
                 self._kubectl.patch("pod", name, patch, "kube-system", "merge")
 
     def missing(self, state: Observation) -> list[str]:
-        """The unmet conditions. An observation from before the moved pod's deletion is out of date."""
+        """The unmet conditions. Also wait if `state` was observed before the moved CoreDNS pod was deleted."""
         unmet = health.missing(self._required, state)
         outdated = any(pod["metadata"]["name"] == self.moved and not pods.is_terminating(pod) for pod in state.pods)
         return [*unmet, "a CoreDNS replica is moving to another node"] if self._required.coredns and outdated else unmet
 
 
-def check(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers: static_pods.Containers) -> Result:
+def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers: static_pods.Containers) -> Result:
     """Wait for the conditions. In check mode, observe only once."""
     started = time.monotonic()
     if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
-    required = requirements(module, disk)
+    required = requirements_from_params(module, disk)
     observe_once = partial(observe, kubectl, heartbeats.Monitor(kubectl), disk, containers, required, module.check_mode)
     result: Result = {"missing": []}
     if module.check_mode:
@@ -325,7 +328,9 @@ def check(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers: stati
         moved = health.pod_to_move(state) if required.spread else None
     else:
         poller = Poller(kubectl, required, observe_once)
-        state = wait_until(poller.poll, poller.missing, module.params["timeout"], "E2211", FIX, INTERVAL_SECONDS)
+        state = wait_until(
+            poller.poll, poller.missing, module.params["timeout"], "E2211", UNHEALTHY_FIX, INTERVAL_SECONDS
+        )
         moved = poller.moved
     if moved:
         result["moved"] = moved
@@ -359,7 +364,7 @@ def main() -> None:
     runner = SubprocessRunner()
     kubectl = DirectKubectl(runner, module.params["kubeconfig"], retry_seconds=0)
     containers = static_pods.Containers(runner)
-    finish(module, lambda: check(module, kubectl, Disk(), containers))
+    finish(module, lambda: check_health(module, kubectl, Disk(), containers))
 
 
 if __name__ == "__main__":

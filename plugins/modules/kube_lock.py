@@ -70,7 +70,7 @@ from ..module_utils.core import run_lock
 from ..module_utils.core.module import Result, finish
 
 
-def work(module: AnsibleModule, lock_file: run_lock.LockFile, now: float) -> Result:
+def acquire_or_release(module: AnsibleModule, lock_file: run_lock.LockFile, now: float) -> Result:
     """Acquire or release the lock. Return ``failed`` and ``msg`` if another run holds it."""
     params, lock = module.params, lock_file.held()
     held_by_this_run = lock is not None and lock.run_id == params["run_id"]
@@ -103,7 +103,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: work(module, run_lock.LockFile(), time.time()))
+    finish(module, lambda: acquire_or_release(module, run_lock.LockFile(), time.time()))
 
 
 if __name__ == "__main__":

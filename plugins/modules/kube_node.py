@@ -67,7 +67,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changed_nodes:
-  description: Nodes that were changed, or would be.
+  description: Nodes that were changed, or would be in check mode.
   returned: always
   type: list
   elements: str
@@ -96,7 +96,9 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     existing = {node["metadata"]["name"]: node for node in kubectl.nodes()}
     absent = [name for name in desired if name not in existing]
     if absent and not module.check_mode:
-        raise QuorumError("E2222", f"the cluster has no node {', '.join(absent)}", "join it to the cluster first")
+        raise QuorumError(
+            "E2222", f"node not found in the cluster: {', '.join(absent)}", "join the host to the cluster first"
+        )
     changed, diff = list(absent), {"before": "", "after": ""}
     for name, settings in desired.items():
         if name in existing and (change := node_changes.patch(existing[name], settings)):
@@ -104,11 +106,11 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
             for side, lines in zip(diff, node_changes.describe(existing[name], change)):
                 diff[side] += "".join(f"{line}\n" for line in lines)
             if not module.check_mode:
-                apply(kubectl, settings, change)
+                patch_node(kubectl, settings, change)
     return {"changed": bool(changed), "changed_nodes": changed, "diff": diff}
 
 
-def apply(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
+def patch_node(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
     """Patch one node. After a conflict, recompute the patch for the current Node."""
     for attempt in range(1, ATTEMPTS + 1):
         try:

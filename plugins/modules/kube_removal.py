@@ -25,11 +25,11 @@ options:
     elements: str
     required: true
   found:
-    description: The C(hosts) of the plan that M(quorum.kubernetes.cluster_plan) returned.
+    description: The per-host plans (C(plan.hosts)) that M(quorum.kubernetes.cluster_plan) returned.
     type: dict
     required: true
   local_etcd:
-    description: Whether etcd runs on the control planes.
+    description: Whether the cluster uses stacked etcd.
     type: bool
     default: true
 attributes:
@@ -51,7 +51,8 @@ EXAMPLES = r"""
 RETURN = r"""
 removals:
   description:
-    - By host, in the order of removal. C(kind) is V(worker), V(dead_control_plane), V(control_plane) or V(nothing).
+    - The steps for each host, in the order of removal.
+    - C(kind) is V(worker), V(dead_control_plane), V(control_plane) or V(nothing).
       C(drain), C(member), C(reset) and C(node) say whether the drain, etcd member removal, reset and Node deletion run.
     - C(name) is the name of the node, C(peer_urls) has the peer URL of its etcd member, and C(balancers) lists the
       hosts that still run HAProxy at that step.
@@ -81,8 +82,7 @@ from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd.quorum import ControlPlane, MemberView
 from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, removal_plan
 
-# The state of an unreachable host.
-UNKNOWN = "unknown"
+UNREACHABLE_STATE = "unknown"
 
 
 class PlannedHost(TypedDict):
@@ -106,13 +106,13 @@ def etcd_members(disk: Disk) -> list[MemberView]:
     return view.for_quorum()
 
 
-def leaving(host: str, entry: PlannedHost) -> removal_plan.HostToRemove:
+def host_to_remove(host: str, entry: PlannedHost) -> removal_plan.HostToRemove:
     return removal_plan.HostToRemove(
         host=host,
         name=entry["node_name"],
         address=entry["node_ip"],
-        reachable=entry["state"] != UNKNOWN,
-        installed=entry["state"] not in (UNKNOWN, host_state.NONE),
+        reachable=entry["state"] != UNREACHABLE_STATE,
+        installed=entry["state"] not in (UNREACHABLE_STATE, host_state.NONE),
         control_plane="control_plane" in entry["roles"],
     )
 
@@ -125,14 +125,15 @@ def balancers(host: str, removed: list[str], planned: dict[str, PlannedHost]) ->
     return [
         name
         for name, entry in planned.items()
-        if entry["state"] == host_state.COMPLETE or ("load_balancer" in entry["roles"] and entry["state"] != UNKNOWN)
+        if entry["state"] == host_state.COMPLETE
+        or ("load_balancer" in entry["roles"] and entry["state"] != UNREACHABLE_STATE)
         if name == host or name not in removed
     ]
 
 
 def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]:
     steps = [f"remove {', '.join(removed)} from the inventory, then run cluster.yml"]
-    if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNKNOWN):
+    if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNREACHABLE_STATE):
         steps.append(f"wipe {unreachable} before it is powered on again: it still has this cluster's keys")
     return steps
 
@@ -142,7 +143,7 @@ def plan(
 ) -> Result:
     """Plan the removal of all hosts. `port` is the API servers' port."""
     summaries = [nodes.summary(node) for node in kubectl.nodes()]
-    hosts = {host: leaving(host, planned[host]) for host in removed}
+    hosts = {host: host_to_remove(host, planned[host]) for host in removed}
     unreachable = {host.name for host in hosts.values() if not host.reachable}
     # The node of a host that has just failed is still Ready, but its pods would never terminate in a drain.
     expired = heartbeats.expired(kubectl, {node["name"] for node in summaries if node["ready"]} & unreachable)
@@ -178,14 +179,14 @@ def main() -> None:
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
 
-    def work() -> Result:
+    def plan_removal() -> Result:
         on_disk = disk_facts.read(Disk())
         if on_disk.api is None:
             raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
         members = etcd_members(Disk()) if module.params["local_etcd"] else []
         return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1])
 
-    finish(module, work)
+    finish(module, plan_removal)
 
 
 if __name__ == "__main__":

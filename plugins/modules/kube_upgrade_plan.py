@@ -139,7 +139,7 @@ def refuse_forbidden_evictions(forbidden: dict[str, list[Blocker]]) -> None:
     """Raise QuorumError if the drain policy forbids evicting any pod."""
     if forbidden:
         pods = "; ".join(f"{host}: {blocker}" for host, blockers in forbidden.items() for blocker in blockers)
-        fix = "move or delete these pods, or set the variable named for each, and run again"
+        fix = "move or delete these pods, or set the variable shown with each pod, then run again"
         raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {pods}", fix)
 
 

@@ -14,7 +14,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Encrypts the shared control plane certificates with a new random key and uploads them to the cluster
     (C(kubeadm init phase upload-certs)), so that further control planes can join.
-  - They expire after two hours. M(quorum.kubernetes.kubeadm_token) with C(state=cleanup) deletes them earlier.
+  - The upload expires after two hours. M(quorum.kubernetes.kubeadm_token) with C(state=cleanup) deletes it earlier.
   - The key is briefly stored in a file that only root can read. It never appears on a command line.
   - Set C(no_log) on the task, because it returns the key.
 extends_documentation_fragment:
@@ -53,24 +53,24 @@ from ..module_utils.kubeadm.command import private_file
 TIMEOUT_SECONDS = 120
 
 
-def configuration(kubectl: Kubectl, disk: Disk, key: str) -> str:
+def upload_config(kubectl: Kubectl, disk: Disk, key: str) -> str:
     """The configuration for upload-certs: the key, this node's name, and the stored ClusterConfiguration.
 
     Without the ClusterConfiguration, kubeadm would look up a version online and not know about external etcd.
     """
-    cluster = cluster_facts.stored_configuration(kubectl)
-    if not cluster:
+    cluster_config = cluster_facts.stored_configuration(kubectl)
+    if not cluster_config:
         fix = "check that the cluster was created with kubeadm"
         raise QuorumError("E2155", "the ConfigMap kube-system/kubeadm-config has no ClusterConfiguration", fix)
     on_disk = disk_facts.read(disk)
-    init = {**documents.of_node(on_disk.node_name, on_disk.api), "certificateKey": key}
-    return f"{documents.to_text([init])}---\n{cluster}"
+    init_config = {**documents.of_node(on_disk.node_name, on_disk.api), "certificateKey": key}
+    return f"{documents.to_text([init_config])}---\n{cluster_config}"
 
 
 def upload(runner: Runner, kubectl: Kubectl, disk: Disk, kubeconfig: str, directory: str = RUN_DIRECTORY) -> str:
     """Upload the certificates and return their key."""
     key = tokens.new_certificate_key()
-    with private_file(directory, "upload-", configuration(kubectl, disk, key)) as path:
+    with private_file(directory, "upload-", upload_config(kubectl, disk, key)) as path:
         command = ["kubeadm", "init", "phase", "upload-certs", "--upload-certs", "--skip-certificate-key-print"]
         result = runner.run([*command, f"--config={path}", f"--kubeconfig={kubeconfig}"], timeout=TIMEOUT_SECONDS)
     if not result.ok:
@@ -87,12 +87,12 @@ def main() -> None:
     runner = SubprocessRunner()
     kubeconfig = module.params["kubeconfig"]
 
-    def work() -> Result:
+    def upload_with_new_key() -> Result:
         if module.check_mode:
             return {"changed": True}
         return {"changed": True, "certificate_key": upload(runner, Kubectl(runner, kubeconfig), Disk(), kubeconfig)}
 
-    finish(module, work)
+    finish(module, upload_with_new_key)
 
 
 if __name__ == "__main__":

@@ -15,7 +15,7 @@ description:
   - Reports every certificate of the host with its remaining validity in days.
   - Renews a control plane's certificates with C(kubeadm certs renew), and restarts the static pods that still use old
     ones, even after an interrupted run. This needs no API server, so it works after all certificates have expired.
-  - The kubelet rotates its own certificate, and CAs are not renewed. Both are only reported.
+  - The kubelet rotates its own certificate, and CAs are not renewed. These certificates are only reported.
 options:
   state:
     description:
@@ -72,12 +72,12 @@ expired:
   type: list
   elements: str
 renew:
-  description: Names of certificates that were renewed, or need to be.
+  description: Names of certificates that were renewed, or are due.
   returned: success
   type: list
   elements: str
 restart:
-  description: Components that were restarted, or need to be.
+  description: Components that were restarted, or are due.
   returned: success
   type: list
   elements: str
@@ -99,8 +99,8 @@ from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.kubeadm import certificates, cluster_facts, disk_facts, documents, kubelet, static_pods
 
-STOP_SECONDS = 30  # etcd may need this long to transfer its leadership (measured)
-RENEW_SECONDS = 300
+STOP_TIMEOUT_SECONDS = 30  # etcd can take this long to transfer leadership when it stops
+RENEW_TIMEOUT_SECONDS = 300
 
 
 class Params(TypedDict):
@@ -144,7 +144,7 @@ class Certs:
         components = {cert.holder for cert in host_certs if cert.name in renew}
         restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
         if control_plane and not renew:
-            restart = certificates.to_restart(host_certs, self._started())
+            restart = certificates.to_restart(host_certs, self._start_times())
         return Status(host_certs, now, renew, restart)
 
     def renew(self, configuration: documents.Document | None) -> None:
@@ -157,7 +157,7 @@ class Certs:
             on_disk = disk_facts.read(self._disk)
             argv.append("--config=/dev/stdin")
             text = documents.to_text([documents.of_node(on_disk.node_name, on_disk.api), configuration])
-        result = self._runner.run(argv, stdin=text, timeout=RENEW_SECONDS)
+        result = self._runner.run(argv, stdin=text, timeout=RENEW_TIMEOUT_SECONDS)
         if not result.ok:
             raise QuorumError(
                 "E2542",
@@ -171,14 +171,14 @@ class Certs:
         If a component is not running, the kubelet is restarted too, which resets its restart backoff.
         """
         host_certs = certificates.read(self._disk)
-        started = self._started()
+        started = self._start_times()
         stale = certificates.to_restart(host_certs, started)
         not_running = certificates.missing_components(host_certs, started)
         if not (stale or not_running):
             return
         for name in stale:
             is_api_server = name == paths.API_SERVER
-            self._containers.stop([name], static_pods.API_SERVER_SECONDS if is_api_server else STOP_SECONDS)
+            self._containers.stop([name], static_pods.API_SERVER_SECONDS if is_api_server else STOP_TIMEOUT_SECONDS)
         if not_running:
             kubelet.restart(self._runner)
 
@@ -190,7 +190,9 @@ class Certs:
             return [f"{name} is not running with its new certificate" for name in names]
 
         fix = "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
-        wait_until(self._started, pending, timeout, "E2543", fix, interval=1.0, clock=self._clock, sleep=self._sleep)
+        wait_until(
+            self._start_times, pending, timeout, "E2543", fix, interval=1.0, clock=self._clock, sleep=self._sleep
+        )
 
     def _api_is_reachable(self) -> bool:
         try:
@@ -198,7 +200,7 @@ class Certs:
         except QuorumError:
             return False
 
-    def _started(self) -> dict[str, float]:
+    def _start_times(self) -> dict[str, float]:
         return static_pods.started(self._containers.running(), certificates.COMPONENTS)
 
 
@@ -212,7 +214,7 @@ def verify_renewed(before: Status, after: Status) -> None:
     ]
     if not_renewed:
         problem = f"kubeadm did not renew {', '.join(not_renewed)}: the CA key is not on this host"
-        raise QuorumError("E2542", problem, "renew them on a host that has the CA key")
+        raise QuorumError("E2542", problem, "renew these certificates on a host that has the CA key")
 
 
 def run(params: Params, check_mode: bool, certs: Certs) -> Result:
@@ -249,12 +251,12 @@ def main() -> None:
     )
     runner = SubprocessRunner()
 
-    def work() -> Result:
+    def report_or_renew() -> Result:
         if module.params["state"] == "renewed":
             LongCommand(runner).wait_for_running(module.params["timeout"])
         return run(module.params, module.check_mode, Certs(runner, Disk()))
 
-    finish(module, work)
+    finish(module, report_or_renew)
 
 
 if __name__ == "__main__":

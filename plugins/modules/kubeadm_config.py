@@ -17,13 +17,13 @@ description:
     be repeated.
   - Waits until each changed component is healthy; the kubelet must renew the node's Lease. If a component crashes or
     does not start, its previous file is restored and verified, and the module fails with the component's reason.
-  - The previous file stays in C(/etc/kubernetes/tmp/quorum-previous) until then. After an interruption the next call
-    verifies the change or rolls it back.
+  - The previous file is saved in C(/etc/kubernetes/tmp/quorum-previous) until the change is verified. After an
+    interruption, the next run verifies the change or rolls it back.
   - Refuses to drop flags and mounts that were added to a manifest manually (see O(overwrite)), and to start etcd on
     another data directory.
   - Before a kubeconfig is pointed at a new endpoint, an API server of this cluster must be reachable there.
   - Removes arguments, mounts and SANs that were set earlier and are no longer in O(documents). Other settings of the
-    kubelet and kube-proxy, and other flags in C(kubeadm-flags.env), are reset to their defaults, whoever set them.
+    kubelet and kube-proxy, and other flags in C(kubeadm-flags.env), are reset to their defaults, even if set manually.
     The file C(/etc/default/kubelet) is left alone.
 options:
   documents:
@@ -127,7 +127,7 @@ from ..module_utils.kubeadm.kube_proxy import KubeProxy
 from ..module_utils.kubeadm.verification import KUBELET_UNIT, Verifier
 
 KUBEADM_SECONDS = 300
-EARLIER_RUN_TIMEOUT = 900  # to wait for commands that an interrupted run has left running
+PREVIOUS_RUN_TIMEOUT = 900  # seconds to wait for commands that an interrupted run has left running
 ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 HOST = "host"
 CLUSTER = "cluster"
@@ -151,7 +151,7 @@ KUBELET_FILES = {
     drift.KUBELET_FLAGS: paths.KUBELET_FLAGS,
     "kubelet.conf": paths.KUBELET_CONF,
 }
-# All components share this directory. It is on the same file system as the PKI, so certificates are moved atomically.
+# Scratch directory for all components. It is on the same file system as the PKI, so certificates move atomically.
 # It keeps the name from an earlier release, so that leftovers of that release are removed too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
 # Workers have no API server, but without an address kubeadm needs a default route, which an air-gapped host may lack.
@@ -187,7 +187,7 @@ class Host:
         return config_facts.running(Kubectl(self._runner, paths.KUBELET_CONF), self._disk)
 
     def unverified(self) -> list[str]:
-        """The parts whose change was interrupted, in dependency order."""
+        """The parts (static pods, kubelet files, kube-proxy) whose change was interrupted, in dependency order."""
         return [part for part in (*POD_PHASES, *KUBELET_FILES, drift.PROXY_MAP) if part in self._journal.unverified()]
 
     def resume(self, part: str) -> str:
@@ -199,7 +199,7 @@ class Host:
             if part in POD_PHASES:
                 self._verifier.static_pod(part)
             else:
-                self._restart_kubelet()  # it may not have read the file
+                self._restart_kubelet()  # the kubelet may not have read the changed file yet
                 self._verifier.kubelet(ready=False)
         except QuorumError as error:
             self._roll_back(part, error)
@@ -231,16 +231,16 @@ class Host:
             self._update_static_pod(part, desired)
 
     def try_kubelet(self, desired: Configuration) -> None:
-        """Give the kubelet a configuration that the cluster has not stored yet, so that no other node can read it.
+        """Try a kubelet configuration on this node only, before it is stored in the cluster for all nodes.
 
-        A dry run of `kubeadm init` writes the same file as a join. It must not see the CA, whose key a worker lacks.
+        A dry run of `kubeadm init` generates the file. It uses an empty PKI directory, because workers have no CA key.
         """
         scratch = self._disk.path(SCRATCH)
         scratch_config = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
         text = self._dry_run(["kubelet-start"], "config.yaml", scratch_config)
         self._update_kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
 
-    def await_endpoint(self, desired: Configuration) -> None:
+    def wait_for_endpoint(self, desired: Configuration) -> None:
         """Wait until an API server of this cluster is reachable at the endpoint."""
         address = urlsplit(kubeconfigs.url(desired.cluster))
         name, port = address.hostname or "", str(address.port or pod_manifest.DEFAULT_API_PORT)
@@ -249,7 +249,7 @@ class Host:
             reason = cluster_facts.readyz(name, port, self._disk.path(paths.CA_CERTIFICATE))
             return [f"{address.netloc} does not reach an API server of this cluster: {reason}"] if reason else []
 
-        fix = "route that address to the API servers or correct it, and run again; the old endpoint still works"
+        fix = "correct the new endpoint or route it to the API servers, then run again; the old endpoint still works"
         wait_until(pending, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
 
     def _update_static_pod(self, name: str, desired: Configuration) -> None:
@@ -272,7 +272,7 @@ class Host:
         self._journal.record(name, [*applied, *settings])
         self._journal.begin(name, previous)
         try:
-            self._replace(name, lambda: self._run_phase(POD_PHASES[name], desired))
+            self._replace_manifest(name, lambda: self._run_phase(POD_PHASES[name], desired))
         except QuorumError as error:
             self._roll_back(name, error)
             self._journal.record(name, applied)
@@ -280,7 +280,7 @@ class Host:
         self._journal.end(name)
         self._journal.record(name, settings)
 
-    def _replace(self, name: str, write: Callable[[], None]) -> None:
+    def _replace_manifest(self, name: str, write: Callable[[], None]) -> None:
         """Write a manifest, and wait until its pod is ready."""
         self._manifests.replace(name, write)
         self._verifier.static_pod(name)
@@ -297,7 +297,7 @@ class Host:
             elif self._disk.read(path) == self._journal.previous(part):
                 self._verifier.static_pod(part)
             else:
-                self._replace(part, restore)
+                self._replace_manifest(part, restore)
                 # If the API server was down for long, pods stay NotReady until the kubelet's back-off has ended.
                 kubelet.restart(self._runner)
         except QuorumError as error:
@@ -356,15 +356,17 @@ class Host:
     def _update_kube_proxy(self, desired: Configuration) -> None:
         """Change the configuration of kube-proxy and restart its pods, node by node.
 
-        kubeadm only prints the ConfigMap. It would also replace the DaemonSet, which starts a rollout of its own.
+        kubeadm is only used to print the ConfigMap. Running its phase would replace the DaemonSet and start a rollout.
         """
         kubeadm = ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}"]
         print_manifest = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED_FILE))}"
         texts = self._generate([["sh", "-c", print_manifest]], desired).split("\n---")  # no newline after the last ---
-        maps = Kubectl(self._runner).yaml_to_json([text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"])
-        if not maps:
+        config_maps = Kubectl(self._runner).yaml_to_json(
+            [text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"]
+        )
+        if not config_maps:
             raise QuorumError("E2571", "kubeadm printed no ConfigMap for kube-proxy", "report this as a bug")
-        self._kube_proxy.change(maps[0]["data"])
+        self._kube_proxy.change(config_maps[0]["data"])
 
     def _run_script(self, steps: Sequence[Sequence[str]], config: str) -> None:
         self._run(["/bin/sh", "-c", " && ".join(shlex.join(step) for step in steps)], config)
@@ -421,8 +423,8 @@ def with_rollback_note(error: QuorumError) -> QuorumError:
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Result:
-    """Change what differs and return the module's result. Workers have no `kubectl`, because they store nothing."""
-    # First, because the interrupted change may have stopped the only API server.
+    """Apply the configuration and return the module's result. `kubectl` is None on workers."""
+    # Resolve an interrupted change first, because it may have stopped the only API server.
     unverified = {part: "pending" if check_mode else host.resume(part) for part in host.unverified()}
     changes = {} if params["part"] == UNVERIFIED else converge(params, check_mode, kubectl, host)
     lines = [f"{part}: interrupted change: {outcome}\n" for part, outcome in unverified.items()]
@@ -431,28 +433,32 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
-    """Change what differs, and return the changes by part."""
+    """Apply the settings that differ from the desired configuration, and return the changes by part."""
     desired = drift.of_documents(params["documents"])
     desired = replace(desired, kubelet_args=params["kubelet_extra_args"])
     if params["part"] == KUBELET:
         return try_kubelet(desired, check_mode, host)
     stored = config_facts.stored(kubectl) if kubectl else Configuration()
-    maps = drift.stored_changes(stored, desired)
+    config_maps = drift.stored_changes(stored, desired)
     if params["part"] == CLUSTER:
-        changes = maps
+        changes = config_maps
     elif params["part"] == KUBECONFIGS:
         changes = kubeconfigs.differences(host.running().servers, desired.cluster)
     else:
         running = host.running()
         # Kubelets read their configuration from the cluster. The rest is stored after all control planes were changed.
-        changes = {name: lines for name, lines in maps.items() if name == drift.KUBELET_MAP}
+        changes = {name: lines for name, lines in config_maps.items() if name == drift.KUBELET_MAP}
         changes.update(manual_changes.host_changes(running, stored, desired, params["overwrite"]))
         if drift.ETCD in changes:
             manual_changes.refuse_moved_data(manual_changes.moved_data(running, stored))
         lost = {name: edits for name, edits in manual_changes.find(running, stored, desired).items() if name in changes}
         if lost and not params["overwrite"]:
             message = f"manual changes to static pod manifests would be lost: {manual_changes.describe(lost)}"
-            raise QuorumError("E2577", message, f"add them to the inventory, or add -e {manual_changes.OVERWRITE}=true")
+            raise QuorumError(
+                "E2577",
+                message,
+                f"add these settings to the inventory, or discard them with -e {manual_changes.OVERWRITE}=true",
+            )
     if not check_mode:
         apply_changes(changes, stored, drift.to_store(stored, desired), host)
     return changes
@@ -475,7 +481,7 @@ def apply_changes(
 ) -> None:
     """Change these parts, one after another."""
     if any(kubeconfigs.changes_server(lines) for lines in changes.values()):
-        host.await_endpoint(desired)
+        host.wait_for_endpoint(desired)
     for part in changes:
         try:
             host.change(part, desired)
@@ -502,12 +508,12 @@ def main() -> None:
     command = LongCommand(runner)
     is_control_plane = disk.exists(paths.API_SERVER_MANIFEST)
 
-    def work() -> Result:
+    def run_exclusively() -> Result:
         host = Host(runner, disk, command, module.params["timeout"])
-        with command.sequence(EARLIER_RUN_TIMEOUT):
+        with command.sequence(PREVIOUS_RUN_TIMEOUT):
             return run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
 
-    finish(module, work)
+    finish(module, run_exclusively)
 
 
 if __name__ == "__main__":

@@ -54,8 +54,8 @@ options:
     default: 0
   api_timeout:
     description:
-      - Seconds to wait for the API server of an initialized control plane whose kubelet runs. It takes a while to start
-        after a reboot.
+      - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
+        time to start after a reboot.
     type: int
     default: 45
   running_timeout:
@@ -87,7 +87,7 @@ host:
   type: dict
   contains:
     hostname:
-      description: The host's own name.
+      description: The hostname.
       type: str
     epoch:
       description: The host's clock in epoch seconds.
@@ -105,7 +105,7 @@ host:
       description: Architecture as Kubernetes names it, such as C(amd64).
       type: str
     kernel:
-      description: Release of the kernel.
+      description: Kernel release.
       type: str
     cpus:
       description: Number of available CPUs.
@@ -195,7 +195,7 @@ host:
       description: Whether a timer of M(quorum.kubernetes.etcd_snapshot_timer) is installed.
       type: bool
     tools:
-      description: Whether M(quorum.kubernetes.host_tools) has installed something.
+      description: Whether M(quorum.kubernetes.host_tools) has installed any tools.
       type: bool
     kubelet_certificates:
       description: Whether this host approves kubelet serving certificates.

@@ -12,7 +12,7 @@ short_description: Initialize the first control plane node of a cluster
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A second call waits for that unit.
+  - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.
   - Does nothing on a control plane that is already initialized.
   - Resumes an interrupted init if O(clean=true). etcd's data and the CAs are preserved; other certificates and the
     kubeconfigs are regenerated. Fails on a host that has etcd data but no CAs.
@@ -64,7 +64,7 @@ state:
   type: str
   sample: none
 reasons:
-  description: Why the host was not complete.
+  description: Why the state was not V(complete).
   returned: always
   type: list
   elements: str
@@ -93,24 +93,24 @@ class Params(CommonParams):
 
 
 def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
-    """Initialize this host as the first control plane, unless it is already complete."""
+    """Initialize this host as the first control plane, unless it is already initialized."""
     init, cluster = (documents.find(params["documents"], f"{kind}Configuration") for kind in ("Init", "Cluster"))
     if init is None or cluster is None:
         raise QuorumError("E2151", "documents must contain an InitConfiguration and a ClusterConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])
+    host_status = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])
     ports = network.listening(runner, disk, kubeadm_init.local_ports(init["localAPIEndpoint"]["bindPort"]))
     local_etcd = "external" not in (cluster.get("etcd") or {})
-    plan = kubeadm_init.plan(on_disk.observed, current, ports, local_etcd, params["clean"])
-    if plan.run and local_etcd and current.state == host_state.NONE:
+    plan = kubeadm_init.plan(on_disk.observed, host_status, ports, local_etcd, params["clean"])
+    if plan.run and local_etcd and host_status.state == host_state.NONE:
         data_guard.refuse_other_files(disk, params["ignore_preflight_errors"])
     if plan.run and not check_mode:
         run(params, plan, disk, long_command, local_etcd)
     return {
         "changed": plan.run or waited,
-        "state": current.state,
-        "reasons": list(current.reasons),
+        "state": host_status.state,
+        "reasons": list(host_status.reasons),
         "diff": {"before": "", "after": documents.to_text(params["documents"]) if plan.run else ""},
         "cluster": {"ca_cert_hash": disk_facts.read(disk).ca_sha256},
     }

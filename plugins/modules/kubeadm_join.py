@@ -12,7 +12,7 @@ short_description: Join a host to a cluster as a worker or control plane node
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A second call waits for that unit.
+  - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.
   - Every join verifies the hash of the cluster's CA certificate.
   - Does nothing on a host that has already joined, except remove a leftover bootstrap kubeconfig.
   - After an interrupted join, resets the host and joins again if O(clean=true). First remove any etcd member that the
@@ -100,7 +100,7 @@ state:
   type: str
   sample: none
 reasons:
-  description: Why the host was not complete.
+  description: Why the state was not V(complete).
   returned: always
   type: list
   elements: str
@@ -156,42 +156,42 @@ class Params(CommonParams):
 
 
 def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_command: LongCommand) -> Result:
-    """Join this host to the cluster, unless it is already complete."""
+    """Join this host to the cluster, unless it has already joined."""
     document = documents.find(params["documents"], "JoinConfiguration")
     if document is None:
         raise QuorumError("E2151", "documents must contain a JoinConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    current = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])
-    if params["forgotten"] and current.state == host_state.COMPLETE:
-        current = replace(current, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
+    host_status = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])
+    if params["forgotten"] and host_status.state == host_state.COMPLETE:
+        host_status = replace(host_status, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
     result: Result = {
-        "changed": waited or current.state != host_state.COMPLETE,
-        "state": current.state,
-        "reasons": list(current.reasons),
-        "removed": list(current.leftovers),
+        "changed": waited or host_status.state != host_state.COMPLETE,
+        "state": host_status.state,
+        "reasons": list(host_status.reasons),
+        "removed": list(host_status.leftovers),
         "kept": "",
         "diff": {"before": "", "after": ""},
     }
-    if current.state == host_state.COMPLETE:
+    if host_status.state == host_state.COMPLETE:
         return result
-    if current.leftovers:
-        for path in [] if check_mode else current.leftovers:
+    if host_status.leftovers:
+        for path in [] if check_mode else host_status.leftovers:
             disk.remove(path)
         return result
     runs_etcd = params["local_etcd"] and "controlPlane" in document
-    if runs_etcd and current.state == host_state.NONE:
+    if runs_etcd and host_status.state == host_state.NONE:
         # An interrupted rejoin may have left copies of the old data.
-        copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
-        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], copies)
-    if current.state == host_state.PARTIAL:
-        host_state.refuse_interrupted(current, params["clean"])
+        data_copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
+        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], data_copies)
+    if host_status.state == host_state.PARTIAL:
+        host_state.refuse_interrupted(host_status, params["clean"])
         refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)
         cleanup.refuse_voting_member(disk)
         result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()
     result["diff"] = {"before": "", "after": documents.to_text(params["documents"])}
     if not check_mode:
-        if current.state == host_state.PARTIAL:
+        if host_status.state == host_state.PARTIAL:
             result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
         cleanup.restore_saved_pki(disk)
         first_start = kubelet.FirstStart(runner, disk)
@@ -202,7 +202,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
 
 def refuse_foreign_etcd_data(on_disk: disk_facts.OnDisk, ca_cert_hashes: list[str], check_mode: bool) -> None:
-    """Raise QuorumError if the host has etcd data but not this cluster's CA. Check mode may have no hashes."""
+    """Raise QuorumError if the host has etcd data but not this cluster's CA. In check mode, hashes are optional."""
     if on_disk.observed.etcd_data and on_disk.ca_sha256 not in ca_cert_hashes and (ca_cert_hashes or not check_mode):
         problem = f"{paths.ETCD_DATA} contains etcd data that may belong to another cluster"
         raise QuorumError("E2114", problem, "back up the data if you need it, empty the directory, and run again")

@@ -44,7 +44,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Reports what would be restored; only the ClusterRoleBinding if C(admin.conf) is not authorized.
+    description: Reports what would be restored. If C(admin.conf) is unauthorized, reports only the ClusterRoleBinding.
   diff_mode:
     support: full
     description: Lists the restored objects.
@@ -58,7 +58,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 restored:
-  description: The objects that were restored, or would be.
+  description: The objects that were restored, or would be in check mode.
   returned: success
   type: list
   elements: str

@@ -48,7 +48,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 removed:
-  description: What was removed, or would be.
+  description: What was removed, or would be in check mode.
   returned: always
   type: list
   elements: str

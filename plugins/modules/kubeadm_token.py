@@ -12,7 +12,7 @@ short_description: Create and delete bootstrap tokens
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Creates a token for C(kubeadm join), deletes one by its public ID, or deletes all tokens of this collection.
+  - Creates a token for C(kubeadm join), deletes one by its public ID, or deletes all that this collection created.
   - Runs on a control plane. The token is passed on standard input and never appears on a command line.
   - Set C(no_log) on a task that creates a token, because it returns the token.
 extends_documentation_fragment:
@@ -64,7 +64,7 @@ token:
   returned: when state is present, not in check mode
   type: str
 token_id:
-  description: Its public ID.
+  description: The token's public ID.
   returned: when state is present, not in check mode
   type: str
 expires:
@@ -77,7 +77,7 @@ ca_cert_hash:
   returned: when state is present
   type: str
 deleted:
-  description: Public IDs of the tokens that were deleted, or would be.
+  description: Public IDs of the tokens that were deleted, or would be in check mode.
   returned: when state is absent or cleanup
   type: list
   elements: str
@@ -99,7 +99,7 @@ from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.kubeadm import disk_facts, tokens
 
 MAX_TTL_SECONDS = 30 * 60
-UNITS = {"s": 1, "m": 60}
+SECONDS_PER_UNIT = {"s": 1, "m": 60}
 
 
 class Params(TypedDict):
@@ -110,12 +110,12 @@ class Params(TypedDict):
     kubeconfig: str
 
 
-def seconds(ttl: str) -> int:
+def ttl_seconds(ttl: str) -> int:
     """Convert ``90s`` or ``30m`` to seconds. Raises QuorumError above 30 minutes."""
     match = re.fullmatch(r"(\d+)([sm])", ttl)
     if not match:
         raise QuorumError("E2153", f"ttl '{ttl}' must be a number followed by s or m, such as 30m")
-    value = int(match.group(1)) * UNITS[match.group(2)]
+    value = int(match.group(1)) * SECONDS_PER_UNIT[match.group(2)]
     if not 0 < value <= MAX_TTL_SECONDS:
         raise QuorumError("E2153", f"ttl '{ttl}' must be between 1s and 30m")
     return value
@@ -123,7 +123,7 @@ def seconds(ttl: str) -> int:
 
 def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: float) -> Result:
     """Create a token and return the module's result."""
-    lifetime = seconds(params["ttl"])
+    lifetime = ttl_seconds(params["ttl"])
     ca_cert_hash = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
     if check_mode:
         return {"changed": True, "ca_cert_hash": ca_cert_hash}
@@ -176,12 +176,12 @@ def main() -> None:
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
 
-    def work() -> Result:
+    def create_or_delete() -> Result:
         if module.params["state"] == "present":
             return create(kubectl, Disk(), module.params, module.check_mode, time.time())
         return delete(kubectl, module.params, module.check_mode)
 
-    finish(module, work)
+    finish(module, create_or_delete)
 
 
 if __name__ == "__main__":

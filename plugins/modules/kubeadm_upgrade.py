@@ -13,7 +13,7 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm upgrade apply) on the first control plane and C(kubeadm upgrade node) on every other host, as a
-    systemd unit, so that it survives a lost connection. A second call waits for that unit.
+    systemd unit, so that it survives a lost connection. A later run waits for that unit.
   - Does nothing if the static pod manifests, the stored ClusterConfiguration and the kubelet have the new version.
   - The new version of C(kubeadm) must be installed. Upgrade the kubelet afterwards.
   - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these

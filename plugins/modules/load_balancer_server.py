@@ -16,7 +16,7 @@ description:
   - Never drains the last available server.
 options:
   name:
-    description: Name of the server in haproxy's configuration. With O(state=ready), empty means all servers.
+    description: Name of the server in haproxy's configuration. If empty, O(state=ready) enables all servers.
     type: str
     default: ''
   state:
@@ -41,7 +41,7 @@ options:
     type: bool
     default: true
   timeout:
-    description: Seconds to wait until the server is up again; V(0) does not wait.
+    description: Seconds to wait until the server is up again. With V(0), the module does not wait.
     type: float
     default: 120
   socket:
@@ -49,7 +49,7 @@ options:
     type: path
     default: /run/haproxy/admin.sock
   master_socket:
-    description: Socket of haproxy's master process, used to find old workers after a reload. It may be missing.
+    description: Socket of haproxy's master process, used to find old workers after a reload. Ignored if missing.
     type: path
     default: /run/haproxy-master.sock
 attributes:
@@ -110,7 +110,7 @@ def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
 
 
 def stop_old_workers(master: str) -> None:
-    """Terminate the workers from before a reload, so that their clients reconnect."""
+    """Terminate the haproxy workers that are left from before a reload, so that their clients reconnect."""
     for pid in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else ():
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
@@ -127,7 +127,7 @@ def run_all(params: Options, check_mode: bool, send: haproxy.Socket, stop: Calla
     return {key: (any if key == "changed" else all)(result[key] for result in results) for key in ("changed", "serves")}
 
 
-def work(params: Options, check_mode: bool) -> Result:
+def connect_and_run(params: Options, check_mode: bool) -> Result:
     """Apply the options to the running haproxy."""
     try:
         return run_all(
@@ -154,7 +154,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: work(module.params, module.check_mode))
+    finish(module, lambda: connect_and_run(module.params, module.check_mode))
 
 
 if __name__ == "__main__":

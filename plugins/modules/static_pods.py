@@ -46,7 +46,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: The steps that were taken, or would be.
+  description: The steps that were taken, or would be in check mode.
   returned: success
   type: list
   elements: str

@@ -28,8 +28,8 @@ options:
     elements: str
   operation:
     description:
-      - The operation that follows. An error that does not affect the operation is printed as a warning. For
-        example, a wrong kubelet setting does not stop V(backup).
+      - The operation that the playbook is about to run. An error that does not affect it is printed as a warning.
+        For example, a wrong kubelet setting does not stop V(backup).
       - Some findings are errors only before the first build. With V(build) they are warnings here, and
         M(quorum.kubernetes.cluster_plan) fails if no cluster exists. With V(first_build) they are errors. With
         V(inventory) they are errors only if they are very likely mistakes.
@@ -65,7 +65,7 @@ findings:
   returned: success
   type: list
   elements: str
-  sample: ["W0102 kube_control_plane: 2 hosts tolerate the loss of 0, as 1 would. Fix: use 1 or 3."]
+  sample: ["W0104 inventory: group 'kube_node' has no hosts, so workload pods would stay Pending. Fix: add workers."]
 allowed:
   description: The findings that a C(kube_allow_*) variable allows, one line each.
   returned: success

@@ -52,7 +52,7 @@ def _base(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
 
 
-def test_the_copy_names_the_endpoint_and_is_private(tmp_path: Path) -> None:
+def test_copy_has_the_endpoint_and_private_mode(tmp_path: Path) -> None:
     path = tmp_path / "cluster.kubeconfig"
     result = Fetch({"path": str(path)}).run()
     assert result == {"changed": True, "exists": True}
@@ -71,7 +71,7 @@ def test_the_copy_names_the_endpoint_and_is_private(tmp_path: Path) -> None:
     ],
     ids=["right", "readable for others", "other endpoint", "other certificate", "not known"],
 )
-def test_only_a_copy_that_is_known_to_be_right_is_not_fetched(
+def test_fetch_is_skipped_only_for_an_up_to_date_copy(
     tmp_path: Path, text: str, mode: int, identity: str, fetches: int, changed: bool
 ) -> None:
     path = tmp_path / "cluster.kubeconfig"
@@ -82,11 +82,11 @@ def test_only_a_copy_that_is_known_to_be_right_is_not_fetched(
     assert (fetch.fetches, path.read_text(), path.stat().st_mode & 0o777) == (fetches, LOCAL_KUBECONFIG, 0o600)
 
 
-def test_a_key_is_no_part_of_what_a_host_tells() -> None:
+def test_identity_does_not_reveal_the_key() -> None:
     assert kubeconfigs.identity(HOST_KUBECONFIG) == kubeconfigs.identity(HOST_KUBECONFIG.replace("a2V5", "b3RoZXI="))
 
 
-def test_a_copy_that_cannot_be_written_is_one_clear_line(tmp_path: Path) -> None:
+def test_unwritable_copy_gives_a_one_line_error(tmp_path: Path) -> None:
     result = Fetch({"path": str(tmp_path / "none" / "cluster.kubeconfig")}).run()
     assert result["failed"] is True
     assert result["msg"].endswith("No such file or directory. Fix: make its directory writable, or choose another path")

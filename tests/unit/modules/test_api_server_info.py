@@ -35,14 +35,14 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     return run_it
 
 
-def test_it_waits_for_one_other(run) -> None:
+def test_waits_for_another_ready_api_server(run) -> None:
     assert run({LOCAL: 0, THIRD: 7}) == (True, 7)
 
 
-def test_the_last_one_is_refused_with_the_reasons_of_the_others(run) -> None:
+def test_last_ready_api_server_is_refused_with_peer_errors(run) -> None:
     with pytest.raises(QuorumError, match=f"E2580 .*{SECOND}: connection refused"):
         run({LOCAL: 0})
 
 
-def test_one_that_is_not_ready_may_be_restarted(run) -> None:
+def test_unready_api_server_may_be_restarted(run) -> None:
     assert run({}) == (False, 0)

@@ -10,6 +10,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_removal
 from ansible_collections.quorum.kubernetes.plugins.modules import apt_packages
 
 
-def test_options_have_the_names_of_what_takes_them():
+def test_removal_options_match_the_class_fields():
     documented = yaml.safe_load(apt_packages.DOCUMENTATION)["options"]["absent"]["suboptions"]
     assert set(documented) == {field.name for field in fields(PackageToRemove)}

@@ -6,6 +6,6 @@ import yaml
 from ansible_collections.quorum.kubernetes.plugins.modules import check_info
 
 
-def test_the_documented_directories_are_watched() -> None:
+def test_default_paths_match_the_documentation() -> None:
     options = yaml.safe_load(check_info.DOCUMENTATION)["options"]
     assert options["paths"]["default"] == check_info.DEFAULT_PATHS

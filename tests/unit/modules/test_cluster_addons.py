@@ -105,7 +105,7 @@ def sent_objects(runner: FakeRunner, word: str) -> list[dict[str, Any]]:
     return [item for one in documents for item in one.get("items", [one])]
 
 
-def test_a_new_add_on_is_noted_and_applied_in_one_call(tmp_path: Path) -> None:
+def test_new_addon_is_recorded_and_applied_in_one_call(tmp_path: Path) -> None:
     runner = cluster()
     assert converge(runner, tmp_path, metrics=METRICS)["changed"]
     record, *objects = sent_objects(runner, "apply")
@@ -122,7 +122,7 @@ def test_a_second_run_changes_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_what_is_no_longer_chosen_goes_and_what_users_have_stays(tmp_path: Path, check: bool) -> None:
+def test_deselected_addon_is_pruned_but_user_data_stays(tmp_path: Path, check: bool) -> None:
     runner = cluster(recorded(metrics=METRICS, storage=STORAGE), differs=False)
     result = converge(runner, tmp_path, check, metrics=METRICS)
     assert result["removed"] == ["v1 ConfigMap kube-system/storage"]
@@ -135,7 +135,7 @@ def test_what_is_no_longer_chosen_goes_and_what_users_have_stays(tmp_path: Path,
         assert record and "metrics" in record and "storage" not in record
 
 
-def test_without_any_add_on_the_record_goes_too(tmp_path: Path) -> None:
+def test_record_is_deleted_with_the_last_addon(tmp_path: Path) -> None:
     runner = cluster(recorded(storage=STORAGE))
     assert converge(runner, tmp_path)["changed"]
     assert "delete configmap quorum-addons" in runner.lines()[-1]
@@ -146,13 +146,13 @@ def test_an_object_that_an_add_on_no_longer_has_is_deleted(tmp_path: Path) -> No
     assert converge(runner, tmp_path, metrics=METRICS)["removed"] == ["v1 Secret kube-system/old"]
 
 
-def test_an_object_in_another_version_of_the_api_stays(tmp_path: Path) -> None:
+def test_api_version_change_does_not_prune_the_object(tmp_path: Path) -> None:
     before = {"objects": [{**resource("Pool", "own"), "apiVersion": "metallb.io/v1beta1"}]}
     after = {"objects": [{**resource("Pool", "own"), "apiVersion": "metallb.io/v1"}]}
     assert converge(cluster(recorded(balancer=before)), tmp_path, balancer=after)["removed"] == []
 
 
-def test_what_is_of_a_kind_that_is_gone_is_gone_too(tmp_path: Path) -> None:
+def test_object_of_a_removed_kind_counts_as_deleted(tmp_path: Path) -> None:
     unserved = Result(1, "", 'no matches for kind "Pool" in version "v1"\nensure CRDs are installed first')
     runner = cluster(recorded(balancer={"objects": [resource("Service", "webhook"), resource("Pool", "own")]}))
     runner.on("delete --ignore-not-found", unserved, NO_DIFF)
@@ -179,7 +179,7 @@ def with_manifest(runner: FakeRunner, directory: Path, *objects: dict[str, Any])
     ("manager", "applied", "shared"),
     [("cilium", ["routes", "own"], ["gateways"]), ("quorum.kubernetes", ["gateways", "routes", "rule", "own"], [])],
 )
-def test_definitions_that_others_have_made_stay(
+def test_unmanaged_crds_are_skipped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, manager: str, applied: list[str], shared: list[str]
 ) -> None:
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
@@ -191,7 +191,7 @@ def test_definitions_that_others_have_made_stay(
     assert [item["metadata"]["name"] for item in sent_objects(runner, "apply")[1:]] == applied
 
 
-def test_the_objects_of_a_manifest_are_noted_before_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_manifest_objects_are_recorded_before_inline_objects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
     objects = [resource("DaemonSet", "speakers"), resource("Service", "webhook")]
     runner = cluster()
@@ -204,7 +204,7 @@ def test_the_objects_of_a_manifest_are_noted_before_its_own(tmp_path: Path, monk
 @pytest.mark.parametrize(
     ("manager", "unmanaged"), [("helm", {"metrics": "apiservices/metrics"}), ("quorum.kubernetes", {})]
 )
-def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, unmanaged: dict[str, str]) -> None:
+def test_unmanaged_addon_is_skipped(tmp_path: Path, manager: str, unmanaged: dict[str, str]) -> None:
     existing = {"metadata": {"name": "metrics", "managedFields": [{"manager": manager}]}}
     runner = cluster().on("get apiservices metrics", Result(0, json.dumps(existing)))
     result = converge(runner, tmp_path, metrics=METRICS)
@@ -223,14 +223,14 @@ def test_what_others_installed_is_left_alone(tmp_path: Path, manager: str, unman
         ),
     ],
 )
-def test_an_add_on_that_does_not_work_is_an_error(tmp_path: Path, broken: dict[str, Any], why: str) -> None:
+def test_unhealthy_addon_is_an_error(tmp_path: Path, broken: dict[str, Any], why: str) -> None:
     with pytest.raises(QuorumError, match=f"E2211 .*: metrics: {why}"):
         converge(cluster(**broken), tmp_path, metrics=METRICS)
 
 
 @pytest.mark.parametrize("kind", ["StorageClass", "IngressClass"])
 @pytest.mark.parametrize(("other", "default"), [("false", "true"), ("true", "false")])
-def test_a_cluster_has_one_default_class(tmp_path: Path, kind: str, other: str, default: str) -> None:
+def test_only_one_class_is_the_default(tmp_path: Path, kind: str, other: str, default: str) -> None:
     mark = f"{kind.lower()}.kubernetes.io/is-default-class"
     managed = resource(kind, "a")
     managed["metadata"]["annotations"] = {mark: "true"}
@@ -246,9 +246,7 @@ def test_check_mode_without_a_cluster_would_install_all(tmp_path: Path) -> None:
     assert runner.calls == []
 
 
-def test_a_wrong_change_of_an_add_on_is_rolled_back_with_what_its_pods_need(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_broken_update_is_rolled_back_with_its_old_objects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     before = [config_map("old"), daemon_set("v1")]
     record = addons.record_of({"agent": map(reference, before)})
     running = Cluster(record, *before)

@@ -104,7 +104,7 @@ def test_a_backup_without_the_encryption_key_fails(params: dict[str, Any], tmp_p
 
 @pytest.mark.parametrize("directory", ["srv", "pki"])
 @pytest.mark.parametrize("is_old", [False, True], ids=["today's backup", "a backup that does not name it"])
-def test_the_encryption_key_is_restored_wherever_it_was(
+def test_encryption_key_is_restored_to_its_original_path(
     params: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str, is_old: bool
 ) -> None:
     key = tmp_path / directory / "keys.yml"
@@ -147,7 +147,7 @@ def test_an_old_backup_that_lacks_the_key_opens_with_a_warning(params: dict[str,
     assert len(restore(created, programs(), tmp_path)["warnings"]) == 1
 
 
-def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -> None:
+def test_backup_can_be_restored(params: dict[str, Any], tmp_path: Path) -> None:
     runner = programs()
     created = cluster_backup.run(FakeModule(params), runner)
     assert created["manifest"]["versions"] == {"kubernetes": "v1.37.1", "etcd": "3.7.0"}
@@ -162,13 +162,13 @@ def test_what_is_backed_up_opens_again(params: dict[str, Any], tmp_path: Path) -
     assert PASSPHRASE not in " ".join(runner.lines())
 
 
-def test_a_snapshot_that_cannot_be_proved_leaves_nothing(params: dict[str, Any]) -> None:
+def test_failed_snapshot_verification_leaves_no_files(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match=r"E2345 .*hash 6 instead of 5"):
         cluster_backup.run(FakeModule(params), programs(restored_hash=6))
     assert os.listdir(params["directory"]) == []
 
 
-def test_older_backups_go_when_a_new_one_is_complete(params: dict[str, Any]) -> None:
+def test_older_backups_are_pruned_after_success(params: dict[str, Any]) -> None:
     os.makedirs(params["directory"])
     for day in (1, 2, 3):
         Path(params["directory"], f"kubernetes-2020010{day}T000000Z.tar").write_text("")
@@ -180,7 +180,7 @@ def test_older_backups_go_when_a_new_one_is_complete(params: dict[str, Any]) -> 
     ]
 
 
-def test_what_killed_runs_left_goes(params: dict[str, Any]) -> None:
+def test_leftovers_of_killed_runs_are_removed(params: dict[str, Any]) -> None:
     remaining = Path(params["directory"], f"{cluster_backup.SCRATCH_PREFIX}killed")
     remaining.mkdir(parents=True)
     (remaining / backups.SNAPSHOT).write_bytes(SNAPSHOT)
@@ -188,7 +188,7 @@ def test_what_killed_runs_left_goes(params: dict[str, Any]) -> None:
     assert os.listdir(params["directory"]) == [os.path.basename(created["path"])]
 
 
-def test_what_killed_runs_of_the_first_release_left_goes_and_nothing_of_others(params: dict[str, Any]) -> None:
+def test_legacy_leftovers_are_removed_but_unrelated_files_stay(params: dict[str, Any]) -> None:
     folder = Path(params["directory"])
     remaining = {
         ".backup-a1_b2c3d/snapshot.db.part": False,
@@ -212,9 +212,7 @@ def test_what_killed_runs_of_the_first_release_left_goes_and_nothing_of_others(p
     assert {name: (folder / name).exists() for name in remaining} == remaining
 
 
-def test_a_run_that_is_killed_leaves_only_what_the_next_one_removes(
-    params: dict[str, Any], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_next_run_cleans_up_after_a_killed_run(params: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     def killed(path: str, _files: object) -> None:
         Path(f"{path}.part").write_text("half a backup")
         written.extend(os.listdir(params["directory"]))
@@ -227,7 +225,7 @@ def test_a_run_that_is_killed_leaves_only_what_the_next_one_removes(
     assert [name for name in written if not name.startswith(cluster_backup.SCRATCH_PREFIX)] == []
 
 
-def test_check_mode_writes_nothing_but_refuses_what_a_run_would_refuse(params: dict[str, Any], etcd: SavedEtcd) -> None:
+def test_check_mode_validates_without_writing(params: dict[str, Any], etcd: SavedEtcd) -> None:
     assert cluster_backup.run(FakeModule(params, True), programs())["changed"]
     assert not os.path.exists(params["directory"])
     for member in etcd.members:
@@ -236,6 +234,6 @@ def test_check_mode_writes_nothing_but_refuses_what_a_run_would_refuse(params: d
         cluster_backup.run(FakeModule(params, True), programs())
 
 
-def test_a_missing_passphrase_is_noticed_first(params: dict[str, Any]) -> None:
+def test_passphrase_is_validated_first(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match="E2350"):
         cluster_backup.run(FakeModule({**params, "passphrase": ""}, True), programs())

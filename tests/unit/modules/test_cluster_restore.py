@@ -108,7 +108,7 @@ def backup(tmp_path: Path, runner: FakeRunner) -> Backup:
 
 
 @pytest.mark.parametrize("other", [False, True])
-def test_a_backup_comes_back_whole(backup: Backup, other: bool) -> None:
+def test_backup_is_restored_completely(backup: Backup, other: bool) -> None:
     result = backup.restore(of_other_host=other)
     key = Path(backup.pki, "ca.key")
     assert result["written"] == [str(key)]
@@ -120,7 +120,7 @@ def test_a_backup_comes_back_whole(backup: Backup, other: bool) -> None:
     assert backup.restore()["written"] == [str(key)]
 
 
-def test_keys_come_back_from_the_host_that_had_them_whatever_hosts_are_called_now(backup: Backup) -> None:
+def test_keys_of_another_host_are_found_regardless_of_its_name(backup: Backup) -> None:
     key = f"{backup.pki}/ca.key"
     assert backup.restore(of_other_host=True, paths=[backup.pki, key])["written"] == [key, key]
     with pytest.raises(QuorumError, match=r"E2357 no host in the backup has .*/ca.key and /etc/ca.crt"):
@@ -135,7 +135,7 @@ def test_check_mode_verifies_and_writes_nothing(backup: Backup) -> None:
         backup.restore(check_mode=True, passphrase="another passphrase")
 
 
-def test_nothing_secret_is_in_the_open(backup: Backup, runner: FakeRunner) -> None:
+def test_backup_contains_no_plaintext_secrets(backup: Backup, runner: FakeRunner) -> None:
     backup.restore()
     message = " ".join(runner.lines()) + backup.path.read_bytes().decode(errors="replace")
     assert PASSPHRASE not in message
@@ -150,7 +150,7 @@ def test_a_wrong_passphrase_is_refused(backup: Backup) -> None:
 
 
 @pytest.mark.parametrize("passphrase", ["", "too short"])
-def test_a_passphrase_that_was_forgotten_is_not_called_a_wrong_one(backup: Backup, passphrase: str) -> None:
+def test_missing_passphrase_is_not_reported_as_wrong(backup: Backup, passphrase: str) -> None:
     with pytest.raises(QuorumError, match=r"E2350 .*KUBE_BACKUP_PASSPHRASE"):
         backup.restore(passphrase=passphrase)
 
@@ -183,7 +183,7 @@ def test_a_changed_configuration_is_refused(backup: Backup) -> None:
         backup.restore()
 
 
-def test_a_changed_sealed_part_is_refused(backup: Backup) -> None:
+def test_modified_encrypted_part_is_refused(backup: Backup) -> None:
     text = json.loads((backup.folder / backups.SEALED).read_text())
     text["data"] = text["data"][:-8] + "AAAAAAA="
     backup.write(backups.SEALED, json.dumps(text))
@@ -192,7 +192,7 @@ def test_a_changed_sealed_part_is_refused(backup: Backup) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "{", "{}", '{"format": "other"}'])
-def test_a_damaged_manifest_or_sealed_part_is_refused(backup: Backup, text: str) -> None:
+def test_corrupt_manifest_or_encrypted_part_is_refused(backup: Backup, text: str) -> None:
     backup.write(backups.SEALED, text)
     with pytest.raises(QuorumError, match="E2351"):
         backup.restore()
@@ -202,7 +202,7 @@ def test_a_damaged_manifest_or_sealed_part_is_refused(backup: Backup, text: str)
         backup.restore()
 
 
-def test_another_snapshot_is_refused(backup: Backup) -> None:
+def test_replaced_snapshot_is_refused(backup: Backup) -> None:
     other = b"y" * 1024
     (backup.folder / backups.SNAPSHOT).write_bytes(other + hashlib.sha256(other).digest())
     with pytest.raises(QuorumError, match=r"E2348 .*digest"):
@@ -216,7 +216,7 @@ def test_a_damaged_snapshot_is_refused(backup: Backup) -> None:
         backup.restore()
 
 
-def test_a_snapshot_with_other_keys_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
+def test_snapshot_with_different_etcd_keys_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
     with pytest.raises(QuorumError, match=r"E2348 .*number of keys 3 instead of 4"):
         Backup(tmp_path, runner, keys=4).restore()
 
@@ -230,9 +230,7 @@ def test_a_truncated_file_is_refused(backup: Backup, length: int) -> None:
     assert os.listdir(backup.pki) == []
 
 
-def test_a_disk_that_cannot_hold_the_data_is_noticed_before_anything_is_written(
-    backup: Backup, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_free_space_is_checked_before_writing(backup: Backup, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     data = tmp_path / "not yet there" / "etcd"
     backup.restore(data_directory=str(data), check_mode=True)
     monkeypatch.setattr(snapshots, "SPARE_MIB", 10**9)
@@ -242,7 +240,7 @@ def test_a_disk_that_cannot_hold_the_data_is_noticed_before_anything_is_written(
     backup.restore()
 
 
-def test_a_disk_that_would_cover_the_restored_data_after_a_boot_is_named(
+def test_mount_inside_the_data_directory_is_reported(
     backup: Backup, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Disk, "mount_points", lambda _disk: [str(tmp_path), f"{tmp_path}/member/wal"])
@@ -251,7 +249,7 @@ def test_a_disk_that_would_cover_the_restored_data_after_a_boot_is_named(
     assert not (tmp_path / "opened" / "here").exists()
 
 
-def test_a_disk_that_is_full_is_not_taken_for_a_bad_backup(backup: Backup, tmp_path: Path) -> None:
+def test_full_disk_is_not_reported_as_a_corrupt_backup(backup: Backup, tmp_path: Path) -> None:
     backup.restore(check_mode=True)
     (tmp_path / "full").mkdir()
     (tmp_path / "full" / backups.SNAPSHOT).symlink_to("/dev/full")
@@ -259,7 +257,7 @@ def test_a_disk_that_is_full_is_not_taken_for_a_bad_backup(backup: Backup, tmp_p
         backups.unbundle(str(backup.path), str(tmp_path / "full"))
 
 
-def test_a_missing_file_is_named(backup: Backup, tmp_path: Path) -> None:
+def test_missing_file_is_reported(backup: Backup, tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2355 .*none.tar is not a backup"):
         backup.restore(backup=str(tmp_path / "none.tar"))
     assert not (tmp_path / "opened" / "here").exists()
@@ -295,7 +293,7 @@ def ca(tmp_path: Path) -> str:
     return certificate(tmp_path / "ca.crt")
 
 
-def test_a_later_snapshot_comes_back_with_the_keys_of_the_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+def test_newer_snapshot_is_restored_with_the_backups_pki(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     backup, later = Backup(tmp_path, runner, ca=ca), NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
     result = backup.restore(snapshot=str(later.path))
     assert Path(result["snapshot"]).read_bytes() == later.content
@@ -307,14 +305,14 @@ def test_a_later_snapshot_comes_back_with_the_keys_of_the_backup(tmp_path: Path,
     assert Path(result["snapshot"]).read_bytes() == later.content
 
 
-def test_a_later_snapshot_of_another_etcd_is_refused(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+def test_newer_snapshot_of_another_etcd_is_refused(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     other = x509.ca_cert_hash(certificate(tmp_path / "other.crt"))
     with pytest.raises(QuorumError, match=r"E2354 .* the snapshot"):
         Backup(tmp_path, runner, ca=ca).restore(snapshot=str(NewerSnapshot(tmp_path, other).path))
     assert not (tmp_path / "opened" / "here").exists()
 
 
-def test_a_backup_is_refused_that_is_not_of_the_etcd_that_is_kept(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+def test_backup_must_match_the_running_etcd_ca(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     backup = Backup(tmp_path, runner, ca=ca)
     backup.restore(etcd_ca=str(tmp_path / "ca.crt"))
     backup.restore(etcd_ca=str(tmp_path / "none.crt"))
@@ -327,7 +325,7 @@ def test_a_backup_is_refused_that_is_not_of_the_etcd_that_is_kept(tmp_path: Path
     ("case", "code"),
     [("truncated", "E2355"), ("damaged", "E2342"), ("line", "E2343"), ("cluster", "E2354"), ("backup", "E2355")],
 )
-def test_a_bad_later_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca: str, case: str, code: str) -> None:
+def test_invalid_newer_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca: str, case: str, code: str) -> None:
     backup = Backup(tmp_path, runner, ca=ca)
     later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca), **({"etcd_version": "3.9.0"} if case == "line" else {}))
     if case == "truncated":
@@ -351,7 +349,7 @@ def test_a_bad_later_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, ca:
     assert os.listdir(backup.pki) == []
 
 
-def test_a_snapshot_alone_is_no_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+def test_snapshot_file_is_refused_as_a_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
     with pytest.raises(QuorumError, match=r"E2355 .* is only a snapshot, not a backup.*together with an earlier"):
         Backup(tmp_path, runner, ca=ca).restore(backup=str(later.path))

@@ -75,7 +75,7 @@ def site(tmp_path: Path) -> Site:
     return Site(tmp_path)
 
 
-def test_hosts_ask_one_signs_and_nothing_is_left_to_ask(site: Site) -> None:
+def test_signed_certificates_are_not_requested_again(site: Site) -> None:
     plan = site.plan()
     assert (plan["host"], plan["new_ca"], plan["problem"]) == ("etcd1", True, "")
     assert [(entry["host"], entry["name"]) for entry in plan["requests"]] == [
@@ -91,7 +91,7 @@ def test_hosts_ask_one_signs_and_nothing_is_left_to_ask(site: Site) -> None:
     assert site.plan()["requests"] == []
 
 
-def test_keys_stay_where_they_were_made_and_are_never_arguments(site: Site, tmp_path: Path) -> None:
+def test_private_keys_never_leave_the_host_or_appear_in_arguments(site: Site, tmp_path: Path) -> None:
     signed = site.settle()
     keys = list(tmp_path.glob("*/*.key"))
     assert sorted(key.relative_to(tmp_path).as_posix() for key in keys) == [
@@ -126,14 +126,14 @@ def test_openssl_and_python_accept_the_certificates(site: Site, tmp_path: Path) 
     assert "CA:FALSE" in shown.stdout
 
 
-def test_a_client_certificate_is_no_servers(site: Site, tmp_path: Path) -> None:
+def test_client_certificate_is_invalid_for_a_server(site: Site, tmp_path: Path) -> None:
     site.settle()
     ca, cert = tmp_path / "cp1/ca.crt", tmp_path / "cp1/apiserver.crt"
     argv = ["openssl", "verify", "-purpose", "sslserver", "-CAfile", str(ca), str(cert)]
     assert subprocess.run(argv, check=False, capture_output=True).returncode != 0
 
 
-def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
+def test_check_mode_creates_nothing(site: Site, tmp_path: Path) -> None:
     plan = site.plan(check_mode=True)
     assert len(plan["requests"]) == 5
     assert site.sign(plan, check_mode=True)["changes"][0] == "create the CA etcd-ca"
@@ -151,20 +151,20 @@ def test_check_mode_makes_nothing(site: Site, tmp_path: Path) -> None:
         (_certificate("other", "etcd1", [], ["client"]), "the private key is missing"),
     ],
 )
-def test_a_certificate_that_does_not_fit_is_asked_for_again(site: Site, overrides: dict[str, Any], reason: str) -> None:
+def test_mismatching_certificate_is_requested_again(site: Site, overrides: dict[str, Any], reason: str) -> None:
     site.settle()
     requested = site.ask("etcd1", certificates=[overrides])
     assert requested["changes"] == [f"request the certificate {overrides['name']}: {reason}"]
     assert requested["requests"][0]["csr"].startswith("-----BEGIN CERTIFICATE REQUEST-----")
 
 
-def test_a_certificate_is_renewed_before_it_ends(site: Site) -> None:
+def test_certificate_is_renewed_before_expiry(site: Site) -> None:
     site.settle(days=91)
     assert not site.ask("etcd1")["changed"]
     assert site.ask("etcd1", renew_days=92)["changes"][0].endswith("it expires within 92 days")
 
 
-def test_damage_is_noticed(site: Site, tmp_path: Path) -> None:
+def test_corrupt_files_are_detected(site: Site, tmp_path: Path) -> None:
     site.settle()
     server = CertificateSpec("server", "etcd1", ("etcd1",), ("server", "client"))
     key = tmp_path / "etcd1/server.key"
@@ -176,7 +176,7 @@ def test_damage_is_noticed(site: Site, tmp_path: Path) -> None:
     assert site.pki["etcd1"].renewal_reason(server, 90) == "the certificate is missing"
 
 
-def test_a_key_that_others_may_read_is_secured(site: Site, tmp_path: Path) -> None:
+def test_key_permissions_are_corrected(site: Site, tmp_path: Path) -> None:
     site.settle()
     key = tmp_path / "etcd1/server.key"
     key.chmod(0o644)
@@ -186,7 +186,7 @@ def test_a_key_that_others_may_read_is_secured(site: Site, tmp_path: Path) -> No
     assert key.stat().st_mode & 0o777 == 0o600
 
 
-def test_a_second_ca_is_never_made(site: Site, tmp_path: Path) -> None:
+def test_second_ca_is_never_created(site: Site, tmp_path: Path) -> None:
     site.settle()
     (tmp_path / "etcd1/ca.key").unlink()
     (tmp_path / "etcd2/server.key").unlink()

@@ -37,52 +37,52 @@ def etcd() -> FakeEtcd:
     return FakeEtcd("cp1", "cp2", "cp3")
 
 
-def test_it_describes_and_changes_nothing(etcd: FakeEtcd) -> None:
+def test_returns_the_status_without_changes(etcd: FakeEtcd) -> None:
     result = run(FakeModule(options(etcd)), etcd)
     assert (result["changed"], result["agreement"], result["leader"]) == (False, True, "cp1")
     assert etcd.changes() == []
 
 
-def test_without_a_gate_an_unhealthy_cluster_is_only_described(etcd: FakeEtcd) -> None:
+def test_unhealthy_cluster_does_not_fail_by_default(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     assert run(FakeModule(options(etcd)), etcd)["agreement"] is False
 
 
-def test_the_gate_names_what_is_not_healthy(etcd: FakeEtcd) -> None:
+def test_error_names_unhealthy_members(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     with pytest.raises(QuorumError, match="E2305 timed out after 0 s: cp2 is unhealthy"):
         run(FakeModule(options(etcd, healthy=True)), etcd)
 
 
-def test_the_gate_names_members_that_are_missing(etcd: FakeEtcd) -> None:
+def test_error_names_missing_members(etcd: FakeEtcd) -> None:
     with pytest.raises(QuorumError, match="cp4 is not a member"):
         run(FakeModule(options(etcd, members=["cp1", "cp2", "cp4"])), etcd)
 
 
-def test_the_gate_lets_an_allowed_step_through_and_says_why(etcd: FakeEtcd) -> None:
+def test_safe_step_is_allowed_with_a_reason(etcd: FakeEtcd) -> None:
     result = run(FakeModule(options(etcd, healthy=True, step=step("restart", "cp2"))), etcd)
     assert result["decision"] == ("restarting cp2 is safe: 2 of 3 voting members would be healthy, 2 are needed.")
 
 
-def test_the_gate_stops_a_step_that_endangers_quorum(etcd: FakeEtcd) -> None:
+def test_step_that_endangers_quorum_is_refused(etcd: FakeEtcd) -> None:
     etcd.member("cp1").alarm = "NOSPACE"
     with pytest.raises(QuorumError, match="restarting cp2 would risk etcd's quorum"):
         run(FakeModule(options(etcd, step=step("restart", "cp2"))), etcd)
 
 
-def test_the_gate_minds_the_control_planes(etcd: FakeEtcd) -> None:
+def test_step_considers_control_plane_health(etcd: FakeEtcd) -> None:
     hosts = [{"name": "cp1", "healthy": True}, {"name": "cp2", "healthy": False}]
     with pytest.raises(QuorumError, match="without cp1 no control plane is fully healthy"):
         run(FakeModule(options(etcd, step=step("restart", "cp1"), control_planes=hosts)), etcd)
 
 
-def test_a_learner_holds_the_gate(etcd: FakeEtcd) -> None:
+def test_learner_fails_the_health_check(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True))
     with pytest.raises(QuorumError, match="cp4 is a learner"):
         run(FakeModule(options(etcd, healthy=True)), etcd)
 
 
-def test_no_member_at_all_holds_the_gate(etcd: FakeEtcd) -> None:
+def test_empty_member_list_fails_the_health_check(etcd: FakeEtcd) -> None:
     for member in etcd.members:
         member.up = False
     with pytest.raises(QuorumError, match="Connection refused"):
@@ -90,7 +90,7 @@ def test_no_member_at_all_holds_the_gate(etcd: FakeEtcd) -> None:
 
 
 @pytest.mark.parametrize(("only", "refused"), [([], False), (["cp1"], True), (["cp1", "w1"], False)])
-def test_a_cluster_that_etcd_holds_already_is_noticed(etcd: FakeEtcd, only: list[str], refused: bool) -> None:
+def test_existing_kubernetes_cluster_is_detected(etcd: FakeEtcd, only: list[str], refused: bool) -> None:
     for member in etcd.members:
         keys = [{"key": base64.b64encode(f"/registry/minions/{name}".encode()).decode()} for name in ("cp1", "w1")]
         etcd.overrides[member.name, RANGE] = {"kvs": keys}

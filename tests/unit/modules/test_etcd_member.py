@@ -30,7 +30,7 @@ def apply(etcd: FakeEtcd, dry_run: bool, state: str, name: str) -> dict[str, Any
         ("follower", "cp1", ["move leadership from cp1 to cp3"]),
     ],
 )
-def test_check_then_run_then_check_then_run(state: str, name: str, steps: list[str]) -> None:
+def test_check_mode_and_idempotence(state: str, name: str, steps: list[str]) -> None:
     etcd = FakeEtcd("cp1", "cp2", "cp3")
     if name == "cp5":
         etcd.members.append(FakeMember(5, "cp5", learner=True))

@@ -69,7 +69,7 @@ def apply(params: dict[str, Any], check_mode: bool = False) -> dict[str, Any]:
     return etcd_release.run(FakeModule(params, check_mode), SubprocessRunner())
 
 
-def test_check_then_run_then_check_then_run(params: dict[str, Any]) -> None:
+def test_check_mode_and_idempotence(params: dict[str, Any]) -> None:
     predicted = apply(params, check_mode=True)
     assert predicted["changed"]
     assert not os.path.exists(params["directory"])
@@ -83,33 +83,31 @@ def test_check_then_run_then_check_then_run(params: dict[str, Any]) -> None:
         assert (again["changed"], again["installed"]["etcdutl"]) == (False, "3.7.1")
 
 
-def test_programs_of_mixed_versions_are_settled(params: dict[str, Any]) -> None:
+def test_mixed_binary_versions_are_replaced(params: dict[str, Any]) -> None:
     apply(params)
     Path(params["directory"], "etcdctl").write_text(SCRIPT.format("etcdctl", "3.6.14"))
     assert apply(params)["changed"]
     assert apply(params)["installed"]["etcdctl"] == "3.7.1"
 
 
-def test_only_the_wanted_programs_are_put_there(params: dict[str, Any]) -> None:
+def test_only_requested_binaries_are_installed(params: dict[str, Any]) -> None:
     apply({**params, "programs": ["etcdutl"]})
     assert os.listdir(params["directory"]) == ["etcdutl"]
 
 
-def test_an_archive_with_another_digest_is_refused_and_nothing_is_left(params: dict[str, Any]) -> None:
+def test_checksum_mismatch_leaves_no_files(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match=r"E2315 .*is expected"):
         apply({**params, "checksum": "sha256:" + "0" * 64})
     assert os.listdir(params["directory"]) == []
 
 
-def test_an_archive_that_is_not_there_is_named(params: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_archive_is_reported(params: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(download, "PAUSES", ())
     with pytest.raises(QuorumError, match=r"E2314 file:.*etcd-3.7.2.tar.gz cannot be downloaded"):
         apply({**params, "version": "3.7.2"})
 
 
-def test_an_archive_without_a_program_is_refused_before_anything_is_replaced(
-    params: dict[str, Any], tmp_path: Path
-) -> None:
+def test_archive_without_a_binary_replaces_nothing(params: dict[str, Any], tmp_path: Path) -> None:
     checksum = make_archive(tmp_path / "etcd-3.7.1.tar.gz", "3.7.1", ("etcd",))
     with pytest.raises(QuorumError, match=r"E2313 .* etcdctl, etcdutl"):
         apply({**params, "checksum": checksum})
@@ -124,7 +122,7 @@ def test_an_archive_without_a_program_is_refused_before_anything_is_replaced(
         ("3.8.0", "etcd cannot be downgraded"),
     ],
 )
-def test_a_step_that_etcd_forbids_is_refused(params: dict[str, Any], installed: str, problem: str) -> None:
+def test_unsupported_version_change_is_refused(params: dict[str, Any], installed: str, problem: str) -> None:
     os.makedirs(params["directory"])
     program = Path(params["directory"], "etcd")
     program.write_text(SCRIPT.format("etcd", installed))
@@ -133,7 +131,7 @@ def test_a_step_that_etcd_forbids_is_refused(params: dict[str, Any], installed: 
         apply(params)
 
 
-def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path: Path) -> None:
+def test_data_directory_is_private_to_the_etcd_user(params: dict[str, Any], tmp_path: Path) -> None:
     current_user = pwd.getpwuid(os.getuid())
     data = tmp_path / "data"
     data.mkdir(mode=0o755)
@@ -152,9 +150,7 @@ def test_the_data_directory_is_the_users_alone(params: dict[str, Any], tmp_path:
     assert (second["changed"], second["has_data"]) == (False, True)
 
 
-def test_the_user_gets_through_new_directories_above_its_own_on_a_hardened_host(
-    params: dict[str, Any], tmp_path: Path
-) -> None:
+def test_new_parent_directories_are_traversable_on_a_hardened_host(params: dict[str, Any], tmp_path: Path) -> None:
     options = {**params, "directory": str(tmp_path / "opt/bin"), "data_directory": str(tmp_path / "disk/data/etcd")}
     umask = os.umask(0o077)
     try:
@@ -169,7 +165,7 @@ def test_the_user_gets_through_new_directories_above_its_own_on_a_hardened_host(
     assert (tmp_path / "disk/data/etcd").stat().st_mode & 0o777 == 0o700
 
 
-def test_a_directory_of_others_is_refused_before_anything_is_changed(params: dict[str, Any], tmp_path: Path) -> None:
+def test_directory_with_unrelated_files_is_refused_before_any_change(params: dict[str, Any], tmp_path: Path) -> None:
     shared = tmp_path / "shared"
     (shared / "lost+found").mkdir(parents=True)
     before = shared.stat()
@@ -195,7 +191,7 @@ def test_a_directory_of_others_is_refused_before_anything_is_changed(params: dic
         ("EnvironmentFile=/etc/default/etcd\nExecStart=/usr/local/bin/etcd\n", MANAGED_UNIT, True),
     ],
 )
-def test_an_etcd_that_serves_others_is_refused_before_its_program_is_replaced(
+def test_unmanaged_etcd_is_refused_before_its_binary_is_replaced(
     admin_unit: str, package_unit: str, unmanaged: bool, params: dict[str, Any], units: list[Path], tmp_path: Path
 ) -> None:
     for unit, text in zip(units, (admin_unit, package_unit)):
@@ -206,13 +202,13 @@ def test_an_etcd_that_serves_others_is_refused_before_its_program_is_replaced(
         if not unmanaged:
             assert apply(options, check_mode=True)["changed"]
             return
-        with pytest.raises(QuorumError, match=r"E2420 .*s\.service "):
+        with pytest.raises(QuorumError, match=r"E2420 .*s\.service, "):
             apply(options)
     assert not os.path.exists(params["directory"])
     assert apply(params)["changed"], "its tools are wanted beside any etcd"
 
 
-def test_a_user_that_is_missing_is_made(params: dict[str, Any], tmp_path: Path) -> None:
+def test_missing_user_is_created(params: dict[str, Any], tmp_path: Path) -> None:
     runner = versioned()
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(etcd_release, "USER", "nobody-has-this-name")

@@ -32,7 +32,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_text("")
     (tmp_path / "units/etcd.service").write_text(f"EnvironmentFile={tmp_path}/etc/etcd.env\n")
-    monkeypatch.setattr(etcd_reset, "UNITS", str(tmp_path / "units"))
+    monkeypatch.setattr(etcd_reset, "UNIT_DIRECTORY", str(tmp_path / "units"))
     folders = {"data_directory": "data", "configuration": "etc", "programs": "bin"}
     return {
         "leave_cluster": False,
@@ -49,7 +49,7 @@ def apply(
     return removed
 
 
-def test_check_then_run_then_run(params: dict[str, Any], tmp_path: Path) -> None:
+def test_check_mode_and_idempotence(params: dict[str, Any], tmp_path: Path) -> None:
     runner = FakeRunner().on("systemctl")
     predicted = apply(params, runner, check_mode=True)
     assert runner.lines() == []
@@ -62,7 +62,7 @@ def test_check_then_run_then_run(params: dict[str, Any], tmp_path: Path) -> None
     assert apply(params, runner) == []
 
 
-def test_a_data_directory_that_is_a_file_system_is_only_emptied(
+def test_mounted_data_directory_is_only_emptied(
     params: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Disk, "mount_points", lambda _disk: [params["data_directory"]])
@@ -71,9 +71,7 @@ def test_a_data_directory_that_is_a_file_system_is_only_emptied(
 
 
 @pytest.mark.parametrize("check_mode", [True, False])
-def test_a_member_that_others_count_on_is_not_taken_from_them(
-    params: dict[str, Any], tmp_path: Path, check_mode: bool
-) -> None:
+def test_member_with_peers_is_refused(params: dict[str, Any], tmp_path: Path, check_mode: bool) -> None:
     runner = FakeRunner().on("systemctl")
     with pytest.raises(QuorumError, match=r"E2337 .* 3 members"):
         apply({**params, "leave_cluster": True}, runner, check_mode)
@@ -81,7 +79,7 @@ def test_a_member_that_others_count_on_is_not_taken_from_them(
     assert (tmp_path / "data/member/wal/0").exists()
 
 
-def test_a_member_that_is_alone_or_silent_goes_with_its_host(params: dict[str, Any]) -> None:
+def test_single_or_unreachable_member_is_removed(params: dict[str, Any]) -> None:
     leaving = {**params, "leave_cluster": True}
     predicted = apply(leaving, FakeRunner().on("systemctl"), True, LocalEtcd("etcd1"))
     assert predicted[0] == "the service etcd"
@@ -90,7 +88,7 @@ def test_a_member_that_is_alone_or_silent_goes_with_its_host(params: dict[str, A
     assert apply(leaving, FakeRunner().on("systemctl"), False, etcd) == predicted
 
 
-def test_what_others_have_beside_it_stays(params: dict[str, Any], tmp_path: Path) -> None:
+def test_unrelated_files_are_kept(params: dict[str, Any], tmp_path: Path) -> None:
     unrelated = ["data/photos/1.jpg", "data/lost+found/x", "data/members", "etc/ssl/own.key"]
     for path in (*unrelated, "data/member.before-20261129T013000Z-a/wal/0", "data/.restore-a/x"):
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
@@ -102,7 +100,7 @@ def test_what_others_have_beside_it_stays(params: dict[str, Any], tmp_path: Path
     assert apply(params, FakeRunner()) == []
 
 
-def test_a_link_to_the_data_stays_and_what_it_leads_to_is_cleared(params: dict[str, Any], tmp_path: Path) -> None:
+def test_symlinked_data_directory_is_emptied_and_the_link_kept(params: dict[str, Any], tmp_path: Path) -> None:
     (tmp_path / "data").rename(tmp_path / "disk")
     (tmp_path / "data").symlink_to(tmp_path / "disk")
     apply(params, FakeRunner().on("systemctl"))
@@ -110,13 +108,13 @@ def test_a_link_to_the_data_stays_and_what_it_leads_to_is_cleared(params: dict[s
     assert list((tmp_path / "disk").iterdir()) == []
 
 
-def test_an_etcd_of_others_keeps_its_service_programs_and_data(params: dict[str, Any], tmp_path: Path) -> None:
+def test_unmanaged_etcd_keeps_its_service_binaries_and_data(params: dict[str, Any], tmp_path: Path) -> None:
     (tmp_path / "units/etcd.service").write_text("Description=etcd of Patroni\n")
     assert apply(params, FakeRunner()) == [str(tmp_path / "etc/pki"), str(tmp_path / "etc")]
     assert (tmp_path / "bin/etcd").exists() and (tmp_path / "data/member/wal/0").exists()
 
 
-def test_data_that_a_process_still_uses_are_not_touched(params: dict[str, Any], tmp_path: Path) -> None:
+def test_data_in_use_is_not_removed(params: dict[str, Any], tmp_path: Path) -> None:
     database = tmp_path / "data/member/snap/db"
     database.parent.mkdir()
     with database.open("w") as held:

@@ -71,13 +71,13 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
     return Site(tmp_path)
 
 
-def test_what_a_killed_run_left_goes(site: Site) -> None:
+def test_leftovers_of_a_killed_run_are_removed(site: Site) -> None:
     (site.data / ".restore-killed" / "data").mkdir(parents=True)
     site.run()
     assert os.listdir(site.data) == ["member"]
 
 
-def test_an_empty_host_gets_the_data_as_one_member_of_the_new_cluster(site: Site) -> None:
+def test_member_is_restored_on_an_empty_host(site: Site) -> None:
     result = site.run()
     assert (result["changed"], result["kept"], result["snapshot"]["revision"]) == (True, "", 7)
     assert (site.data / "member/snap/db").read_text() == "restored"
@@ -89,7 +89,7 @@ def test_an_empty_host_gets_the_data_as_one_member_of_the_new_cluster(site: Site
     assert line.endswith("--bump-revision 1000 --mark-compacted")
 
 
-def test_data_that_is_there_is_replaced_only_when_told_and_then_kept(site: Site) -> None:
+def test_existing_data_needs_replace_and_is_renamed(site: Site) -> None:
     site.old_data()
     with pytest.raises(QuorumError, match=r"E2349"):
         site.run()
@@ -117,13 +117,13 @@ def test_a_restore_that_fails_leaves_the_old_data_in_place(site: Site) -> None:
 
 
 @pytest.mark.parametrize("overrides", [{"verify_only": True}, {"check_mode": True}])
-def test_verifying_and_check_mode_touch_nothing(site: Site, overrides: dict[str, Any]) -> None:
+def test_verify_only_and_check_mode_change_nothing(site: Site, overrides: dict[str, Any]) -> None:
     result = site.run(**overrides)
     assert result["changed"] is ("check_mode" in overrides)
     assert site.restores() == [] and not site.data.exists()
 
 
-def test_a_host_that_is_no_member_and_a_snapshot_of_another_backup_are_refused(site: Site) -> None:
+def test_unknown_member_and_mismatching_snapshot_are_refused(site: Site) -> None:
     with pytest.raises(QuorumError, match=r"E2334 e9 "):
         site.run(name="e9")
     with pytest.raises(QuorumError, match=r"E2348 .*revision 7 instead of 8"):
@@ -131,7 +131,7 @@ def test_a_host_that_is_no_member_and_a_snapshot_of_another_backup_are_refused(s
     assert site.restores() == []
 
 
-def test_data_that_an_etcd_still_uses_are_not_replaced(site: Site) -> None:
+def test_data_in_use_is_not_replaced(site: Site) -> None:
     site.old_data()
     database = site.data / "member" / "snap" / "db"
     database.parent.mkdir()
@@ -142,7 +142,7 @@ def test_data_that_an_etcd_still_uses_are_not_replaced(site: Site) -> None:
     assert (site.data / "member" / "old").exists() and not site.restores()
 
 
-def test_what_others_have_beside_the_data_does_not_end_a_restore_half_way(site: Site) -> None:
+def test_unrelated_files_do_not_abort_a_restore(site: Site) -> None:
     site.old_data()
     (site.data / "notes").touch()
     assert site.run(replace=True)["kept"]

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
-from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import endpoints_of_others, run
+from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import peer_endpoints, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeModule, FakeRunner
 
@@ -93,7 +93,7 @@ class Host:
             "control_planes": None,
             **overrides,
         }
-        others = endpoints_of_others(params["members"], params["name"])
+        others = peer_endpoints(params["members"], params["name"])
         membership = Membership(self.etcd, others, 5, dry_run, clock=clock, sleep=clock.sleep)
         return run(FakeModule(params), membership, self.runner)
 
@@ -106,7 +106,7 @@ def host(tmp_path: Path) -> Host:
     return Host(tmp_path, *NAMES)
 
 
-def test_a_new_cluster_is_formed_while_nobody_has_data_and_only_once(host: Host) -> None:
+def test_cluster_is_bootstrapped_once_if_no_member_has_data(host: Host) -> None:
     predicted = host.apply("started", dry_run=True, nobody_has_data=True)
     assert (predicted["steps"], host.systemctl(), host.bootstrap) == (["bootstrap a new cluster"], [], "")
     assert host.apply("started", nobody_has_data=True)["steps"] == ["bootstrap a new cluster"]
@@ -117,13 +117,13 @@ def test_a_new_cluster_is_formed_while_nobody_has_data_and_only_once(host: Host)
     assert host.systemctl() == ["start"]
 
 
-def test_a_member_with_data_that_is_stopped_is_started(host: Host) -> None:
+def test_stopped_member_with_data_is_started(host: Host) -> None:
     host.give_data()
     assert host.apply("started")["steps"] == ["start the member"]
     assert host.bootstrap == ""
 
 
-def test_a_member_of_an_older_version_forgets_how_it_began_once_it_serves(host: Host) -> None:
+def test_leftover_bootstrap_file_is_removed_once_the_member_is_ready(host: Host) -> None:
     host.give_data()
     host.bootstrap_file.write_text('ETCD_INITIAL_CLUSTER_STATE="existing"')
     host.running = True
@@ -132,7 +132,7 @@ def test_a_member_of_an_older_version_forgets_how_it_began_once_it_serves(host: 
     assert host.apply("started")["steps"] == []
 
 
-def test_without_data_and_without_an_answer_nothing_is_started(host: Host) -> None:
+def test_empty_member_does_not_start_if_peers_are_unreachable(host: Host) -> None:
     for member in host.etcd.members:
         member.up = False
     with pytest.raises(QuorumError, match=r"E2331"):
@@ -140,7 +140,7 @@ def test_without_data_and_without_an_answer_nothing_is_started(host: Host) -> No
     assert host.systemctl() == []
 
 
-def test_a_forming_that_was_killed_is_finished(tmp_path: Path) -> None:
+def test_interrupted_bootstrap_is_finished(tmp_path: Path) -> None:
     host = Host(tmp_path, "etcd1", "", "")
     for member in host.etcd.members[1:]:
         member.up = False
@@ -174,14 +174,14 @@ def test_a_member_whose_data_is_lost_is_removed_before_it_joins_again(host: Host
     assert not host.etcd.member("etcd3").learner
 
 
-def test_no_empty_cluster_is_formed_for_control_planes_that_exist(host: Host) -> None:
+def test_no_bootstrap_if_control_planes_exist(host: Host) -> None:
     for dry_run in (True, False):
         with pytest.raises(QuorumError, match=r"E2338 .* restore.yml"):
             host.apply("started", dry_run, nobody_has_data=True, in_use=True)
     assert host.systemctl() == []
 
 
-def test_a_member_whose_data_are_older_than_its_word_keeps_a_copy_and_joins_again(host: Host) -> None:
+def test_member_with_stale_data_keeps_a_copy_and_rejoins(host: Host) -> None:
     host.give_data()
     host.etcd.member("etcd3").up = False
     host.runner.on("journalctl", Result(0, "panic: tocommit(26) is out of range [lastIndex(5)]. Was the raft log ..."))
@@ -206,12 +206,12 @@ def test_a_join_that_was_killed_before_the_promotion_is_finished(tmp_path: Path)
     assert host.apply("joined")["steps"] == []
 
 
-def test_a_name_that_another_member_has_is_refused(host: Host) -> None:
+def test_duplicate_member_name_is_refused(host: Host) -> None:
     with pytest.raises(QuorumError, match=r"E2332 .* etcd3"):
         host.apply("started", number=9)
 
 
-def test_a_member_restarts_when_its_files_are_newer_and_only_then(host: Host) -> None:
+def test_member_restarts_only_if_its_files_are_newer(host: Host) -> None:
     host.give_data()
     host.running, host.started_at = True, time.time() + 10
     assert host.apply("started") == {"changed": False, "steps": [], "needs": ""}
@@ -223,7 +223,7 @@ def test_a_member_restarts_when_its_files_are_newer_and_only_then(host: Host) ->
     assert host.systemctl() == ["restart"]
 
 
-def test_a_process_that_still_stops_is_not_taken_for_the_one_that_was_asked_for(host: Host) -> None:
+def test_stopping_process_is_not_mistaken_for_the_new_one(host: Host) -> None:
     host.give_data()
     host.running = True
     host.runner.on("systemctl --no-block restart etcd")  # and nothing happens yet
@@ -231,7 +231,7 @@ def test_a_process_that_still_stops_is_not_taken_for_the_one_that_was_asked_for(
         host.apply("restarted")
 
 
-def test_the_only_member_is_awaited_although_nobody_answers_meanwhile(tmp_path: Path) -> None:
+def test_waits_for_a_single_member_that_is_briefly_unreachable(tmp_path: Path) -> None:
     host = Host(tmp_path, "etcd3")
     host.give_data()
     host.running = True
@@ -252,7 +252,7 @@ def test_the_only_member_is_awaited_although_nobody_answers_meanwhile(tmp_path: 
     assert host.apply("restarted", members=only, timeout=5)["steps"] == ["restart the member"]
 
 
-def test_a_leader_hands_over_before_it_restarts(host: Host) -> None:
+def test_leader_transfers_leadership_before_a_restart(host: Host) -> None:
     host.give_data()
     host.running, host.etcd.leader = True, 3
     assert host.apply("restarted")["steps"] == ["move leadership from etcd3 to etcd2", "restart the member"]
@@ -267,7 +267,7 @@ def test_a_restart_that_endangers_quorum_is_refused(host: Host) -> None:
     assert host.systemctl() == []
 
 
-def test_a_version_that_a_running_member_must_not_go_to_is_refused(host: Host) -> None:
+def test_unsupported_version_change_is_refused(host: Host) -> None:
     host.give_data()
     host.running = True
     status = {"version": "3.6.8", "header": {"member_id": "1"}, "leader": "1"}
@@ -276,6 +276,6 @@ def test_a_version_that_a_running_member_must_not_go_to_is_refused(host: Host) -
         host.apply("restarted")
 
 
-def test_a_host_that_is_no_member_is_refused(host: Host) -> None:
+def test_unknown_member_is_refused(host: Host) -> None:
     with pytest.raises(QuorumError, match="E2334 etcd9 "):
         host.apply("started", name="etcd9")

@@ -54,7 +54,7 @@ def save(params: dict[str, Any], check_mode: bool = False, restored_hash: int = 
     return etcd_snapshot.run(FakeModule(params, check_mode), programs(restored_hash))
 
 
-def test_check_mode_takes_none_but_refuses_what_a_run_would_refuse(params: dict[str, Any], etcd: SavedEtcd) -> None:
+def test_check_mode_validates_without_taking_a_snapshot(params: dict[str, Any], etcd: SavedEtcd) -> None:
     assert save(params, check_mode=True) == {"changed": True, "path": "", "snapshot": {}, "removed": []}
     assert not Path(params["directory"]).exists()
     for name in ("a", "b", "c"):
@@ -63,9 +63,7 @@ def test_check_mode_takes_none_but_refuses_what_a_run_would_refuse(params: dict[
         save(params, check_mode=True)
 
 
-def test_a_snapshot_has_the_manifest_that_a_restore_wants(
-    params: dict[str, Any], etcd: SavedEtcd, tmp_path: Path
-) -> None:
+def test_snapshot_has_a_manifest_for_restore(params: dict[str, Any], etcd: SavedEtcd, tmp_path: Path) -> None:
     done = save(params)
     assert Path(params["directory"]).stat().st_mode & 0o777 == 0o700
     assert os.listdir(params["directory"]) == [os.path.basename(done["path"])]
@@ -77,7 +75,7 @@ def test_a_snapshot_has_the_manifest_that_a_restore_wants(
     assert manifest["snapshot"]["member"] == "c", "rather a follower than the leader"
 
 
-def test_an_earlier_snapshot_stays_until_there_are_too_many(
+def test_older_snapshots_are_pruned_beyond_the_limit(
     params: dict[str, Any], etcd: SavedEtcd, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hours = [time.gmtime(3600 * hour) for hour in (1, 2, 3)]
@@ -88,7 +86,7 @@ def test_an_earlier_snapshot_stays_until_there_are_too_many(
     assert sorted(os.listdir(params["directory"])) == others
 
 
-def test_what_cannot_be_proved_leaves_nothing_and_earlier_ones_alone(params: dict[str, Any], etcd: SavedEtcd) -> None:
+def test_failed_verification_leaves_the_directory_unchanged(params: dict[str, Any], etcd: SavedEtcd) -> None:
     params["keep"] = 1
     before = os.path.basename(save(params)["path"])
     with pytest.raises(QuorumError, match="E2345"):
@@ -96,7 +94,7 @@ def test_what_cannot_be_proved_leaves_nothing_and_earlier_ones_alone(params: dic
     assert os.listdir(params["directory"]) == [before]
 
 
-def test_an_etcd_that_does_not_answer_is_an_error(params: dict[str, Any], etcd: SavedEtcd) -> None:
+def test_unreachable_etcd_is_an_error(params: dict[str, Any], etcd: SavedEtcd) -> None:
     for name in ("a", "b", "c"):
         etcd.member(name).up = False
     with pytest.raises(QuorumError, match="E2301"):

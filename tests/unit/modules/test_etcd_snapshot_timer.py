@@ -51,7 +51,7 @@ def systemd(*shown: Any) -> FakeRunner:
     return FakeRunner().on("systemctl").on("systemctl show", *shown).on("systemd-analyze calendar")
 
 
-def test_check_then_run_then_check_then_run(host: Host) -> None:
+def test_check_mode_and_idempotence(host: Host) -> None:
     predicted = host.apply("present", systemd(UNIT_NOT_FOUND), check_mode=True)
     assert host.files() == []
     runner = systemd(UNIT_NOT_FOUND)
@@ -67,27 +67,27 @@ def test_check_then_run_then_check_then_run(host: Host) -> None:
         assert host.apply("present", systemd(Result(0, IDLE)), check_mode) == []
 
 
-def test_another_time_starts_the_timer_again(host: Host) -> None:
+def test_schedule_change_restarts_the_timer(host: Host) -> None:
     host.apply("present", systemd(UNIT_NOT_FOUND))
     changes = host.apply("present", systemd(Result(0, IDLE)), timer="[Timer]\nOnCalendar=hourly\n")
     assert changes == [f"write {host.paths.timer}", f"restart {TIMER}"]
 
 
-def test_another_program_is_put_in_place(host: Host) -> None:
+def test_outdated_program_is_replaced(host: Host) -> None:
     host.apply("present", systemd(UNIT_NOT_FOUND))
     Path(host.paths.program).write_bytes(b"of an older release")
     assert host.apply("present", systemd(Result(0, IDLE))) == [f"write {host.paths.program}"]
     assert host.apply("present", systemd(Result(0, IDLE))) == []
 
 
-def test_times_that_systemd_does_not_understand_change_nothing(host: Host) -> None:
+def test_invalid_schedule_changes_nothing(host: Host) -> None:
     runner = systemd(UNIT_NOT_FOUND).on("systemd-analyze calendar 25:00", Result(1, "", "Failed to parse '25:00'"))
     with pytest.raises(QuorumError, match=r"E2404 .*Failed to parse"):
         host.apply("present", runner, schedule="25:00")
     assert host.files() == []
 
 
-def test_nothing_stays_but_what_was_saved(host: Host) -> None:
+def test_removal_keeps_only_the_snapshots(host: Host) -> None:
     host.apply("present", systemd(UNIT_NOT_FOUND))
     Path(host.paths.stamp).write_text("")
     (host.folder / "saved" / "snapshot").write_text("")

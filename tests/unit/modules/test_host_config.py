@@ -44,7 +44,7 @@ def _run(tmp_path: Path, runner: FakeRunner, check_mode: bool = False, **paramet
     return host
 
 
-def test_files_that_are_no_longer_wanted_go_and_those_of_others_stay(tmp_path: Path) -> None:
+def test_purge_removes_only_managed_files(tmp_path: Path) -> None:
     for name, text in {"kept": "# ours\nx\n", "left": "# ours\n", "other": "# theirs\n# ours\n", "empty": ""}.items():
         Host(tmp_path).write(f"/certs.d/{name}/hosts.toml", text)
     kept, left = (tmp_path / "certs.d" / name / "hosts.toml" for name in ("kept", "left"))
@@ -60,7 +60,7 @@ def test_files_that_are_no_longer_wanted_go_and_those_of_others_stay(tmp_path: P
     assert _run(tmp_path, FakeRunner(), **parameters).changes == []
 
 
-def test_a_program_that_serves_others_is_left_as_it_is(tmp_path: Path) -> None:
+def test_unmanaged_configuration_is_left_unchanged(tmp_path: Path) -> None:
     """The patterns for unmanaged configuration match neither the roles' files nor Debian's default file."""
     target = tmp_path / "x.cfg"
     for role in ("load_balancer", "reset"):
@@ -85,7 +85,7 @@ def test_a_program_that_serves_others_is_left_as_it_is(tmp_path: Path) -> None:
     assert target.read_text() == "vrrp_instance VI_1 {\n"
 
 
-def test_check_mode_says_the_same_and_changes_nothing(tmp_path: Path) -> None:
+def test_check_mode_predicts_the_changes(tmp_path: Path) -> None:
     old, fstab, sysctl = (tmp_path / name for name in ("old", "etc/fstab", "proc/sys/net/ipv4/ip_forward"))
     Host(tmp_path).write("/old").write("/proc/sys/net/ipv4/ip_forward", "0\n")
     Host(tmp_path).write("/etc/fstab", "/dev/dm-1 none swap sw 0 0\n").write(
@@ -119,7 +119,7 @@ def test_check_mode_says_the_same_and_changes_nothing(tmp_path: Path) -> None:
     assert [line for line in runner.lines() if not line.startswith(("systemctl show", "not-installed"))] == []
 
 
-def test_a_kubelet_that_may_have_swap_no_longer_turns_it_off(tmp_path: Path) -> None:
+def test_allowing_swap_stops_turning_it_off_at_kubelet_start(tmp_path: Path) -> None:
     Host(tmp_path).write(NO_SWAP)
     assert _run(tmp_path, FakeRunner()).changes == []
     assert _run(tmp_path, FakeRunner(), swap_off=False).changes == [f"remove {tmp_path}{NO_SWAP}"]

@@ -47,7 +47,7 @@ def working_host():
     return FakeRunner().on("apt-get").on("haproxy").on("crictl pull").on("crictl images", Result(0, '{"images": []}'))
 
 
-def test_packages_come_before_their_settings_and_images_last(tmp_path):
+def test_order_is_packages_then_configuration_then_images(tmp_path):
     runner = working_host()
     result = set_up(tmp_path, runner)
     assert result["changes"] == ["install haproxy", f"write {tmp_path}/a", f"write {tmp_path}/b", "pull pause:1"]
@@ -56,13 +56,13 @@ def test_packages_come_before_their_settings_and_images_last(tmp_path):
     assert (result["changed"], len(result["diff"])) == (True, 3)
 
 
-def test_check_mode_on_a_bare_host_predicts_the_same(tmp_path):
+def test_check_mode_predicts_the_changes_on_a_fresh_host(tmp_path):
     predicted = set_up(tmp_path, FakeRunner(), check_mode=True)
     assert list(tmp_path.iterdir()) == []
     assert predicted == set_up(tmp_path, working_host())
 
 
-def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
+def test_first_failure_stops_and_reports_earlier_changes(tmp_path):
     runner = FakeRunner().on("apt-get install").on("apt-get update").on("haproxy", Result(1, "", "no such keyword"))
     result = set_up(tmp_path, runner)
     assert (result["failed"], result["code"]) == (True, "E2404")
@@ -79,20 +79,20 @@ def test_the_first_failure_ends_it_and_what_was_done_is_told(tmp_path):
         ({"configurations": [{"service": []}]}, "configurations.service"),
     ],
 )
-def test_a_wrong_option_of_a_late_step_changes_nothing(tmp_path, invalid, output):
+def test_invalid_option_of_a_later_step_changes_nothing(tmp_path, invalid, output):
     runner = working_host()
     result = set_up(tmp_path, runner, **invalid)
     assert (result["failed"], runner.calls) == (True, [])
     assert output in result["msg"]
 
 
-def test_steps_that_are_left_out_run_no_program(tmp_path):
+def test_omitted_steps_run_no_commands(tmp_path):
     runner = FakeRunner()
     result = set_up(tmp_path, runner, packages={}, configurations=[], images={})
     assert (result["changed"], result.get("failed"), runner.calls) == (False, None, [])
 
 
-def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, capsys, monkeypatch):
+def test_old_and_new_proxy_passwords_are_masked(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(os, "environ", {})
     (tmp_path / "a").write_text("https_proxy=http://me:hunter1@proxy.example.com")
     url = "http://me:hunter2@proxy.example.com"
@@ -105,7 +105,7 @@ def test_neither_the_old_nor_the_new_password_of_the_proxy_is_shown(tmp_path, ca
 
 
 @pytest.mark.parametrize("url", ["http://me:hunter2@proxy:3128", "http://hunter2@proxy:3128"])
-def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatch):
+def test_syslog_has_no_proxy_credentials(url, tmp_path, monkeypatch):
     logged = []
     monkeypatch.setattr(os, "environ", {})
     monkeypatch.setattr(syslog, "syslog", lambda _level, line: logged.append(line))
@@ -117,7 +117,7 @@ def test_the_log_of_the_host_has_no_login_of_the_proxy(url, tmp_path, monkeypatc
     assert "hunter" not in logged[0]
 
 
-def test_the_next_run_waits_for_a_node_that_a_killed_run_still_prepares(tmp_path):
+def test_next_run_waits_for_the_module_of_a_killed_run(tmp_path):
     def meanwhile(*_call):
         with pytest.raises(QuorumError, match="E2102"):
             long_command(tmp_path).wait_for_running(0)

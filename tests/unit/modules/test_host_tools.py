@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 HELM = {"tools": ["helm"], "helm_url": "https://example.com/helm.tar.gz", "helm_checksum": f"sha256:{'ab' * 32}"}
 
 
-def test_the_helm_of_somebody_else_stays(tmp_path: Path) -> None:
+def test_unmanaged_helm_is_kept(tmp_path: Path) -> None:
     host = Host(tmp_path).write(tools.LINK, "theirs")
     for params in (HELM, {"tools": []}):
         assert converge(SimpleNamespace(params=params, check_mode=False), host.disk) == {
@@ -27,7 +27,7 @@ def test_the_helm_of_somebody_else_stays(tmp_path: Path) -> None:
     assert host.disk.read(tools.LINK) == "theirs"
 
 
-def test_check_mode_says_what_would_come(tmp_path: Path) -> None:
+def test_check_mode_predicts_the_changes(tmp_path: Path) -> None:
     found = converge(SimpleNamespace(params=HELM, check_mode=True), Host(tmp_path).disk)
     assert found["changed"] and "+ install /usr/local/bin/helm\n" in found["diff"]["prepared"]
     no_tools = SimpleNamespace(params={"tools": []}, check_mode=True)

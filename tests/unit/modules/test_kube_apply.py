@@ -51,15 +51,15 @@ def test_a_difference_is_shown_and_applied(tmp_path: Path) -> None:
     ("new", "address", "server"),
     [(True, "fd00::11", "https://[fd00::11]:8443"), (True, "", None), (False, "10.0.0.11", None)],
 )
-def test_a_new_cluster_is_asked_on_this_control_plane(tmp_path, new, address, server):
+def test_new_cluster_uses_the_local_api_server(tmp_path, new, address, server):
     host = Host(tmp_path)
     if address:
         host.write(paths.API_SERVER_MANIFEST, f"- --advertise-address={address}\n- --secure-port=8443\n")
-    assert kube_apply.server({"new": new, "kubeconfig": paths.ADMIN_CONF}, host.disk) == server
-    assert kube_apply.server({"new": new, "kubeconfig": "/root/another.conf"}, host.disk) is None
+    assert kube_apply.local_server_url({"new": new, "kubeconfig": paths.ADMIN_CONF}, host.disk) == server
+    assert kube_apply.local_server_url({"new": new, "kubeconfig": "/root/another.conf"}, host.disk) is None
 
 
-def test_what_a_new_cluster_cannot_have_is_not_compared(tmp_path: Path) -> None:
+def test_new_cluster_skips_the_diff(tmp_path: Path) -> None:
     runner = FakeRunner().on("apply", Result(0, "namespace/a applied\n")).on("diff", Result(1, "+x\n"))
     result = converge(runner, tmp_path, new=True)
     assert (result["changed"], result["applied"], len(runner.calls)) == (True, ["namespace/a applied"], 1)
@@ -67,7 +67,7 @@ def test_what_a_new_cluster_cannot_have_is_not_compared(tmp_path: Path) -> None:
     assert converge(runner, tmp_path, check=True, new=True) == {"changed": True, "diff": {"prepared": "+x\n"}}
 
 
-def test_check_mode_asks_only(tmp_path: Path) -> None:
+def test_check_mode_only_runs_the_diff(tmp_path: Path) -> None:
     runner = FakeRunner().on("diff", Result(1, "+x\n"))
     assert converge(runner, tmp_path, check=True)["changed"]
     assert [call.argv[4] for call in runner.calls] == ["get", "diff"]

@@ -60,7 +60,7 @@ def converge(params: dict[str, Any], api: Cluster, *items: Json, check: bool = F
     return kube_chart.converge({**params, "values": values}, check, SubprocessRunner(), api.kubectl)
 
 
-def test_the_values_reach_helm_on_standard_input_and_its_objects_the_api(params: dict[str, Any]) -> None:
+def test_values_are_passed_on_stdin_and_rendered_objects_are_applied(params: dict[str, Any]) -> None:
     api, runner = Cluster(), FakeRunner(SubprocessRunner())
     assert "configmap/settings serverside-applied" in kube_chart.converge(params, False, runner, api.kubectl)["applied"]
     (helm,) = runner.calls
@@ -100,7 +100,7 @@ def test_check_mode_leaves_nothing_on_the_host(params: dict[str, Any]) -> None:
     assert converge({**params, "kubeconfig": "/proc/nonexistent"}, Cluster(), check=True)["changed"]
 
 
-def test_helm_says_what_is_wrong_with_the_values(params: dict[str, Any]) -> None:
+def test_helm_error_about_values_is_reported(params: dict[str, Any]) -> None:
     stderr = "Error: values don't meet the schema: MTU: want integer\n\nUse --debug flag to render out invalid YAML\n"
     with pytest.raises(QuorumError, match=r"E2754 .*MTU: want integer"):
         kube_chart.converge(params, False, FakeRunner().on("template", Result(1, "", stderr)), Cluster().kubectl)

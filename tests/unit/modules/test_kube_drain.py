@@ -16,7 +16,7 @@ def result(host: FakeNode, state: str, check_mode: bool) -> Json:
 
 
 @pytest.mark.parametrize("state", ["drained", "cordoned", "schedulable", "absent"])
-def test_check_then_run_then_check_then_run(state: str) -> None:
+def test_check_mode_and_idempotence(state: str) -> None:
     host = FakeNode(pod("web"), cordoned=state == "schedulable")
     predicted = result(host, state, True)
     assert (host.evictions, host.cordoned) == ([], state == "schedulable")
@@ -28,7 +28,7 @@ def test_check_then_run_then_check_then_run(state: str) -> None:
         assert (again["changed"], "diff" in again) == (False, False)
 
 
-def test_check_mode_tells_what_would_keep_pods_now() -> None:
+def test_check_mode_reports_blocked_evictions() -> None:
     host = FakeNode(pod("web", labels={"app": "web"}))
     host.budgets = [budget("web", {"matchLabels": {"app": "web"}})]
     assert "PodDisruptionBudget default/web" in result(host, "drained", True)["blockers"][0]

@@ -49,12 +49,12 @@ PARAMS: dict[str, Any] = {
 def check_health(root: Path, runner: FakeRunner, check: bool = False, **more: Any) -> dict[str, Any]:
     runner.on("get leases", items(lease("a", time.time()), lease("b", time.time())))
     containers = static_pods.Containers(runner)
-    return kube_health.check(
+    return kube_health.check_health(
         SimpleNamespace(params={**PARAMS, **more}, check_mode=check), kubectl_of(runner), Host(root).disk, containers
     )
 
 
-def test_all_is_well(tmp_path: Path) -> None:
+def test_healthy_cluster_passes(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
     result = check_health(tmp_path, runner)
     assert (result["changed"], result["missing"]) == (False, [])
@@ -101,20 +101,20 @@ def test_a_deleted_coredns_is_not_waited_for(tmp_path: Path) -> None:
         check_health(tmp_path, FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"))), timeout=3)
 
 
-def test_a_probe_that_raises_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kube_health, "etcd_reasons", lambda _disk: 1 / 0)
+def test_probe_exception_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kube_health, "etcd_problems", lambda _disk: 1 / 0)
     runner = FakeRunner().on("get nodes,deployments.apps,pods", Result(1, "", "Error from server (Forbidden): no"))
     with pytest.raises(QuorumError, match=r"E2211 .*ZeroDivisionError.*Forbidden"):
         check_health(tmp_path, runner, etcd=True)
 
 
-def test_the_timeout_says_what_is_missing(tmp_path: Path) -> None:
+def test_timeout_lists_the_unmet_conditions(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a", "False", "no network"), coredns(0)))
     with pytest.raises(QuorumError, match=r"E2211 .*: a is NotReady: no network; CoreDNS has 0 of 2"):
         check_health(tmp_path, runner)
 
 
-def test_a_changed_pod_network_is_awaited(tmp_path: Path) -> None:
+def test_waits_for_the_cni_rollout(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset flannel -o json -n net", Result(0, json.dumps(daemon_set(updated=1))))
     with pytest.raises(QuorumError, match=r"E2211 .*: net has 1 of 3 "):
@@ -148,7 +148,7 @@ def test_kube_proxy_may_have_no_pods_because_a_cni_can_replace_it(tmp_path: Path
     assert check_health(tmp_path, runner, kube_proxy=True)["missing"] == []
 
 
-def test_check_mode_looks_once_and_never_fails(tmp_path: Path) -> None:
+def test_check_mode_observes_once_and_never_fails(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes,deployments.apps,pods", items(*COREDNS_ON_ONE_NODE))
     result = check_health(tmp_path, runner, check=True, nodes_ready=["c"])
     assert result["missing"] == ["c has no Node object"]
@@ -172,12 +172,12 @@ def test_a_replica_is_moved_once_and_awaited() -> None:
     assert plugin.moved == "q" and len(runner.calls) == 1
 
 
-def test_a_host_without_an_api_server_cannot_wait_for_its_own(tmp_path: Path) -> None:
+def test_api_ready_fails_without_a_local_api_server(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2210"):
         check_health(tmp_path, FakeRunner(), api_ready=True)
 
 
-def test_static_pods_that_start_again_are_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_waits_for_restarting_static_pods(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     only = {"nodes_ready": [], "coredns": False, "spread_coredns": False, "static_pods": True}
     Host(tmp_path).write(f"{paths.MANIFESTS}/etcd.yaml")
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": []})))
@@ -193,7 +193,7 @@ def test_static_pods_that_start_again_are_waited_for(tmp_path: Path, monkeypatch
         check_health(tmp_path, runner, **only)
 
 
-def test_an_old_api_server_does_not_use_up_its_half_minute(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_replaced_api_server_is_stopped_early(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     only = {"nodes_ready": [], "coredns": False, "spread_coredns": False, "static_pods": True}
     old, new = (container("kube-apiserver", 1, identifier=name, uid=name) for name in ("old", "new"))
     runner = FakeRunner().on("crictl stop")
@@ -205,19 +205,19 @@ def test_an_old_api_server_does_not_use_up_its_half_minute(tmp_path: Path, monke
     assert [line.split()[-2:] for line in runner.lines() if " stop " in line] == [["5", "old"]]
 
 
-def test_an_old_api_server_does_not_answer_for_the_new_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_static_pods_are_checked_before_the_api_server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     only = {"nodes_ready": [], "coredns": False, "spread_coredns": False, "static_pods": True}
     old, new = (container("kube-apiserver", 1, identifier=name, uid=name) for name in ("old", "new"))
     calls: list[str] = []
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": [old, new]})))
     monkeypatch.setattr(kubelet, "pods", lambda disk: calls.append("kubelet") or [static_pod("new", "kube-apiserver")])
-    monkeypatch.setattr(kube_health, "api_reason", lambda *_unused: calls.append("API server") or "")
+    monkeypatch.setattr(kube_health, "api_server_problem", lambda *_unused: calls.append("API server") or "")
     result = check_health(tmp_path, runner, check=True, api_servers=["10.0.0.11:6443"], **only)
     assert result["missing"] == ["the old kube-apiserver is still running"]
-    assert calls == ["kubelet", "API server"], "else the old one could answer, and end before the kubelet is asked"
+    assert calls == ["kubelet", "API server"], "otherwise the old API server could respond before it stops"
 
 
-def test_conditions_that_need_no_objects_ask_for_none(tmp_path: Path) -> None:
+def test_objects_are_read_only_if_a_condition_needs_them(tmp_path: Path) -> None:
     runner = FakeRunner()
     result = check_health(tmp_path, runner, nodes_ready=[], coredns=False, spread_coredns=False)
     assert "nodes" not in result and runner.calls == []
@@ -236,14 +236,14 @@ class FakeAction(action.ActionModule):  # type: ignore[misc]  # Ansible has no t
         return "Cause: a full disk."
 
 
-def test_a_gate_that_stops_a_run_says_the_cause(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failure_includes_the_root_cause(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
     failed = {"failed": True, "code": "E2211", "msg": "E2211 w1 is not Ready. Fix: look"}
     assert FakeAction(failed).run()["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
     assert FakeAction({"changed": False}).run() == {"changed": False}
 
 
-def test_the_cause_is_what_a_check_would_name_first() -> None:
+def test_root_cause_is_the_first_problem_of_the_report() -> None:
     world = World()
     assert action.cause_of(world.cluster) == ""
     stop("w1", "containerd", kubelet="status 500")(world)
@@ -253,13 +253,13 @@ def test_the_cause_is_what_a_check_would_name_first() -> None:
 
 
 @pytest.mark.parametrize("check", [False, True])
-def test_a_scheduler_that_waits_for_the_kubelet_is_started_but_not_in_check_mode(tmp_path, monkeypatch, check):
+def test_scheduler_backoff_is_reset_except_in_check_mode(tmp_path, monkeypatch, check):
     status = {"containerStatuses": [{"name": "kube-scheduler", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}]}
     pods = [static_pod("1", "kube-apiserver"), {**static_pod("2", "kube-scheduler"), "status": status}]
     monkeypatch.setattr(kubelet, "pods", lambda _disk: pods)
     monkeypatch.setattr(kubelet, "passes_probe", lambda *_unused: True)
     running = Result(0, json.dumps({"containers": [container("kube-apiserver", uid="1")]}))
     runner = FakeRunner().on("crictl ps", running).on("crictl pods", Result(0, "sandbox\n")).on("crictl rmp")
-    reasons = kube_health.static_pod_reasons(Host(tmp_path).disk, static_pods.Containers(runner), check)
+    reasons = kube_health.static_pod_problems(Host(tmp_path).disk, static_pods.Containers(runner), check)
     assert reasons == ["the kubelet is restarting kube-scheduler"]
     assert sum(line.endswith("rmp --force sandbox") for line in runner.lines()) == (0 if check else 1)

@@ -19,12 +19,12 @@ PARAMS: dict[str, Any] = {"state": "present", "lease": 100, "run_id": "r1", "who
 
 
 def lock(root: Path, now: float, check: bool = False, **more: Any) -> dict[str, Any]:
-    return kube_lock.work(
+    return kube_lock.acquire_or_release(
         SimpleNamespace(params={**PARAMS, **more}, check_mode=check), run_lock.LockFile(str(root)), now
     )
 
 
-def test_the_second_run_stops_with_who_and_since(tmp_path: Path) -> None:
+def test_second_run_fails_with_holder_and_start_time(tmp_path: Path) -> None:
     assert not lock(tmp_path, 0).get("failed")
     refused = lock(tmp_path, 50, run_id="r2")
     assert refused["failed"]
@@ -34,7 +34,7 @@ def test_the_second_run_stops_with_who_and_since(tmp_path: Path) -> None:
     )
 
 
-def test_its_own_lock_is_prolonged_and_keeps_its_beginning(tmp_path: Path) -> None:
+def test_renewal_keeps_the_start_time(tmp_path: Path) -> None:
     lock(tmp_path, 0)
     lock(tmp_path, 50)
     holder = lock(tmp_path, 120)["holder"]
@@ -42,13 +42,13 @@ def test_its_own_lock_is_prolonged_and_keeps_its_beginning(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize(("now", "dead"), [(100, ""), (1, "r1")])
-def test_a_stale_lock_and_that_of_a_dead_run_are_taken_over(tmp_path: Path, now: float, dead: str) -> None:
+def test_expired_and_orphaned_locks_are_taken_over(tmp_path: Path, now: float, dead: str) -> None:
     lock(tmp_path, 0)
     assert not lock(tmp_path, now, run_id="r2", dead_run=dead).get("failed")
     assert lock(tmp_path, now, run_id="r3").get("failed")
 
 
-def test_only_its_holder_gives_it_back(tmp_path: Path) -> None:
+def test_only_the_holder_releases_the_lock(tmp_path: Path) -> None:
     lock(tmp_path, 0)
     lock(tmp_path, 0, state="absent", run_id="r2")
     assert lock(tmp_path, 0, run_id="r2").get("failed")
@@ -56,12 +56,12 @@ def test_only_its_holder_gives_it_back(tmp_path: Path) -> None:
     assert not lock(tmp_path, 0, run_id="r2").get("failed")
 
 
-def test_check_mode_takes_nothing(tmp_path: Path) -> None:
+def test_check_mode_does_not_acquire_the_lock(tmp_path: Path) -> None:
     lock(tmp_path, 0, check=True)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_run_of_this_controller_is_alive_while_its_process_is() -> None:
+def test_local_run_is_alive_while_its_process_exists() -> None:
     run_id = run_identity.run_id(os.getpid())
     assert not run_identity.is_gone(run_id)
     host, boot, namespace, pid, started = run_id.split(":")

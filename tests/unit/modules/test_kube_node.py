@@ -31,7 +31,7 @@ def test_all_nodes_are_read_once_and_only_changed_ones_written(tmp_path: Path) -
     assert len(runner.calls) == 2 and "patch node a --type=merge" in runner.lines()[1]
 
 
-def test_a_faster_writer_makes_it_look_again(tmp_path: Path) -> None:
+def test_patch_is_recomputed_after_a_conflict(tmp_path: Path) -> None:
     conflict = Result(1, "", "Error from server (Conflict): the object has been modified")
     runner = FakeRunner().on("get nodes", items(node("a"))).on("patch", conflict, Result(0))
     runner.on("get node a", Result(0, json.dumps(node("a"))))
@@ -41,7 +41,7 @@ def test_a_faster_writer_makes_it_look_again(tmp_path: Path) -> None:
 
 def test_an_absent_node_is_an_error_and_in_check_mode_a_change(tmp_path: Path) -> None:
     runner = FakeRunner().on("get nodes", items())
-    with pytest.raises(QuorumError, match=r"E2222 the cluster has no node a"):
+    with pytest.raises(QuorumError, match=r"E2222 node not found in the cluster: a"):
         converge(runner, tmp_path, False, {"name": "a"})
     assert converge(runner, tmp_path, True, {"name": "a"})["changed_nodes"] == ["a"]
     assert converge(FakeRunner(), tmp_path / "none", True, {"name": "a"})["changed"]

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import MemberView
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts
-from ansible_collections.quorum.kubernetes.plugins.modules.kube_removal import leaving, next_steps, plan
+from ansible_collections.quorum.kubernetes.plugins.modules.kube_removal import host_to_remove, next_steps, plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -22,12 +22,12 @@ ROLE = {"node-role.kubernetes.io/control-plane": ""}
     ("state", "answers", "installed"),
     [("unknown", False, False), ("none", True, False), ("partial", True, True), ("complete", True, True)],
 )
-def test_the_state_of_the_plan_says_what_is_on_the_host(state: str, answers: bool, installed: bool) -> None:
-    found = leaving("w1", {"node_name": "n1", "node_ip": "10.0.0.9", "state": state, "roles": ["worker"]})
+def test_host_state_is_derived_from_the_plan(state: str, answers: bool, installed: bool) -> None:
+    found = host_to_remove("w1", {"node_name": "n1", "node_ip": "10.0.0.9", "state": state, "roles": ["worker"]})
     assert (found.name, found.reachable, found.installed, found.control_plane) == ("n1", answers, installed, False)
 
 
-def test_nothing_is_changed_and_the_order_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_returns_the_removal_order_without_changes(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cluster_facts, "readyz", lambda host, port: "")
     nodes = [node("cp1", labels=ROLE), node("cp2", labels=ROLE), node("cp3", labels=ROLE), node("w1")]
     runner = FakeRunner().on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
@@ -41,7 +41,7 @@ def test_nothing_is_changed_and_the_order_is_told(monkeypatch: pytest.MonkeyPatc
     assert result["removals"]["cp3"]["member"] is True
 
 
-def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_node_is_ready(
+def test_unreachable_host_with_expired_lease_is_dead_even_if_ready(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     queried: list[set[str]] = []
@@ -67,7 +67,7 @@ def test_a_host_that_neither_answers_nor_renews_its_lease_is_dead_though_its_nod
     }
 
 
-def test_a_dead_host_has_to_be_wiped_since_it_keeps_the_clusters_keys() -> None:
+def test_next_steps_advise_wiping_an_unreachable_host() -> None:
     found = {"w1": {"state": "complete"}, "cp3": {"state": "unknown"}}
     assert next_steps(["w1"], found) == ["remove w1 from the inventory, then run cluster.yml"]
     assert next_steps(["w1", "cp3"], found)[1].startswith("wipe cp3 ")

@@ -49,7 +49,7 @@ def params() -> Json:
     }
 
 
-def test_the_plan_says_everything() -> None:
+def test_complete_plan() -> None:
     result = plan(params(), kubectl(pod("web", labels={"app": "web"})))
     assert (result["changed"], [one["kind"] for one in result["hosts"].values()]) == (
         False,
@@ -62,11 +62,11 @@ def test_the_plan_says_everything() -> None:
     assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 6 minutes"]
 
 
-def test_what_a_drain_would_lose_is_refused_for_all_hosts_at_once() -> None:
+def test_forbidden_evictions_are_reported_for_all_hosts() -> None:
     with pytest.raises(QuorumError, match=r"E2551 .*: cp1: default/alone.*; w1: default/alone"):
         plan(params(), kubectl(pod("alone", controller="")))
 
 
-def test_a_cluster_without_kubeadms_configuration_is_said() -> None:
+def test_missing_cluster_configuration_is_an_error() -> None:
     with pytest.raises(QuorumError, match="E2550"):
         plan(params(), kubectl(pod("web"), configuration=""))

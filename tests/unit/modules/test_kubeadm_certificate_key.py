@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 
-def test_the_key_goes_by_a_private_file_with_the_clusters_own_configuration(tmp_path: Path) -> None:
+def test_key_is_passed_in_a_private_file_with_the_stored_configuration(tmp_path: Path) -> None:
     seen: dict[str, Any] = {}
 
     def upload(argv: list[str], stdin: str | None) -> Result:
@@ -39,7 +39,7 @@ def test_the_key_goes_by_a_private_file_with_the_clusters_own_configuration(tmp_
     assert key not in " ".join(runner.lines()) and len(key) == 64
 
 
-def test_a_failure_does_not_tell_the_key(tmp_path: Path) -> None:
+def test_error_does_not_reveal_the_key(tmp_path: Path) -> None:
     stored = json.dumps({"data": {"ClusterConfiguration": "x: 1\n"}})
     runner = FakeRunner().on("get configmap", Result(0, stored))
     runner.on("kubeadm", Result(1, "", "error: cannot use " + "a" * 64))
@@ -47,7 +47,7 @@ def test_a_failure_does_not_tell_the_key(tmp_path: Path) -> None:
         kubeadm_certificate_key.upload(runner, kubectl_of(runner), Host(tmp_path).disk, "/k", str(tmp_path))
 
 
-def test_a_cluster_of_another_kind_is_refused(tmp_path: Path) -> None:
+def test_non_kubeadm_cluster_is_refused(tmp_path: Path) -> None:
     missing = Result(1, "", 'Error from server (NotFound): configmaps "kubeadm-config" not found')
     runner = FakeRunner().on("get configmap", missing)
     with pytest.raises(QuorumError, match=r"E2155"):

@@ -97,7 +97,7 @@ class FakeHost:
         return Result(0, json.dumps({"containers": containers}))
 
 
-def test_check_then_run_then_check_then_run(tmp_path: Path) -> None:
+def test_check_mode_and_idempotence(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     predicted = host.run(check_mode=True)
     assert host.stopped == []
@@ -112,14 +112,14 @@ def test_check_then_run_then_check_then_run(tmp_path: Path) -> None:
         assert (again["changed"], again["renew"], again["restart"]) == (False, [], [])
 
 
-def test_a_run_that_was_interrupted_after_the_renewal_still_starts_the_pods(tmp_path: Path) -> None:
+def test_pods_are_restarted_after_an_interrupted_renewal(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.renew()
     assert host.run()["renew"] == []
     assert host.stopped == ["kube-apiserver", "etcd"]
 
 
-def test_pods_that_failed_because_all_had_ended_are_started_at_once(tmp_path: Path) -> None:
+def test_pods_that_crashed_on_expired_certificates_start_immediately(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.clock.now += 60 * DAY
     host.created = {}
@@ -136,19 +136,19 @@ def test_a_report_changes_nothing(tmp_path: Path) -> None:
     assert result["report"][0].startswith("apiserver       30 days left")
 
 
-def test_a_worker_has_nothing_that_kubeadm_renews(tmp_path: Path) -> None:
+def test_worker_has_nothing_to_renew(tmp_path: Path) -> None:
     result = FakeHost(tmp_path, control_plane=False).run()
     assert (result["changed"], result["renew"], result["restart"]) == (False, [], [])
 
 
-def test_a_pod_that_does_not_come_back_is_named(tmp_path: Path) -> None:
+def test_pod_that_does_not_restart_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.runner.on("crictl stop --timeout 30 etcd", Result(0))
     with pytest.raises(QuorumError, match=r"E2543 .*60 s: etcd "):
         host.run()
 
 
-def test_the_clusters_validity_holds_also_while_no_api_server_can_tell_it(tmp_path: Path) -> None:
+def test_configured_validity_applies_without_an_api_server(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.run()
     host = FakeHost(tmp_path)
@@ -159,7 +159,7 @@ def test_the_clusters_validity_holds_also_while_no_api_server_can_tell_it(tmp_pa
     assert [json.loads(text) for text in (call.stdin or "").split("---")][1:] == [TEN_YEARS]
 
 
-def test_a_certificate_whose_authority_is_elsewhere_is_not_called_renewed(
+def test_certificate_with_an_external_ca_is_not_reported_as_renewed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """kubeadm reports that it cannot renew the certificate, but exits with 0."""
@@ -169,7 +169,7 @@ def test_a_certificate_whose_authority_is_elsewhere_is_not_called_renewed(
         host.run()
 
 
-def test_kubeadms_reason_is_told(tmp_path: Path) -> None:
+def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.runner._rules = [rule for rule in host.runner._rules if rule[0][0] != "kubeadm"]
     host.runner.on("kubeadm certs renew", Result(1, "", "open ca.key: no such file"))

@@ -237,12 +237,12 @@ def fake(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fake:
 SCHEDULER = {"scheduler": {"extraArgs": [{"name": "v", "value": "3"}]}}
 
 
-def test_what_is_as_it_is_wanted_runs_nothing(fake: Fake) -> None:
+def test_unchanged_configuration_runs_nothing(fake: Fake) -> None:
     assert fake.change()["changed"] is False
     assert fake.ran == []
 
 
-def test_a_check_run_says_all_of_it_and_runs_nothing(fake: Fake) -> None:
+def test_check_mode_reports_all_changes_and_runs_nothing(fake: Fake) -> None:
     result = fake.change(SCHEDULER, {"maxPods": 50}, check=True)
     assert result["changed"] is True
     assert result["diff"]["prepared"].splitlines() == [
@@ -253,7 +253,7 @@ def test_a_check_run_says_all_of_it_and_runs_nothing(fake: Fake) -> None:
     assert fake.ran == []
 
 
-def test_parts_that_differ_are_changed_and_a_second_call_finds_nothing(fake: Fake) -> None:
+def test_changes_are_applied_idempotently(fake: Fake) -> None:
     assert fake.change(SCHEDULER, {"maxPods": 50})["changed"] is True
     assert [argv[3:5] for argv in fake.ran[:2]] == [["upload-config", "kubelet"], ["control-plane", "scheduler"]]
     assert fake.ran[2][2] == "kubeadm upgrade node phase kubelet-config && systemctl restart kubelet.service"
@@ -278,16 +278,14 @@ def test_a_canary_whose_kubelet_crashes_is_rolled_back(fake: Fake) -> None:
     assert fake.files() == fake.initial
 
 
-def test_a_component_that_does_not_come_up_gets_its_old_manifest_back(fake: Fake) -> None:
+def test_unhealthy_component_is_rolled_back(fake: Fake) -> None:
     before, fake.broken = fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml"), "kube-scheduler"
     with pytest.raises(QuorumError, match=r"E2572 .*kube-scheduler is not ready with its new settings.*restored"):
         fake.change(SCHEDULER)
     assert fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml") == before
 
 
-def test_the_kubelet_tells_of_a_component_whose_end_keeps_it_from_asking_who_may_know(
-    fake: Fake, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_kubelet_reports_a_crash_that_breaks_its_authorization(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
     answer, allowed = kubelet.pods, []
 
     def pods(disk: Disk) -> list[Json]:
@@ -302,7 +300,7 @@ def test_the_kubelet_tells_of_a_component_whose_end_keeps_it_from_asking_who_may
         fake.change(SCHEDULER)
 
 
-def test_a_component_that_ends_again_and_again_is_not_waited_for(fake: Fake) -> None:
+def test_crash_looping_component_fails_early(fake: Fake) -> None:
     before, fake.broken, fake.restarts = (
         fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml"),
         "container",
@@ -313,7 +311,7 @@ def test_a_component_that_ends_again_and_again_is_not_waited_for(fake: Fake) -> 
     assert fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml") == before
 
 
-def test_a_kubelet_that_does_not_come_up_gets_its_old_file_back_and_starts_with_it(fake: Fake) -> None:
+def test_unhealthy_kubelet_is_rolled_back_and_restarted(fake: Fake) -> None:
     fake.broken = "kubelet"
     with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*restored"):
         fake.change({}, {"maxPods": 50})
@@ -322,7 +320,7 @@ def test_a_kubelet_that_does_not_come_up_gets_its_old_file_back_and_starts_with_
     assert sum("restart kubelet.service" in line for line in fake.runner.lines()) == 1
 
 
-def test_flags_of_the_kubelet_are_written_and_a_second_call_finds_nothing(fake: Fake) -> None:
+def test_kubelet_flags_are_written_idempotently(fake: Fake) -> None:
     assert fake.change(flags={"v": "4"})["changes"] == {"kubeadm-flags.env": ["+ --v=4"]}
     assert fake.host.disk.read(paths.KUBELET_FLAGS) == 'KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.11 --v=4"\n'
     (script,) = (argv[2] for argv in fake.ran)
@@ -333,7 +331,7 @@ def test_flags_of_the_kubelet_are_written_and_a_second_call_finds_nothing(fake: 
     assert fake.host.disk.read(paths.KUBELET_FLAGS) == FLAGS
 
 
-def test_a_kubelet_that_does_not_bear_a_flag_gets_its_old_ones_back(fake: Fake) -> None:
+def test_invalid_kubelet_flag_is_rolled_back(fake: Fake) -> None:
     fake.broken = "kubelet"
     with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*restored"):
         fake.change(flags={"v": "x"})
@@ -341,7 +339,7 @@ def test_a_kubelet_that_does_not_bear_a_flag_gets_its_old_ones_back(fake: Fake) 
     assert sum("restart kubelet.service" in line for line in fake.runner.lines()) == 1
 
 
-def test_a_setting_of_the_kubelet_that_is_taken_out_is_gone_from_cluster_and_host(fake: Fake) -> None:
+def test_removed_kubelet_setting_is_dropped_from_cluster_and_host(fake: Fake) -> None:
     desired = [CLUSTER, {"kind": "KubeletConfiguration"}]
     result = fake.run(desired, "host", kubectl=Kubectl(fake.runner))
     assert result["changes"] == {"kubelet-config": ["- maxPods: 100"], "kubelet": ["- maxPods: 100"]}
@@ -349,7 +347,7 @@ def test_a_setting_of_the_kubelet_that_is_taken_out_is_gone_from_cluster_and_hos
     assert fake.run(desired, "host", kubectl=Kubectl(fake.runner))["changed"] is False
 
 
-def test_a_certificate_is_made_beside_the_one_that_is_used(fake: Fake) -> None:
+def test_certificate_is_generated_in_a_scratch_directory(fake: Fake) -> None:
     assert fake.change({"apiServer": {"certSANs": ["new.example.com"]}})["changes"] == {
         "apiserver.crt": ["- cp1", "+ new.example.com"]
     }
@@ -422,13 +420,13 @@ def test_an_interrupted_rollout_of_kube_proxy_is_rolled_back_by_the_next_run(fak
     assert (proxy.spec["minReadySeconds"], fake.changer.unverified()) == (None, [])
 
 
-def test_a_cluster_without_kube_proxy_gets_none(fake: Fake) -> None:
+def test_absent_kube_proxy_is_not_installed(fake: Fake) -> None:
     desired = [CLUSTER, KUBELET, {"kind": "KubeProxyConfiguration", "mode": "nftables"}]
     result = fake.run(desired, "cluster", kubectl=Kubectl(fake.runner))
     assert (result["changed"], fake.ran) == (False, [])
 
 
-def test_a_worker_asks_for_nothing_that_only_a_control_plane_knows(fake: Fake) -> None:
+def test_worker_does_not_need_control_plane_access(fake: Fake) -> None:
     for name in fake.manifests():
         fake.host.disk.remove(f"{paths.MANIFESTS}/{name}.yaml")
     desired = [CLUSTER, {"kind": "KubeletConfiguration", "maxPods": 50}]
@@ -436,7 +434,7 @@ def test_a_worker_asks_for_nothing_that_only_a_control_plane_knows(fake: Fake) -
     assert result["changes"] == {"kubelet": ["+ maxPods: 50"]}
 
 
-def test_a_phase_that_fails_is_said_with_kubeadms_reason(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_phase_reports_the_kubeadm_error(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
     failed = Outcome("exit-code", "error execution phase control-plane/scheduler: no space left\n")
     monkeypatch.setattr(fake.changer._command, "run", lambda *_unused, **_more: failed)
     with pytest.raises(QuorumError, match=r"E2571 kubeadm failed: control-plane/scheduler: no space left"):
@@ -445,7 +443,7 @@ def test_a_phase_that_fails_is_said_with_kubeadms_reason(fake: Fake, monkeypatch
 
 
 @pytest.mark.parametrize("change", [SCHEDULER, {"apiServer": {"certSANs": ["new.example.com"]}}])
-def test_the_directory_that_kubeadm_writes_into_goes_again_when_it_fails(fake, tmp_path, change):
+def test_scratch_directory_is_removed_after_a_failure(fake, tmp_path, change):
     fake.change(change)
     script = (fake.tried or fake.ran[0][2:])[0]
     scratch = fake.host.disk.path(module.SCRATCH)
@@ -455,13 +453,13 @@ def test_the_directory_that_kubeadm_writes_into_goes_again_when_it_fails(fake, t
     assert (process.returncode, Path(scratch).exists()) == (7, False)
 
 
-def test_a_phase_is_tried_beside_the_manifests(fake: Fake) -> None:
+def test_phase_dry_run_does_not_touch_the_manifests(fake: Fake) -> None:
     fake.change(SCHEDULER)
     (script,) = fake.tried
     assert f"KUBEADM_INIT_DRYRUN_DIR={fake.host.disk.path(module.SCRATCH)} kubeadm init phase control-plane " in script
 
 
-def test_a_manifest_that_kubeadm_leaves_empty_is_put_back(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_empty_manifest_is_rolled_back(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
     path = f"{paths.MANIFESTS}/kube-scheduler.yaml"
     before = fake.host.disk.read(path)
 
@@ -477,7 +475,7 @@ def test_a_manifest_that_kubeadm_leaves_empty_is_put_back(fake: Fake, monkeypatc
     assert fake.host.disk.read(path) == before
 
 
-def test_a_member_of_etcd_is_protected_and_systemd_knows_its_file(fake: Fake) -> None:
+def test_etcd_data_guard_is_installed_and_systemd_reloaded(fake: Fake) -> None:
     fake.write_pod(pod("etcd", "--name=cp1"))
     fake.runner.on("systemctl daemon-reload")
     assert list(fake.change()["changes"]) == ["etcd"]
@@ -489,9 +487,7 @@ OLD, NEW = "10.0.0.9:6443", "10.0.0.100:6443"
 MOVE = [f"- server: https://{OLD}", f"+ server: https://{NEW}"]
 
 
-def test_a_cluster_gets_another_endpoint_when_one_of_its_api_servers_answers_there(
-    fake: Fake, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_endpoint_changes_once_an_api_server_responds_there(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:
     probed: list[str] = []
     monkeypatch.setattr(cluster_facts, "readyz", lambda host, port, _ca: probed.append(f"{host}:{port}") or "")
     fake.name_endpoint(OLD)
@@ -509,7 +505,7 @@ def test_a_cluster_gets_another_endpoint_when_one_of_its_api_servers_answers_the
 
 
 @pytest.mark.parametrize("part", ["cluster", "kubeconfigs"])
-def test_an_endpoint_that_is_not_this_clusters_is_refused_before_anything_names_it(
+def test_endpoint_of_another_cluster_is_refused_before_any_change(
     fake: Fake, monkeypatch: pytest.MonkeyPatch, part: str
 ) -> None:
     monkeypatch.setattr(cluster_facts, "readyz", lambda *_unused: "certificate verify failed")
@@ -545,7 +541,7 @@ def test_the_kubelet_does_not_wait_for_its_back_off_after_a_rollback(fake) -> No
     assert "systemctl restart kubelet.service" in fake.runner.lines()
 
 
-def test_a_rollback_that_does_not_help_is_reported(fake: Fake) -> None:
+def test_failed_rollback_is_reported(fake: Fake) -> None:
     fake.broken, fake.always_broken = "container", True
     with pytest.raises(QuorumError, match="E2579"):
         fake.change(SCHEDULER)

@@ -18,9 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
-def test_a_command_that_still_runs_is_awaited_before_the_host_is_judged(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_waits_for_a_running_command_before_gathering_facts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     host, state = Host(tmp_path).write(paths.BOOTSTRAP_CONF), ["active"]
 
     def wait(_self: LongCommand, timeout: float) -> bool:

@@ -54,7 +54,7 @@ def test_a_fresh_host(tmp_path: Path) -> None:
     ]
 
 
-def test_the_first_member_forms_a_cluster_and_what_is_kept_lets_no_other_do_so(tmp_path: Path) -> None:
+def test_only_the_first_start_may_bootstrap_etcd(tmp_path: Path) -> None:
     host, command = Host(tmp_path), FakeLongCommand()
     init(host, command=command)
     first, stored = (documents.find(_documents(text), "ClusterConfiguration") for text in command.configs)
@@ -64,7 +64,7 @@ def test_the_first_member_forms_a_cluster_and_what_is_kept_lets_no_other_do_so(t
     assert host.disk.exists(f"{paths.ETCD_DATA}/member/wal") and host.disk.exists(data_guard.PATCH)
 
 
-def test_external_etcd_has_nothing_on_a_control_plane(tmp_path: Path) -> None:
+def test_external_etcd_needs_no_files_on_a_control_plane(tmp_path: Path) -> None:
     host, command = Host(tmp_path), FakeLongCommand()
     etcd = {"endpoints": ["https://10.0.0.41:2379"], "ca_file": "a", "cert_file": "b", "key_file": "c"}
     desired = documents.kubeadm_documents({**SETTINGS, "external_etcd": etcd}, "init")
@@ -72,7 +72,7 @@ def test_external_etcd_has_nothing_on_a_control_plane(tmp_path: Path) -> None:
     assert host.files() == set() and "initial-cluster-state" not in "".join(command.configs)
 
 
-def test_files_of_somebody_else_are_not_mixed_with_etcds(tmp_path: Path) -> None:
+def test_unrelated_files_in_the_etcd_directory_are_refused(tmp_path: Path) -> None:
     host, command = Host(tmp_path).write(f"{paths.ETCD_DATA}/notes.txt"), FakeLongCommand()
     for check in (True, False):
         with pytest.raises(QuorumError, match=r"E2122 .*notes\.txt"):
@@ -80,7 +80,7 @@ def test_files_of_somebody_else_are_not_mixed_with_etcds(tmp_path: Path) -> None
     assert not command.started
 
 
-def test_check_mode_starts_nothing_and_shows_the_documents(tmp_path: Path) -> None:
+def test_check_mode_only_shows_the_configuration(tmp_path: Path) -> None:
     command = FakeLongCommand()
     result = init(Host(tmp_path), check=True, command=command)
     assert result["changed"] and not command.started
@@ -88,7 +88,7 @@ def test_check_mode_starts_nothing_and_shows_the_documents(tmp_path: Path) -> No
     assert result["cluster"] == {"ca_cert_hash": None}
 
 
-def test_a_complete_host_is_left_alone(tmp_path: Path) -> None:
+def test_initialized_host_is_unchanged(tmp_path: Path) -> None:
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     before = host.files()
     result = init(host, command=command)
@@ -97,13 +97,13 @@ def test_a_complete_host_is_left_alone(tmp_path: Path) -> None:
     assert result["cluster"]["ca_cert_hash"] == f"sha256:{PINS[EC]}"
 
 
-def test_one_that_an_earlier_run_has_finished_meanwhile_is_reported(tmp_path: Path) -> None:
+def test_init_finished_by_an_earlier_run_is_reported_as_changed(tmp_path: Path) -> None:
     command = FakeLongCommand(running=True)
     assert init(Host(tmp_path).control_plane(), command=command)["changed"]
     assert not command.started
 
 
-def test_an_interrupted_init_goes_on_over_its_data(tmp_path: Path) -> None:
+def test_interrupted_init_resumes_with_its_data(tmp_path: Path) -> None:
     host = Host(tmp_path).control_plane().write(paths.KUBELET_CONF, FIRST_KUBELET_CONF)
     command = FakeLongCommand()
     assert init(host, command=command)["state"] == "partial"
@@ -118,14 +118,14 @@ def test_an_interrupted_init_goes_on_over_its_data(tmp_path: Path) -> None:
     assert f"{paths.PKI}/apiserver.crt" not in left and paths.ADMIN_CONF not in left
 
 
-def test_data_without_its_authority_is_never_touched(tmp_path: Path) -> None:
+def test_etcd_data_without_a_ca_is_never_touched(tmp_path: Path) -> None:
     host, command = Host(tmp_path).write(f"{paths.ETCD_DATA}/member/wal/0.wal"), FakeLongCommand()
     with pytest.raises(QuorumError, match="E2112"):
         init(host, command=command)
     assert not command.started and host.files() == {f"{paths.ETCD_DATA}/member/wal/0.wal"}
 
 
-def test_the_failure_has_kubeadms_reason(tmp_path: Path) -> None:
+def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     command = FakeLongCommand(
         "exit-code", "\t[ERROR NumCPU]: the number of available CPUs 1 is less than the required 2\n"
     )
@@ -133,6 +133,6 @@ def test_the_failure_has_kubeadms_reason(tmp_path: Path) -> None:
         init(Host(tmp_path), command=command)
 
 
-def test_documents_of_another_command_are_refused(tmp_path: Path) -> None:
+def test_join_configuration_is_refused(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2151"):
         init(Host(tmp_path), documents=documents.kubeadm_documents(SETTINGS, "join"))

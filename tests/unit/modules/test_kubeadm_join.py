@@ -46,7 +46,7 @@ def join_host(host: Host, check: bool = False, command: FakeLongCommand | None =
     return join({**JOIN, **more}, check, runner, host.disk, command or FakeLongCommand())
 
 
-def test_a_fresh_host_joins_pinned_and_with_its_secrets_in_the_file_alone(tmp_path: Path) -> None:
+def test_join_pins_the_ca_and_passes_secrets_only_in_the_file(tmp_path: Path) -> None:
     command = FakeLongCommand()
     result = join_host(Host(tmp_path), command=command, ignore_preflight_errors=["Swap", "Mem"])
     sent = json.loads(command.configs[0])
@@ -80,7 +80,7 @@ class SlowJoin(FakeLongCommand):
 
 
 @pytest.mark.parametrize(("control_plane", "answers", "polls"), [(True, 3, 3), (True, 9, 5), (False, 1, 0)])
-def test_the_kubelet_of_a_control_plane_asks_again_as_soon_as_its_api_server_is_there(
+def test_control_plane_kubelet_retries_once_its_api_server_exists(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, control_plane: bool, answers: int, polls: int
 ) -> None:
     node = {**SETTINGS["node"], "control_plane": control_plane}
@@ -105,7 +105,7 @@ def _restarts(runner: FakeRunner) -> int:
     return [call.line for call in runner.calls].count("systemctl restart kubelet.service")
 
 
-def test_without_a_pin_nothing_starts(tmp_path: Path) -> None:
+def test_ca_hash_is_required(tmp_path: Path) -> None:
     command = FakeLongCommand()
     with pytest.raises(QuorumError, match="E2152"):
         join_host(Host(tmp_path), command=command, ca_cert_hashes=[])
@@ -118,13 +118,13 @@ def test_check_mode_needs_no_secrets(tmp_path: Path) -> None:
     assert not command.started
 
 
-def test_a_complete_worker_is_left_alone(tmp_path: Path) -> None:
+def test_joined_worker_is_unchanged(tmp_path: Path) -> None:
     host, command = Host(tmp_path).worker(), FakeLongCommand()
     assert join_host(host, command=command)["changed"] is False
     assert not command.started
 
 
-def test_a_join_that_ended_early_only_loses_its_bootstrap_file(tmp_path: Path) -> None:
+def test_finished_join_only_removes_the_bootstrap_kubeconfig(tmp_path: Path) -> None:
     host, command = Host(tmp_path).worker().write(paths.BOOTSTRAP_CONF), FakeLongCommand()
     assert join_host(host, True, command)["removed"] == [paths.BOOTSTRAP_CONF]
     assert paths.BOOTSTRAP_CONF in host.files()
@@ -133,12 +133,12 @@ def test_a_join_that_ended_early_only_loses_its_bootstrap_file(tmp_path: Path) -
     assert join_host(host, command=command)["changed"] is False
 
 
-def test_cleaning_must_be_allowed(tmp_path: Path) -> None:
+def test_reset_requires_the_clean_option(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2110"):
         join_host(Host(tmp_path).write(paths.BOOTSTRAP_CONF), clean=False)
 
 
-def test_an_interrupted_join_is_cleaned_and_done_again(tmp_path: Path) -> None:
+def test_interrupted_join_is_reset_and_retried(tmp_path: Path) -> None:
     host, command = Host(tmp_path).write(paths.BOOTSTRAP_CONF).write(paths.CA_CERTIFICATE), FakeLongCommand()
     result = join_host(host, command=command)
     assert [argv[1] for argv in command.started] == ["reset", "join"]
@@ -146,7 +146,7 @@ def test_an_interrupted_join_is_cleaned_and_done_again(tmp_path: Path) -> None:
     assert host.files() == {data_guard.PATCH, data_guard.KUBELET_DROP_IN}
 
 
-def test_a_cluster_that_still_believes_in_the_old_host_is_waited_for(tmp_path: Path) -> None:
+def test_waits_while_the_old_node_is_still_ready(tmp_path: Path) -> None:
     refusal = Outcome("exit-code", 'error: a Node with name "cp1" and status "Ready" already exists in the cluster.\n')
     clock, command = FakeClock(), FakeLongCommand()
     command.outcomes = [refusal, Outcome("success"), refusal, Outcome("success"), Outcome("success")]
@@ -168,7 +168,7 @@ def test_a_worker_whose_node_object_is_gone_joins_again(tmp_path: Path) -> None:
     assert [argv[1] for argv in command.started] == ["reset", "join"]
 
 
-def test_a_control_plane_that_etcd_has_forgotten_joins_again(tmp_path: Path) -> None:
+def test_control_plane_removed_from_etcd_rejoins(tmp_path: Path) -> None:
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     assert join_host(host, command=command)["changed"] is False
     result = join_host(host, command=command, forgotten=True)
@@ -191,7 +191,7 @@ def test_the_data_of_another_clusters_etcd_is_never_removed(tmp_path: Path, ca: 
     assert not command.started and host.files() == before
 
 
-def test_what_a_killed_join_of_this_cluster_left_is_cleaned(tmp_path: Path) -> None:
+def test_leftovers_of_a_killed_join_are_reset(tmp_path: Path) -> None:
     host, command = Host(tmp_path).write(f"{paths.ETCD_DATA}/member/wal/0.wal"), FakeLongCommand()
     host.write(paths.CA_CERTIFICATE, EC).write(f"{paths.MANIFESTS}/etcd.yaml")
     join_host(host, command=command)
@@ -259,7 +259,7 @@ def test_a_rejoin_keeps_the_administrators_files_in_the_pki_directory(tmp_path: 
     assert all(host.disk.read(path) == path for path in files)
 
 
-def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_voting_member_is_never_reset(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     members = [
         {"name": "cp1", "peer_urls": ["https://10.0.0.11:2380"], "is_learner": False},
         {"name": "cp2", "peer_urls": ["https://10.0.0.12:2380"], "is_learner": False},
@@ -279,7 +279,7 @@ def test_a_voter_is_never_cleaned(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
 @pytest.mark.parametrize(
     ("local_etcd", "early"), [(True, ["download-certs", "certs", "kubeconfig", "10.0.0.12"]), (False, [])]
 )
-def test_a_member_of_etcd_makes_its_certificates_and_then_waits_for_its_turn(tmp_path, monkeypatch, local_etcd, early):
+def test_etcd_member_generates_certificates_before_waiting_for_earlier_joins(tmp_path, monkeypatch, local_etcd, early):
     command = FakeLongCommand()
     monkeypatch.setattr(
         kubeadm_join.join_order, "wait_for", lambda after, _gateway: command.started.append([*after, ""])

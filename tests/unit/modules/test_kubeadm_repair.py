@@ -19,7 +19,7 @@ def test_an_addon_that_is_turned_off_or_managed_by_another_tool_is_left_alone(tm
 
 
 @pytest.mark.parametrize(("deleted", "shown"), [((COREDNS,), COREDNS), ((BINDING, COREDNS), BINDING)])
-def test_check_mode_names_it_and_writes_nothing(tmp_path: Path, deleted: tuple[str, ...], shown: str) -> None:
+def test_check_mode_reports_without_writing(tmp_path: Path, deleted: tuple[str, ...], shown: str) -> None:
     cluster = Cluster(tmp_path, *deleted)
     assert cluster.repair(check=True)["diff"] == {"prepared": f"+ {shown}\n"}
     assert (cluster.deleted, cluster.configs) == (set(deleted), {})

@@ -47,14 +47,14 @@ def test_check_mode_lists_and_touches_nothing(tmp_path: Path) -> None:
     assert not [line for line in runner.lines() if "delete" in line or "restore" in line]
 
 
-def test_a_host_gets_its_swap_back(tmp_path: Path) -> None:
+def test_swap_is_restored(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/etc/fstab", f"{COMMENT}/dev/dm-1 none swap sw 0 0\n").write(NO_SWAP)
     result = reset(PARAMS, False, FakeRunner(), host.disk, FakeLongCommand())
     assert result["removed"] == [f"write {tmp_path}/etc/fstab", f"remove {tmp_path}{NO_SWAP}"]
     assert (host.disk.read("/etc/fstab"), host.disk.exists(NO_SWAP)) == ("/dev/dm-1 none swap sw 0 0\n", False)
 
 
-def test_a_clean_host_is_no_change(tmp_path: Path) -> None:
+def test_clean_host_is_unchanged(tmp_path: Path) -> None:
     command = FakeLongCommand()
     assert reset(PARAMS, False, FakeRunner(), Host(tmp_path).disk, command) == {
         "changed": False,
@@ -65,9 +65,7 @@ def test_a_clean_host_is_no_change(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("check_mode", [True, False])
-def test_a_member_that_others_count_on_is_not_taken_from_them(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, check_mode: bool
-) -> None:
+def test_voting_member_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, check_mode: bool) -> None:
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     before, leaving = host.files(), {**PARAMS, "leave_cluster": True}
     monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": VOTERS})

@@ -27,7 +27,7 @@ def create(root: Path, runner: FakeRunner, check: bool = False, **more: Any) -> 
     return kubeadm_token.create(kubectl_of(runner), disk, {**PARAMS, **more}, check, now=1795917197.9)
 
 
-def test_a_token_is_stored_through_standard_input_and_returned_with_the_pin(tmp_path: Path) -> None:
+def test_token_is_passed_on_stdin_and_returned_with_the_ca_hash(tmp_path: Path) -> None:
     runner = FakeRunner().on("apply --server-side")
     result = create(tmp_path, runner)
     token_id, secret = result["token"].split(".")
@@ -46,19 +46,19 @@ def test_a_token_is_stored_through_standard_input_and_returned_with_the_pin(tmp_
     assert (result["token_id"], result["ca_cert_hash"]) == (token_id, f"sha256:{PINS[EC]}")
 
 
-def test_check_mode_makes_none(tmp_path: Path) -> None:
+def test_check_mode_creates_no_token(tmp_path: Path) -> None:
     runner = FakeRunner()
     assert "token" not in create(tmp_path, runner, check=True)
     assert runner.calls == []
 
 
 @pytest.mark.parametrize("ttl", ["31m", "0s", "24h", "1801s", "", "-5m"])
-def test_no_token_lives_longer_than_half_an_hour(tmp_path: Path, ttl: str) -> None:
+def test_ttl_is_limited_to_30_minutes(tmp_path: Path, ttl: str) -> None:
     with pytest.raises(QuorumError, match=r"E2153"):
         create(tmp_path, FakeRunner(), ttl=ttl)
 
 
-def test_cleanup_finds_ours_by_description_without_reading_secrets() -> None:
+def test_cleanup_finds_managed_tokens_without_reading_secrets() -> None:
     def line(name: str, description: str) -> str:
         return f"bootstrap-token-{name}\t{base64.b64encode(description.encode()).decode()}\n"
 
@@ -87,7 +87,7 @@ def test_without_a_cluster_check_mode_expects_the_token_of_init(tmp_path: Path, 
     assert result == {"changed": changed, "deleted": []}
 
 
-def test_cleanup_of_a_tidy_cluster_changes_nothing() -> None:
+def test_cleanup_without_tokens_changes_nothing() -> None:
     runner = FakeRunner().on("get secrets", Result(0)).on("get secret kubeadm-certs", Result(0))
     result = kubeadm_token.delete(kubectl_of(runner), dict(PARAMS, state="cleanup"), False)
     assert result == {"changed": False, "deleted": []}

@@ -141,7 +141,7 @@ class FakeHost:
         return copies
 
 
-def test_check_then_run_then_check_then_run(tmp_path: Path) -> None:
+def test_check_mode_and_idempotence(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     command = FakeCommand(host)
     predicted = host.run(command, check_mode=True)
@@ -171,7 +171,7 @@ def test_the_other_hosts_follow_the_clusters_configuration(tmp_path: Path, contr
     assert command.ran == ["kubeadm upgrade node --config=/run/quorum/run-1.json"]
 
 
-def test_kubeadms_copies_of_etcd_go_when_the_member_is_healthy_again(tmp_path: Path) -> None:
+def test_etcd_backups_are_removed_once_the_member_is_healthy(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     earlier = host.stacked()
     host.run(FakeCommand(host), check_mode=True)
@@ -188,9 +188,7 @@ def test_kubeadms_copies_of_etcd_go_when_the_member_is_healthy_again(tmp_path: P
     ("drained", "stacked", "alone"),
     [(True, True, False), (True, True, True), (True, False, False), (False, True, False)],
 )
-def test_a_drained_api_server_closes_its_connections_before_etcd_ends(
-    tmp_path: Path, drained: bool, stacked: bool, alone: bool
-) -> None:
+def test_drained_api_server_stops_before_etcd(tmp_path: Path, drained: bool, stacked: bool, alone: bool) -> None:
     host = FakeHost(tmp_path)
     if alone:
         host.runner.on("kubectl get nodes -o json", items(node("cp0", version="1.36.3")))
@@ -205,7 +203,7 @@ def test_a_drained_api_server_closes_its_connections_before_etcd_ends(
 
 
 @pytest.mark.parametrize("fault", [{"up": False}, {"alarm": "CORRUPT"}, {"learner": True}])
-def test_no_copy_goes_while_the_member_is_not_healthy(tmp_path: Path, fault: Json) -> None:
+def test_etcd_backups_are_kept_while_the_member_is_unhealthy(tmp_path: Path, fault: Json) -> None:
     host = FakeHost(tmp_path)
     copies = host.stacked()
     vars(host.etcd.members[0]).update(fault)
@@ -214,7 +212,7 @@ def test_no_copy_goes_while_the_member_is_not_healthy(tmp_path: Path, fault: Jso
 
 
 @pytest.mark.parametrize("check_mode", [True, False])
-def test_kubeadm_does_not_begin_where_a_copy_of_etcd_has_no_room(
+def test_upgrade_needs_free_space_for_the_etcd_backup(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, check_mode: bool
 ) -> None:
     """The existing backup is removed first, so its space counts as free."""
@@ -230,13 +228,13 @@ def test_kubeadm_does_not_begin_where_a_copy_of_etcd_has_no_room(
     assert len(command.ran) == (0 if check_mode else 1)
 
 
-def test_a_host_that_was_interrupted_before_its_kubelet_goes_on(tmp_path: Path) -> None:
+def test_upgrade_interrupted_before_the_kubelet_resumes(tmp_path: Path) -> None:
     host = FakeHost(tmp_path, configured="1.37.1")
     host.write_manifests("1.37.1")
     assert host.run(FakeCommand(host))["reasons"] == ["the kubelet is 1.36.3"]
 
 
-def test_a_connection_that_is_cut_is_tried_once_more(tmp_path: Path) -> None:
+def test_dropped_connection_is_retried_once(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     eof = Outcome("exit-code", "error: failed to get config map: unexpected EOF\n")
     command = FakeCommand(host, eof, Outcome("success", ""))
@@ -246,7 +244,7 @@ def test_a_connection_that_is_cut_is_tried_once_more(tmp_path: Path) -> None:
         FakeHost(tmp_path / "b").run(FakeCommand(host, eof, eof))
 
 
-def test_a_file_that_etcd_renamed_while_kubeadm_copied_it_is_no_failure(tmp_path: Path) -> None:
+def test_file_renamed_during_the_etcd_backup_does_not_fail_the_upgrade(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     text = "failed to back up etcd data, output: \"cp: cannot stat '/var/lib/etcd/member/wal/1.tmp': No such file\""
     command = FakeCommand(host, Outcome("exit-code", f"error: {text}\n"), Outcome("success", ""))
@@ -254,7 +252,7 @@ def test_a_file_that_etcd_renamed_while_kubeadm_copied_it_is_no_failure(tmp_path
     assert len(command.ran) == 2
 
 
-def test_kubeadms_reason_is_told(tmp_path: Path) -> None:
+def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     command = FakeCommand(host, Outcome("exit-code", "error: some fatal thing\n"))
     with pytest.raises(QuorumError, match="E2561 kubeadm upgrade apply failed: some fatal thing"):
@@ -270,7 +268,7 @@ def test_an_older_kubeadm_is_not_used(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("check_mode", [True, False])
-def test_etcd_whose_data_was_moved_by_hand_is_not_upgraded(tmp_path: Path, check_mode: bool) -> None:
+def test_manually_moved_etcd_data_blocks_the_upgrade(tmp_path: Path, check_mode: bool) -> None:
     host = FakeHost(tmp_path)
     host.stacked()
     manifest = {"spec": {"containers": [{"command": ["etcd", "--data-dir=/var/lib/etcd/restored"]}]}}

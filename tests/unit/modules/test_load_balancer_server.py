@@ -10,11 +10,15 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.modules.load_balancer_server import run, run_all, work
+from ansible_collections.quorum.kubernetes.plugins.modules.load_balancer_server import (
+    connect_and_run,
+    run,
+    run_all,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_haproxy import FakeHaproxy
 
 
-def test_all_servers_come_back_after_an_interruption() -> None:
+def test_all_servers_are_reenabled_after_an_interruption() -> None:
     balancer = FakeHaproxy()
     for name in ("cp1", "cp3"):
         balancer.server(name).drain(0)
@@ -24,18 +28,18 @@ def test_all_servers_come_back_after_an_interruption() -> None:
     assert run_all(params, False, balancer)["changed"] is False
 
 
-def test_check_mode_predicts_nothing_of_a_haproxy_that_the_run_would_install_or_configure(tmp_path: Path) -> None:
+def test_check_mode_tolerates_a_missing_or_unconfigured_haproxy(tmp_path: Path) -> None:
     socket = tmp_path / "admin.sock"
     params = {"name": "", "state": "ready", "backend": "kube_api", "master_socket": "", "socket": str(socket)}
     for _what in ("none", "one that nobody listens at"):
-        assert work(params, True) == {"changed": False, "serves": False}
+        assert connect_and_run(params, True) == {"changed": False, "serves": False}
         with pytest.raises(QuorumError, match="E2530"):
-            work(params, False)
+            connect_and_run(params, False)
         socket.touch()
 
 
 @pytest.mark.parametrize("state", ["drained", "ready"])
-def test_check_then_run_then_check_then_run(state: str) -> None:
+def test_check_mode_and_idempotence(state: str) -> None:
     balancer = FakeHaproxy()
     if state == "ready":
         balancer.server().drain(0)

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.modules import sealed_files
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import KEY, PASSPHRASE, make_keys_quickly
 
 
-def test_what_another_host_seals_is_what_it_has(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_archive_contains_the_existing_paths(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     make_keys_quickly(monkeypatch)
     runner = SubprocessRunner()
     key, other = tmp_path / "ca.key", str(tmp_path / "ca.crt")

@@ -53,13 +53,13 @@ def test_the_kubelet_stops_first_then_the_components_in_order() -> None:
     assert second.endswith("stop --timeout 7 id-etcd")
 
 
-def test_a_container_that_goes_on_is_an_error() -> None:
+def test_container_that_keeps_running_is_an_error() -> None:
     runner = FakeRunner().on("systemctl").on("crictl stop").on("crictl ps", listing(container("etcd")))
     with pytest.raises(QuorumError, match=r"E2361 .*etcd"):
         apply(runner, "stopped")
 
 
-def test_what_is_stopped_stays_as_it_is() -> None:
+def test_stopping_is_idempotent() -> None:
     runner = host(False)
     assert (apply(runner, "stopped"), changes(runner)) == ([], [])
 
