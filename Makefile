@@ -79,6 +79,7 @@ docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.conditions
 	@.venv/bin/python -m tools.plan_docs
 	@.venv/bin/python -m tools.todays_versions
+	@.venv/bin/python -m tools.plugin_docs
 
 site: venv  ## Build the manual as a static site in build/site; a broken link fails
 	@rm -rf build/site
