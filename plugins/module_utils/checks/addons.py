@@ -25,7 +25,7 @@ LB_ADDON = "load-balancer"
 _USE_FREE_ADDRESSES = "choose unused addresses in the node network"
 
 
-def names(inventory: Inventory) -> Iterator[Finding]:
+def check_addon_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that each entry names a known add-on."""
     for name in inventory.strings(NAME):
         if name not in inventory.addons:
@@ -34,19 +34,19 @@ def names(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0460", NAME, "is not an add-on of this collection", fix, observed=show(name))
 
 
-def kubernetes(inventory: Inventory) -> Iterator[Finding]:
+def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
     """Check that each add-on supports the Kubernetes version. A version newer than the tested one is only a warning."""
     desired = target(inventory)
     for name, addon in addons.enabled_addons(inventory).items():
-        since = str(addon["kubernetes"])
-        if desired and versions.minor_number(desired.line) < versions.minor_number(since):
-            problem = f"needs Kubernetes {since} or later, and kube_version is {desired}"
+        min_version = str(addon["kubernetes"])
+        if desired and versions.minor_number(desired.line) < versions.minor_number(min_version):
+            problem = f"needs Kubernetes {min_version} or later, but kube_version is {desired}"
             yield about(inventory, "E0461", NAME, problem, "remove it until you have upgraded", observed=name)
         if "tested" in addon:
             yield from untested(inventory, "W0475", f"the {name} add-on", str(addon["tested"]), "collection release")
 
 
-def certificates(inventory: Inventory) -> Iterator[Finding]:
+def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
     """Check that kubelets have signed serving certificates if an add-on verifies them."""
     settings = inventory.mapping("kube_kubelet_config")
     verifying_addons = [
@@ -64,13 +64,13 @@ def certificates(inventory: Inventory) -> Iterator[Finding]:
         )
 
 
-def required_variables(inventory: Inventory) -> Iterator[Finding]:
+def check_required_variables(inventory: Inventory) -> Iterator[Finding]:
     """Check that the variables that an add-on requires are set."""
     for name, addon in addons.enabled_addons(inventory).items():
         variable = str(addon.get("needs", ""))
         if variable and not inventory.value(variable):
             fix = "list unused addresses in the node network, such as [10.0.0.200-10.0.0.220]"
-            yield about(inventory, "E0463", variable, f"is empty, and {name} needs it", fix)
+            yield about(inventory, "E0463", variable, f"is empty, but the {name} add-on needs it", fix)
 
 
 def _networks_of(text: str) -> tuple[IPNetwork, ...]:
@@ -85,7 +85,7 @@ def _networks_of(text: str) -> tuple[IPNetwork, ...]:
         return ()
 
 
-def addresses(inventory: Inventory) -> Iterator[Finding]:
+def check_load_balancer_addresses(inventory: Inventory) -> Iterator[Finding]:
     """Check that the addresses for LoadBalancer Services are valid and unused."""
     in_use = {f"{name} {network}": network for name in RANGES for network in networks(inventory, name)}
     for owner, address in host_and_endpoint_addresses(inventory):
@@ -100,15 +100,15 @@ def addresses(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0465", ADDRESSES, f"overlaps {found}", _USE_FREE_ADDRESSES, observed=show(text))
 
 
-def strict_arp(inventory: Inventory) -> Iterator[Finding]:
+def check_strict_arp(inventory: Inventory) -> Iterator[Finding]:
     """Check for strictARP in IPVS mode. Without it, every node would answer ARP requests for all Service IPs."""
     is_strict = nested(inventory.mapping(PROXY), "ipvs", "strictARP") is True
     if LB_ADDON in addons.enabled_addons(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
-        problem = "lets every node answer ARP requests for LoadBalancer IPs"
+        problem = "lacks strictARP, so in IPVS mode every node would answer ARP requests for LoadBalancer IPs"
         yield about(inventory, "E0466", PROXY, problem, "add ipvs: {strictARP: true}, or use nftables mode")
 
 
-def ports(inventory: Inventory) -> Iterator[Finding]:
+def check_host_port_conflicts(inventory: Inventory) -> Iterator[Finding]:
     """Check that no API port is also a hostPort of an add-on, which would receive all its connections."""
     local = inventory.nodes if endpoint.kind_of(inventory) == endpoint.LOCAL else ()
     listening = zip(PORTS, (inventory.control_planes, inventory.load_balancers, local))
@@ -126,15 +126,15 @@ def _cilium_assigns_ips(inventory: Inventory) -> bool:
     return enabled and inventory.text("kube_network_plugin") == "cilium"
 
 
-def one_load_balancer(inventory: Inventory) -> Iterator[Finding]:
+def check_single_load_balancer(inventory: Inventory) -> Iterator[Finding]:
     """Check that only one controller assigns LoadBalancer IPs."""
     if LB_ADDON in addons.enabled_addons(inventory) and _cilium_assigns_ips(inventory):
-        problem = "assigns LoadBalancer IPs, and kube_cilium_values makes Cilium do the same"
+        problem = "conflicts with Cilium, which kube_cilium_values also configures to assign LoadBalancer IPs"
         yield about(inventory, "E0469", NAME, problem, "use only one of the two", observed=LB_ADDON)
 
 
-def cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
-    """Check that Cilium supports hostPorts if an add-on needs them. With kube-proxy, this takes the portmap plugin."""
+def check_cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
+    """Check that Cilium supports hostPorts if an add-on needs them. With kube-proxy, that requires portmap."""
     name = "kube_cilium_values"
     values = inventory.mapping(name)
     without_proxy = nested(inventory.mapping("kube_cluster_configuration"), "proxy", "disabled") is True
@@ -146,7 +146,7 @@ def cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0471", name, problem, fix)
 
 
-def host_addresses(context: Context) -> Iterator[Finding]:
+def check_host_address_overlap(context: Context) -> Iterator[Finding]:
     """Check that the addresses for LoadBalancer Services exclude the gathered addresses of all hosts."""
     ranges = {text: _networks_of(text) for text in context.inventory.strings(ADDRESSES)}
     for host, _facts in context.found(context.inventory.hosts if ranges else ()):
@@ -157,19 +157,19 @@ def host_addresses(context: Context) -> Iterator[Finding]:
                 yield about(context.inventory, "E0465", ADDRESSES, problem, _USE_FREE_ADDRESSES, observed=show(text))
 
 
-def kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
+def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
     """Check that kubelets have the serving certificates that an add-on verifies. upgrade.yml does not set them up."""
     first = context.first_control_plane()
     if context.purpose != UPGRADE or first is None or first.kubelet_certificates:
         return
     for name, addon in addons.enabled_addons(context.inventory).items():
         if addon.get("checks_kubelets"):
-            problem = "is new, and upgrade.yml does not set up the kubelet serving certificates that it needs"
+            problem = "needs signed kubelet serving certificates, which upgrade.yml does not set up"
             fix = "run cluster.yml with the current kube_version first, or add it after the upgrade"
             yield about(context.inventory, "E0467", NAME, problem, fix, observed=name)
 
 
-def pod_network(context: Context) -> Iterator[Finding]:
+def check_pod_network(context: Context) -> Iterator[Finding]:
     """Check that a new cluster has a pod network for the webhook of the load-balancer add-on."""
     inventory = context.inventory
     is_new = context.purpose == BUILD and not context.existing()
@@ -178,15 +178,19 @@ def pod_network(context: Context) -> Iterator[Finding]:
         yield about(inventory, "E0468", NAME, problem, "add it once the pod network is running", observed=LB_ADDON)
 
 
-HOST_RULES = (Rule("E0465", host_addresses), Rule("E0467", kubelet_certificates_on_upgrade), Rule("E0468", pod_network))
+HOST_RULES = (
+    Rule("E0465", check_host_address_overlap),
+    Rule("E0467", check_kubelet_certificates_on_upgrade),
+    Rule("E0468", check_pod_network),
+)
 RULES = (
-    Rule("E0460", names),
-    Rule("E0461", kubernetes),
-    Rule("E0462", certificates),
-    Rule("E0463", required_variables),
-    Rule("E0464", addresses),
-    Rule("E0466", strict_arp),
-    Rule("E0469", one_load_balancer),
-    Rule("E0470", ports),
-    Rule("E0471", cilium_host_ports),
+    Rule("E0460", check_addon_names),
+    Rule("E0461", check_kubernetes_version),
+    Rule("E0462", check_kubelet_certificates),
+    Rule("E0463", check_required_variables),
+    Rule("E0464", check_load_balancer_addresses),
+    Rule("E0466", check_strict_arp),
+    Rule("E0469", check_single_load_balancer),
+    Rule("E0470", check_host_port_conflicts),
+    Rule("E0471", check_cilium_host_ports),
 )

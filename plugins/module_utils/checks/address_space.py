@@ -30,7 +30,7 @@ RESERVED = tuple(
 )
 
 # Private CIDRs to suggest from, the usual ones first, and the prefix lengths to try.
-_PRIVATE = {
+_PRIVATE_CIDRS = {
     (POD, 4): (("10.244.0.0/16", "10.128.0.0/9", "100.64.0.0/10", "172.16.0.0/12", "10.0.0.0/9"), (16, 14, 12)),
     (POD, 6): (("fd00:10:244::/56", "fd00:10::/32"), (56, 52, 48)),
     (SERVICE, 4): (("10.96.0.0/12", "10.112.0.0/12", "10.128.0.0/9", "100.64.0.0/10", "10.0.0.0/9"), (12, 16, 20)),
@@ -88,7 +88,7 @@ def node_mask(inventory: Inventory, network: IPNetwork) -> int:
     shortest = network.prefixlen + max(1, (len(inventory.nodes) - 1).bit_length())
     longest = min(network.max_prefixlen - (pods + 1).bit_length(), network.prefixlen + MAX_MASK_DIFFERENCE)
     default_mask = int(str(default_of(NODE_MASKS[network.version])))
-    # The mask can never change, so if the default does not fit, allow for as many nodes as possible.
+    # The mask is immutable, so if the default does not fit, choose the one that allows the most nodes.
     return (default_mask if shortest <= default_mask <= longest else longest) if shortest <= longest else 0
 
 
@@ -110,7 +110,7 @@ def _cidr_validator(inventory: Inventory, name: str) -> Callable[[IPNetwork], bo
 
 
 def _private_cidrs(name: str, family: int) -> Iterator[IPNetwork]:
-    spaces, lengths = _PRIVATE[name, family]
+    spaces, lengths = _PRIVATE_CIDRS[name, family]
     for length in lengths:
         for space in map(ipaddress.ip_network, spaces):
             if space.prefixlen <= length:

@@ -19,13 +19,13 @@ from .context import BUILD, Context
 from .endpoints import user_endpoint
 from .findings import Finding
 
-_OVERHEAD = {4: 50, 6: 70}  # VXLAN header size in bytes, by IP family
-# `kubeadm reset` leaves these interfaces, and the same CNI plugin reconfigures them.
+_VXLAN_OVERHEAD = {4: 50, 6: 70}  # VXLAN header size in bytes, by IP family
+# These interfaces survive `kubeadm reset`. They are harmless if the same CNI plugin is installed again.
 _CNI_INTERFACES = {"flannel": ("flannel.1", "flannel-v6.1"), "calico": ("vxlan.calico",), "cilium": ("cilium_host",)}
 _POD_INTERFACES = ("cni", "flannel", "cali", "vxlan.calico", "tunl", "cilium", "lxc", "weave", "kube-", "veth")
 
 
-def address_assigned(context: Context) -> Iterator[Finding]:
+def check_address_assigned(context: Context) -> Iterator[Finding]:
     """Check that the host has its declared node address."""
     moved = context.moved()
     for host, facts in context.found(context.inventory.hosts):
@@ -40,7 +40,7 @@ def address_assigned(context: Context) -> Iterator[Finding]:
                 yield about(context.inventory, "E0207", name, problem, fix, host=host, observed=text)
 
 
-def address_unchanged(context: Context) -> Iterator[Finding]:
+def check_address_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its address, which is in its certificates, in the kubelet's flags and in etcd."""
     inventory, moved = context.inventory, context.moved()
     for host, facts in context.found(inventory.nodes if not context.maintains else ()):
@@ -62,12 +62,12 @@ def address_unchanged(context: Context) -> Iterator[Finding]:
             and current_address
             and parse_address(current_address) != parse_address(facts.built_with)
         ):
-            problem = f"differs from the address that the node joined with, {facts.built_with}, which cannot be changed"
+            problem = f"differs from {facts.built_with}, the address that the node joined with; it cannot be changed"
             fix = f"set kube_node_ip: {facts.built_with}, or remove the node and add it again"
             yield Finding("W1036", "address", current_address, problem, fix, host)
 
 
-def address_known(context: Context) -> Iterator[Finding]:
+def check_address_known(context: Context) -> Iterator[Finding]:
     """Check that every host's node address is known, even for unreachable hosts that others connect to."""
     inventory = context.inventory
     servers = {*inventory.control_planes, *inventory.load_balancers, *inventory.etcd_hosts}
@@ -82,8 +82,8 @@ def address_known(context: Context) -> Iterator[Finding]:
         yield Finding("E0210", "node address", "", f"cannot be determined: {problem}", fix, host)
 
 
-def unique(context: Context) -> Iterator[Finding]:
-    """Check that no two hosts have the same node address. Declared addresses were compared before (E0211)."""
+def check_unique_addresses(context: Context) -> Iterator[Finding]:
+    """Check that no two hosts have the same node address. names.py compares the declared addresses."""
     inventory = context.inventory
     found = ((host, text) for host in inventory.hosts for text in context.addresses(host))
     for host, other, text in duplicates(found):
@@ -92,8 +92,8 @@ def unique(context: Context) -> Iterator[Finding]:
             yield Finding("E0211", "node address", text, problem, "give each host its own address", host)
 
 
-def families(context: Context) -> Iterator[Finding]:
-    """Check that each node has an address of every family that pods have."""
+def check_ip_families(context: Context) -> Iterator[Finding]:
+    """Check that each node has an address in each IP family of the pod CIDRs."""
     required = {network.version for network in context.inventory.pod_networks()}
     for host, _facts in context.found(context.inventory.nodes):
         assigned = {address.version for text in context.addresses(host) if (address := parse_address(text))}
@@ -103,7 +103,7 @@ def families(context: Context) -> Iterator[Finding]:
             yield Finding("E0313", "", "", problem, fix, host)
 
 
-def interfaces(context: Context) -> Iterator[Finding]:
+def check_interface_overlap(context: Context) -> Iterator[Finding]:
     """Check that no interface of a node is in the pod or Service CIDR, except those of the pod network itself."""
     inventory = context.inventory
     ranges = [(name, network) for name in RANGES for network in networks(inventory, name)]
@@ -126,7 +126,7 @@ def interfaces(context: Context) -> Iterator[Finding]:
                 yield Finding(code, "", observed, f"is inside {name} {network}", fix, host)
 
 
-def endpoint_name(context: Context) -> Iterator[Finding]:
+def check_endpoint_name(context: Context) -> Iterator[Finding]:
     """Check that the endpoint's name resolves to the same address on all nodes."""
     endpoint = user_endpoint(context.inventory)
     if endpoint is None or parse_address(endpoint.host) is not None:
@@ -147,19 +147,19 @@ def endpoint_name(context: Context) -> Iterator[Finding]:
             yield about(context.inventory, "E0406", "kube_api_endpoint", problem, fix, observed=endpoint.host)
 
 
-def stable_endpoint(context: Context) -> Iterator[Finding]:
+def check_stable_endpoint(context: Context) -> Iterator[Finding]:
     """Before the first build, warn if the endpoint would have to move when control planes are added."""
     inventory = context.inventory
     is_first = context.purpose == BUILD and not context.existing()
     if is_first and inventory.control_planes and plan_endpoint.kind_of(inventory) == plan_endpoint.DIRECT:
         host = inventory.control_planes[0]
-        problem = "would be the API endpoint, which has to move before a second control plane can provide failover"
+        problem = "its address would be the API endpoint, so adding failover later requires moving the endpoint"
         fix = "to avoid this, set kube_api_endpoint to a DNS name and port, such as api.example.com:6443, "
         fix += f"which resolves to {host} now and to a load balancer later"
         yield Finding("W0125", "", "", problem, fix, host)
 
 
-def virtual_ip(context: Context) -> Iterator[Finding]:
+def check_virtual_ip(context: Context) -> Iterator[Finding]:
     """Check that the virtual IP is in a subnet of its interface."""
     inventory = context.inventory
     vip = parse_address(inventory.text("kube_api_vip"))
@@ -177,11 +177,11 @@ def virtual_ip(context: Context) -> Iterator[Finding]:
         elif not any(in_subnet(str(vip), address.address, address.prefix) for address in subnets):
             listed = ", ".join(f"{address.address}/{address.prefix}" for address in subnets)
             problem = f"is not in any subnet of interface {interface} ({listed})"
-            fix = "choose a free address of that subnet, or another kube_api_vip_interface"
+            fix = "choose a free address in that subnet, or another kube_api_vip_interface"
             yield Finding("E0409", "kube_api_vip", str(vip), problem, fix, host, inventory.origin("kube_api_vip"))
 
 
-def pod_interface(context: Context) -> Iterator[Finding]:
+def check_flannel_interface(context: Context) -> Iterator[Finding]:
     """Check that flannel's interface exists on every node, with a unique address. Otherwise flanneld fails."""
     inventory = context.inventory
     name = inventory.text("kube_flannel_interface")
@@ -203,7 +203,7 @@ def pod_interface(context: Context) -> Iterator[Finding]:
             yield about(inventory, "E0834", "kube_flannel_interface", problem, fix, observed=name)
 
 
-def mtu(context: Context) -> Iterator[Finding]:
+def check_mtu(context: Context) -> Iterator[Finding]:
     """Check that the pod network's MTU plus the VXLAN header fits the MTU of the node's interface."""
     inventory = context.inventory
     size = inventory.number("kube_network_mtu")
@@ -213,7 +213,7 @@ def mtu(context: Context) -> Iterator[Finding]:
         link = facts.interface_of(next(iter(context.addresses(host)), ""))
         if link is None or link.ip is None or not link.mtu:
             continue
-        max_mtu = link.mtu - _OVERHEAD[link.ip.version]
+        max_mtu = link.mtu - _VXLAN_OVERHEAD[link.ip.version]
         if size > max_mtu:
             problem = f"is too large for VXLAN on {host} {link.interface} (MTU {link.mtu}): at most {max_mtu}"
             yield about(
@@ -226,15 +226,15 @@ def mtu(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0207", address_assigned),
-    Rule("E1035", address_unchanged),
-    Rule("E0210", address_known),
-    Rule("E0211", unique),
-    Rule("E0313", families),
-    Rule("E0316", interfaces),
-    Rule("E0405", endpoint_name),
-    Rule("W0125", stable_endpoint),
-    Rule("E0409", virtual_ip),
-    Rule("E0834", pod_interface),
-    Rule("E0805", mtu),
+    Rule("E0207", check_address_assigned),
+    Rule("E1035", check_address_unchanged),
+    Rule("E0210", check_address_known),
+    Rule("E0211", check_unique_addresses),
+    Rule("E0313", check_ip_families),
+    Rule("E0316", check_interface_overlap),
+    Rule("E0405", check_endpoint_name),
+    Rule("W0125", check_stable_endpoint),
+    Rule("E0409", check_virtual_ip),
+    Rule("E0834", check_flannel_interface),
+    Rule("E0805", check_mtu),
 )

@@ -20,7 +20,7 @@ _CONFIGURATION = "kube_cluster_configuration"
 _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
 _REPOSITORY = re.compile(_REGISTRY + r"(/[a-z0-9]+([._-]+[a-z0-9]+)*)*")
 _IMAGE = re.compile(_REPOSITORY.pattern + r"(:[A-Za-z0-9_{][A-Za-z0-9_.{}-]{0,127})?(@sha256:[0-9a-f]{64})?")
-_IMAGES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
+_IMAGE_VARIABLES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
 _STRAY_CHARACTERS = " ,.'\""
 _MAX_MTU = 65535
 _MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
@@ -32,7 +32,7 @@ _RETRY_JITTER = 1.2
 
 _NO_PROXY_ENTRY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # "*" or a domain
 
-_URLS = (
+_URL_VARIABLES = (
     "kube_package_repository",
     "kube_package_key_url",
     "kube_containerd_repository",
@@ -44,7 +44,7 @@ _URLS = (
 )
 
 
-def pod_network(inventory: Inventory) -> Iterator[Finding]:
+def check_pod_network(inventory: Inventory) -> Iterator[Finding]:
     """Check that kube_network_manifests and the kube-proxy setting match the CNI plugin."""
     plugin = inventory.text("kube_network_plugin")
     manifests = inventory.strings("kube_network_manifests")
@@ -63,7 +63,7 @@ def pod_network(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0803", _CONFIGURATION, problem, fix, observed="proxy disabled")
 
 
-def mtu(inventory: Inventory) -> Iterator[Finding]:
+def check_mtu(inventory: Inventory) -> Iterator[Finding]:
     """Check that the MTU is 0, or within the limits for the IP families of the pod CIDRs."""
     size = inventory.number("kube_network_mtu")
     smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
@@ -72,7 +72,7 @@ def mtu(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0804", "kube_network_mtu", problem, "set it to 0 to let the CNI plugin detect the MTU")
 
 
-def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
+def check_kube_proxy(inventory: Inventory) -> Iterator[Finding]:
     """Check that kube-proxy's mode is set once, and is not deprecated (ipvs: KEP-5495)."""
     mode = inventory.text("kube_proxy_mode")
     if mode == "ipvs":
@@ -87,7 +87,7 @@ def kube_proxy(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0827", "kube_proxy_config", problem, fix, observed=f"{key} {show(value)}")
 
 
-def kubelet(inventory: Inventory) -> Iterator[Finding]:
+def check_kubelet_config(inventory: Inventory) -> Iterator[Finding]:
     """Check that the kubelet's settings agree with the rest of the cluster."""
     configured = inventory.mapping("kube_kubelet_config")
     driver = configured.get("cgroupDriver", "systemd")
@@ -108,9 +108,9 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0827", "kube_kubelet_config", problem, fix, observed=observed)
 
 
-def images(inventory: Inventory) -> Iterator[Finding]:
+def check_images(inventory: Inventory) -> Iterator[Finding]:
     """Check that image references are valid."""
-    for name in ("kube_image_repository", *_IMAGES):
+    for name in ("kube_image_repository", *_IMAGE_VARIABLES):
         text = inventory.text(name)
         form = _REPOSITORY if name == "kube_image_repository" else _IMAGE
         if (text or name == "kube_image_repository") and not form.fullmatch(text):
@@ -123,7 +123,7 @@ def _suggested_image(text: str) -> str:
     return cleaned if _IMAGE.fullmatch(cleaned) else "registry.example.com/kubernetes"
 
 
-def mirrors(inventory: Inventory) -> Iterator[Finding]:
+def check_mirrors(inventory: Inventory) -> Iterator[Finding]:
     """Check that mirrors are a list of http or https URLs for each registry."""
     name = "kube_registry_mirrors"
     for host in inventory.holders(name):
@@ -147,7 +147,7 @@ def _is_registry(text: str) -> bool:
 
 def _mirror_problems(registry: str, urls: object) -> Iterator[tuple[str, object]]:
     if not _is_registry(registry):
-        yield "is not a registry's host[:port]", registry
+        yield "is not a registry name of the form host[:port]", registry
     if not isinstance(urls, list) or not urls:
         yield "has no list of mirror URLs", registry
         return
@@ -158,9 +158,9 @@ def _mirror_problems(registry: str, urls: object) -> Iterator[tuple[str, object]
             yield "is not an http or https URL", url
 
 
-def repositories(inventory: Inventory) -> Iterator[Finding]:
+def check_repositories(inventory: Inventory) -> Iterator[Finding]:
     """Check the URLs of packages, keys and archives. A trailing slash in the URL of a file is a warning."""
-    for name in _URLS:
+    for name in _URL_VARIABLES:
         is_directory = name.endswith("_repository")
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
@@ -189,7 +189,7 @@ def _suggested_url(text: str, scheme: str) -> str:
     return cleaned if is_url(cleaned) else ""
 
 
-def proxies(inventory: Inventory) -> Iterator[Finding]:
+def check_proxies(inventory: Inventory) -> Iterator[Finding]:
     """Check that the proxies have http or https URLs."""
     for name in ("kube_http_proxy", "kube_https_proxy"):
         for host in inventory.holders(name):
@@ -199,7 +199,7 @@ def proxies(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E0849", name, "is not an http or https URL", fix, host=host)
 
 
-def no_proxy(inventory: Inventory) -> Iterator[Finding]:
+def check_no_proxy(inventory: Inventory) -> Iterator[Finding]:
     """Check that kube_no_proxy only has entries that NO_PROXY supports. Wildcards such as 10.0.* are not supported."""
     name = "kube_no_proxy"
     for host in inventory.holders(name):
@@ -211,7 +211,7 @@ def no_proxy(inventory: Inventory) -> Iterator[Finding]:
                 )
 
 
-def leader_election(inventory: Inventory) -> Iterator[Finding]:
+def check_leader_election(inventory: Inventory) -> Iterator[Finding]:
     """Check the names and durations of the leader election settings. A lease must outlast its renew deadline."""
     name = "kube_leader_election"
     durations = dict(_LEADER_ELECTION_DEFAULTS)
@@ -239,7 +239,7 @@ def leader_election(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0833", name, problem, fix, observed=f"{longer} ({durations[longer]:g} s)")
 
 
-def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
+def check_ignored_preflight_errors(inventory: Inventory) -> Iterator[Finding]:
     """Warn if all of kubeadm's preflight checks are ignored."""
     name = "kube_ignore_preflight_errors"
     for host in inventory.nodes:
@@ -249,15 +249,15 @@ def ignored_checks(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0801", pod_network),
-    Rule("E0804", mtu),
-    Rule("W0807", kube_proxy),
-    Rule("E0808", kubelet),
-    Rule("E0811", images),
-    Rule("E0825", mirrors),
-    Rule("E0826", repositories),
-    Rule("E0849", proxies),
-    Rule("W0944", no_proxy),
-    Rule("E0833", leader_election),
-    Rule("W0829", ignored_checks),
+    Rule("E0801", check_pod_network),
+    Rule("E0804", check_mtu),
+    Rule("W0807", check_kube_proxy),
+    Rule("E0808", check_kubelet_config),
+    Rule("E0811", check_images),
+    Rule("E0825", check_mirrors),
+    Rule("E0826", check_repositories),
+    Rule("E0849", check_proxies),
+    Rule("W0944", check_no_proxy),
+    Rule("E0833", check_leader_election),
+    Rule("W0829", check_ignored_preflight_errors),
 )

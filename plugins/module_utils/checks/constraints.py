@@ -66,7 +66,7 @@ def _one_of(choices: str) -> _Format:
     return _Format("|".join(map(re.escape, names)), f"one of {', '.join(names)}" if names[1:] else choices)
 
 
-_SIGNALS = _one_of(
+_EVICTION_SIGNALS = _one_of(
     "memory.available allocatableMemory.available nodefs.available nodefs.inodesFree imagefs.available"
     " imagefs.inodesFree containerfs.available containerfs.inodesFree pid.available"
 )
@@ -94,7 +94,7 @@ _FORMATS = {
         ("endpoint-reconciler-type", _one_of("lease master-count none")),
         ("oidc-issuer-url service-account-jwks-uri", _Format(r"(?i:https)://\S+", "an https URL")),
         ("service-node-port-range", _Format(r"\d+([-+]\d+)?", "a port range, FIRST-LAST")),
-        ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _SIGNALS),
+        ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _EVICTION_SIGNALS),
         ("kubeReserved systemReserved", _one_of("cpu memory ephemeral-storage pid")),
         ("reservedSystemCPUs", _Format(r"\d+(-\d+)?", "a CPU number or a range of them")),
         ("podLogsDir", _Format(r"[^/].*|(/[^/]+)*|/", "a path without a trailing slash")),
@@ -111,7 +111,7 @@ _ETCD_FORMATS = {
 }
 
 # The flags of an audit backend are validated only if the backend is enabled.
-_BACKENDS = {"audit-log-": "audit-log-path", "audit-webhook-": "audit-webhook-config-file"}
+_AUDIT_BACKENDS = {"audit-log-": "audit-log-path", "audit-webhook-": "audit-webhook-config-file"}
 
 # Each entry is a setting's name, optionally with a wildcard, or NAME=ITEM for an item of a list value.
 _REQUIRES = (
@@ -136,7 +136,7 @@ _EXCLUDES = (
 )
 
 
-class _Order(NamedTuple):
+class _Ordering(NamedTuple):
     """Two settings with their defaults. The first must be less than the second, or may equal it."""
 
     low: str
@@ -146,18 +146,21 @@ class _Order(NamedTuple):
     may_equal: bool = False
 
 
-_ORDERS = (
-    _Order("imageGCLowThresholdPercent", 80, "imageGCHighThresholdPercent", 85),
-    _Order("imageMinimumGCAge", 120, "imageMaximumGCAge", inf),
-    _Order("shutdownGracePeriodCriticalPods", 0, "shutdownGracePeriod", 0, may_equal=True),
-    *(_Order(f"{mode}.minSyncPeriod", 0, f"{mode}.syncPeriod", 30, True) for mode in ("iptables", "ipvs", "nftables")),
+_ORDERINGS = (
+    _Ordering("imageGCLowThresholdPercent", 80, "imageGCHighThresholdPercent", 85),
+    _Ordering("imageMinimumGCAge", 120, "imageMaximumGCAge", inf),
+    _Ordering("shutdownGracePeriodCriticalPods", 0, "shutdownGracePeriod", 0, may_equal=True),
+    *(
+        _Ordering(f"{mode}.minSyncPeriod", 0, f"{mode}.syncPeriod", 30, True)
+        for mode in ("iptables", "ipvs", "nftables")
+    ),
 )
 
 _LISTEN_SETTINGS = ("bind-address", "address", "listen-*-urls")
 
 
 class _Problem(NamedTuple):
-    """Why a component would not start. With `_INCOMPLETE`, adding another setting would fix it."""
+    """Why a component would not start. The code `_INCOMPLETE` means that a required second setting is missing."""
 
     code: str
     setting: Setting
@@ -173,9 +176,12 @@ def _number(setting: Setting | None) -> float | None:
     return float(setting.text) if re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", setting.text) else seconds(setting.value)
 
 
-def _invalid(configured: Settings) -> Iterator[_Problem]:
+def _value_problems(configured: Settings) -> Iterator[_Problem]:
     for name, one in configured.items():
-        if any(name.startswith(prefix) and not _find(configured, switch) for prefix, switch in _BACKENDS.items()):
+        if any(
+            name.startswith(prefix) and not _find_enabled(configured, switch)
+            for prefix, switch in _AUDIT_BACKENDS.items()
+        ):
             continue
         number, (lowest, highest) = _number(one), _LIMITS.get(name, (-inf, inf))
         if number is not None and not lowest <= number <= highest:
@@ -187,29 +193,29 @@ def _invalid(configured: Settings) -> Iterator[_Problem]:
                 yield _Problem(_INVALID, one, f"is not {form.description}", form.advice, f"{one.name} {show(item)}")
 
 
-def _find(configured: Settings, entry: str) -> Setting | None:
+def _find_enabled(configured: Settings, entry: str) -> Setting | None:
     """The first setting that matches an entry of the tables and is not disabled."""
     pattern, _equals, item = entry.partition("=")
     found = (one for name, one in configured.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
     return next((one for one in found if one.value and one.text.lower() not in ("false", "0s")), None)
 
 
-def _combinations(configured: Settings) -> Iterator[_Problem]:
+def _combination_problems(configured: Settings) -> Iterator[_Problem]:
     excluded = set()
     for first, second in _EXCLUDES:
-        one, other = _find(configured, first), _find(configured, second)
+        one, other = _find_enabled(configured, first), _find_enabled(configured, second)
         if one and other:
             excluded.add(one.name)
             yield _Problem(_CONFLICT, one, f"cannot be combined with {other.name}", "keep only one of them", one.name)
     for first, second in _REQUIRES:
-        one = _find(configured, first)
-        if one and one.name not in excluded and not _find(configured, second):
+        one = _find_enabled(configured, first)
+        if one and one.name not in excluded and not _find_enabled(configured, second):
             observed = first if "=" in first else one.name
             yield _Problem(_INCOMPLETE, one, f"requires {second}", f"set {second} too", observed)
 
 
-def _orders(configured: Settings) -> Iterator[_Problem]:
-    for order in _ORDERS:
+def _ordering_problems(configured: Settings) -> Iterator[_Problem]:
+    for order in _ORDERINGS:
         # Go replaces a duration of zero by the default.
         low, high = (
             one if one and seconds(one.value) != 0 else None for one in map(configured.get, (order.low, order.high))
@@ -226,7 +232,7 @@ def _orders(configured: Settings) -> Iterator[_Problem]:
         yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, problem, f"change it, or set {other} to match")
 
 
-def _admission(configured: Settings) -> Iterator[_Problem]:
+def _admission_problems(configured: Settings) -> Iterator[_Problem]:
     enabled, disabled = configured.get("enable-admission-plugins"), configured.get("disable-admission-plugins")
     for plugin in disabled.items if disabled else ():
         if disabled and plugin in (enabled.items if enabled else ["NodeRestriction"]):
@@ -238,19 +244,23 @@ def _admission(configured: Settings) -> Iterator[_Problem]:
         yield _Problem(_CONFLICT, configured["admission-control"], problem, "use enable-admission-plugins instead")
 
 
-def _kubelet(configured: Settings) -> Iterator[_Problem]:
+def _kubelet_problems(configured: Settings) -> Iterator[_Problem]:
     soft, grace = configured.get("evictionSoft"), configured.get("evictionSoftGracePeriod")
     for signal, limit in soft.value.items() if soft and isinstance(soft.value, dict) else ():
         if soft and limit not in ("0%", "100%") and signal not in (grace.items if grace else ()):
             fix = "add the signal to evictionSoftGracePeriod"
             yield _Problem(_INCOMPLETE, soft, "has no grace period", fix, f"{soft.name} {show(signal)}")
     parallel = configured.get("maxParallelImagePulls")
-    if parallel and (_number(parallel) or 0) > 1 and _find(configured, "serializeImagePulls"):
+    if parallel and (_number(parallel) or 0) > 1 and _find_enabled(configured, "serializeImagePulls"):
         yield _Problem(_CONFLICT, parallel, "cannot be combined with serializeImagePulls", "keep only one of them")
 
 
 def _problems(configured: Settings) -> list[_Problem]:
-    checks = (_invalid, _combinations, _orders, _admission, _kubelet) if configured else ()
+    checks = (
+        (_value_problems, _combination_problems, _ordering_problems, _admission_problems, _kubelet_problems)
+        if configured
+        else ()
+    )
     return [problem for check in checks for problem in check(configured)]
 
 
@@ -260,23 +270,23 @@ def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str =
     return problem.setting.finding(inventory, code, message, fix or problem.fix, problem.observed)
 
 
-def _cluster_wide(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
+def _cluster_wide_settings(inventory: Inventory) -> Iterator[tuple[Settings, Sequence[str]]]:
     """The settings of each component except the kubelet, with the hosts that it runs on."""
     for component in (API_SERVER, settings.CONTROLLER_MANAGER, settings.SCHEDULER):
-        yield settings.of_control_plane(inventory, component), inventory.control_planes
-    yield settings.of_etcd(inventory), inventory.etcd_hosts or inventory.control_planes
-    yield settings.of_proxy(inventory), inventory.nodes
+        yield settings.control_plane_settings(inventory, component), inventory.control_planes
+    yield settings.etcd_settings(inventory), inventory.etcd_hosts or inventory.control_planes
+    yield settings.proxy_settings(inventory), inventory.nodes
 
 
-def startup(inventory: Inventory) -> Iterator[Finding]:
+def check_component_settings(inventory: Inventory) -> Iterator[Finding]:
     """Check that every component accepts its settings.
 
-    A missing kubelet setting may be defined on the host, so it is a warning here, and `on_hosts` decides.
+    A missing kubelet setting is only a warning here, because the host may define it (see `check_host_kubelet_flags`).
     """
-    for configured, _hosts in _cluster_wide(inventory):
+    for configured, _hosts in _cluster_wide_settings(inventory):
         yield from (_finding(inventory, problem) for problem in _problems(configured))
     for host in inventory.nodes:
-        for problem in _problems(settings.of_kubelet(inventory, host)):
+        for problem in _problems(settings.kubelet_settings(inventory, host)):
             if problem.code == _INCOMPLETE:
                 fix = f"{problem.fix}, unless it is set in {kubelet_environment.PATH}"
                 yield _finding(inventory, problem, _INCOMPLETE, fix)
@@ -284,7 +294,7 @@ def startup(inventory: Inventory) -> Iterator[Finding]:
                 yield _finding(inventory, problem)
 
 
-def on_hosts(context: Context) -> Iterator[Finding]:
+def check_host_kubelet_flags(context: Context) -> Iterator[Finding]:
     """Check the settings of a kubelet that is about to be installed or upgraded, including /etc/default/kubelet."""
     inventory = context.inventory
     for host, facts in context.found(inventory.nodes):
@@ -294,7 +304,7 @@ def on_hosts(context: Context) -> Iterator[Finding]:
         host_flags = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
         for flag in host_flags:
             yield from flags.accepted(inventory, flag)
-        configured = settings.of_kubelet(inventory, host, host_flags)
+        configured = settings.kubelet_settings(inventory, host, host_flags)
         # Drop-ins are not read, and an existing node's own unit may pass further flags.
         is_known = "config-dir" not in configured and facts.state != COMPLETE
         for problem in _problems(configured):
@@ -302,11 +312,11 @@ def on_hosts(context: Context) -> Iterator[Finding]:
                 yield _finding(inventory, problem)
 
 
-def listeners(inventory: Inventory) -> Iterator[Finding]:
-    """Check that a listen address that applies to several hosts is not the IP address of one of them."""
+def check_listen_addresses(inventory: Inventory) -> Iterator[Finding]:
+    """Check that a listen address shared by several hosts is not the IP address of a single host."""
     owners = {parse_address(text): host for host in inventory.hosts for text in inventory.declared_addresses(host)}
-    kubelets = ((settings.of_kubelet(inventory, host), [host]) for host in inventory.nodes)
-    for configured, hosts in (*_cluster_wide(inventory), *kubelets):
+    kubelets = ((settings.kubelet_settings(inventory, host), [host]) for host in inventory.nodes)
+    for configured, hosts in (*_cluster_wide_settings(inventory), *kubelets):
         for one in (
             one for name, one in configured.items() if any(fnmatchcase(name, pattern) for pattern in _LISTEN_SETTINGS)
         ):
@@ -318,5 +328,5 @@ def listeners(inventory: Inventory) -> Iterator[Finding]:
                     yield one.finding(inventory, "E0856", problem, fix, f"{one.name} {show(item)}")
 
 
-RULES = (Rule(_INVALID, startup), Rule("E0856", listeners))
-HOST_RULES = (Rule(_CONFLICT, on_hosts),)
+RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))
+HOST_RULES = (Rule(_CONFLICT, check_host_kubelet_flags),)

@@ -24,9 +24,9 @@ VARIABLE = "kube_containerd_config"
 _FATAL, _IGNORED = "E0860", "W0861"
 _IMAGES, _RUNTIME = "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime"
 _SERVER = "io.containerd.grpc.v1.cri"  # containerd 1 had all CRI settings here
-_REGISTRIES, _CNI = "/etc/containerd/certs.d", "/etc/cni/net.d"
+_CERTS_DIR, _CNI_DIR = "/etc/containerd/certs.d", "/etc/cni/net.d"
 _RUNC = "io.containerd.runc.v2"
-_NEWEST_FORMAT = 4
+_MAX_CONFIG_VERSION = 4
 
 Path = tuple[str, ...]
 _AUTH = "username password auth identitytoken"
@@ -66,7 +66,7 @@ _REPLACEMENTS = {
     "mirrors": "use kube_registry_mirrors",
     "sandbox_image": "use kube_sandbox_image",
     "systemd_cgroup": "delete it: runc uses the systemd cgroup driver already",
-    "tls": f"add the CA to the host's trust store, or put it into {_REGISTRIES}/REGISTRY/ or its hosts.toml",
+    "tls": f"add the CA to the host's trust store, or put it into {_CERTS_DIR}/REGISTRY/ or its hosts.toml",
 }
 
 
@@ -77,27 +77,27 @@ class _Problem(NamedTuple):
     fix: str
 
 
-def _toml(path: Path) -> str:
+def _toml_path(path: Path) -> str:
     return ".".join(f'"{key}"' if "." in key else key for key in path)
 
 
-def _table(value: object) -> dict[str, object]:
+def _as_table(value: object) -> dict[str, object]:
     return {str(key): item for key, item in value.items()} if isinstance(value, Mapping) else {}
 
 
-def _keys(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Problem]:
+def _key_problems(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Problem]:
     """Unknown keys and values of a wrong type in a table and below it."""
     known = _KEYS.get(pattern)
-    for key, value in _table(table).items():
+    for key, value in _as_table(table).items():
         key_path = (*path, key)
         if known is None:
-            yield from _keys(value, key_path, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
+            yield from _key_problems(value, key_path, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
         elif key not in known:
-            yield from _misplaced(key_path, value, known)
+            yield from _unknown_key_problems(key_path, value, known)
         elif value is not None and (expected := _expected_type(known[key], value)):
             yield _Problem(_FATAL, key_path, f"must be {expected}, or containerd would not load it", "correct its type")
         else:
-            yield from _keys(value, key_path, (*pattern, key))
+            yield from _key_problems(value, key_path, (*pattern, key))
 
 
 def _expected_type(kind: str, value: object) -> str:
@@ -111,25 +111,27 @@ def _expected_type(kind: str, value: object) -> str:
     return "" if is_kind(kind, value) else KINDS[kind].name
 
 
-def _misplaced(path: Path, value: object, siblings: Mapping[str, str]) -> Iterator[_Problem]:
+def _unknown_key_problems(path: Path, value: object, siblings: Mapping[str, str]) -> Iterator[_Problem]:
     """Report a key that is unknown in its table, and suggest where it belongs."""
     key, is_old = path[-1], path[:2] == ("plugins", _SERVER)
-    if is_old and key in ("containerd", "registry") and _table(value):  # these were split up
-        for inner, item in _table(value).items():
-            yield from _misplaced((*path, inner), item, {})
+    if is_old and key in ("containerd", "registry") and _as_table(value):  # containerd 2 split these tables
+        for inner, item in _as_table(value).items():
+            yield from _unknown_key_problems((*path, inner), item, {})
         return
     locations = [(*table, key) for table, keys in _KEYS.items() if key in keys]
     locations += [("plugins", key)] if key.startswith("io.containerd.") else []
     similar = closest(key, siblings)
-    fix = f"move it to {_toml(locations[0])}" if locations else f"rename it to {similar}" if similar else "delete it"
+    fix = (
+        f"move it to {_toml_path(locations[0])}" if locations else f"rename it to {similar}" if similar else "delete it"
+    )
     problem = "is in a containerd 1 table that containerd 2 may ignore" if is_old else "is ignored by containerd"
     yield _Problem(_IGNORED, path, problem, _REPLACEMENTS.get(key, fix))
 
 
-def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
+def _daemon_problems(config: Mapping[str, object]) -> Iterator[_Problem]:
     """Check that containerd can load the file, and serves the CRI on the socket that the kubelet uses."""
     version = config.get("version")
-    if isinstance(version, int) and version > _NEWEST_FORMAT:
+    if isinstance(version, int) and version > _MAX_CONFIG_VERSION:
         yield _Problem(_FATAL, ("version",), "is not a config version that containerd supports", "omit version")
     for key in ("disabled_plugins", "required_plugins"):
         names = config.get(key)
@@ -138,62 +140,62 @@ def _daemon(config: Mapping[str, object]) -> Iterator[_Problem]:
                 yield _Problem(_FATAL, (key,), f"lists {name}, but the kubelet needs the CRI", "delete this entry")
             elif "." not in name:
                 problem = f"lists {name}, which is not a plugin ID: containerd would not start"
-                yield _Problem(_FATAL, (key,), problem, "use TYPE.ID as `ctr plugins ls` prints them")
-    for name in _table(config.get("plugins")):
+                yield _Problem(_FATAL, (key,), problem, "use the form TYPE.ID, as listed by `ctr plugins ls`")
+    for name in _as_table(config.get("plugins")):
         if name.count(".") < 3:
             fix = f"use the full plugin ID as one key: io.containerd.TYPE.VERSION.NAME, for the CRI {_RUNTIME}"
             yield _Problem(_IGNORED, ("plugins", name), "is not a plugin ID", fix)
     socket = socket_path(CRI_SOCKET)
     for path in (("grpc", "address"), ("plugins", "io.containerd.server.v1.grpc", "address")):
         if socket_path(str(nested(config, *path) or socket)) != socket:
-            yield _Problem(_FATAL, path, f"is not {socket}, which the kubelet and kubeadm use", "delete it")
+            yield _Problem(_FATAL, path, f"must be {socket}, the socket that the kubelet and kubeadm use", "delete it")
 
 
-def _registries(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Problem]:
-    registry = _table(nested(config, *_REGISTRY))
-    directories = str(registry.get("config_path", _REGISTRIES))
+def _registry_problems(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Problem]:
+    registry = _as_table(nested(config, *_REGISTRY))
+    directories = str(registry.get("config_path", _CERTS_DIR))
     if registry.get("mirrors") and directories:
         problem = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
         yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), problem, _REPLACEMENTS["mirrors"])
-    if has_mirrors and _REGISTRIES not in map(posixpath.normpath, directories.split(":")):
-        problem = f"does not include {_REGISTRIES}, so kube_registry_mirrors has no effect"
+    if has_mirrors and _CERTS_DIR not in map(posixpath.normpath, directories.split(":")):
+        problem = f"does not include {_CERTS_DIR}, so kube_registry_mirrors has no effect"
         yield _Problem(
             _IGNORED, (*_REGISTRY, "config_path"), problem, "delete it, or append that directory after a colon"
         )
 
 
-def _runtimes(config: Mapping[str, object]) -> Iterator[_Problem]:
+def _runtime_problems(config: Mapping[str, object]) -> Iterator[_Problem]:
     """Check the runtimes. Problems are only warnings, because an imported file may complete a runtime."""
-    runtimes = _table(nested(config, *_RUNTIMES))
+    runtimes = _as_table(nested(config, *_RUNTIMES))
     default = (*_RUNTIMES[:-1], "default_runtime_name")
     if nested(config, *default) not in (None, "runc", *runtimes):
         problem = "names a runtime that is not defined here: the CRI plugin would not load"
         yield _Problem(_IGNORED, default, problem, "define it in runtimes, unless an imported file does")
     for name, runtime in runtimes.items():
-        driver = nested(_table(runtime), "options", "SystemdCgroup")
-        if driver is False or (driver is None and name != "runc" and _table(runtime).get("runtime_type") == _RUNC):
+        driver = nested(_as_table(runtime), "options", "SystemdCgroup")
+        if driver is False or (driver is None and name != "runc" and _as_table(runtime).get("runtime_type") == _RUNC):
             problem = "uses the cgroupfs driver, but the kubelet uses systemd"
             yield _Problem(_IGNORED, (*_RUNTIMES, name), problem, "set SystemdCgroup: true in its options")
 
 
-def _network(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
+def _cni_problems(config: Mapping[str, object], plugin: str) -> Iterator[_Problem]:
     path = ("plugins", _RUNTIME, "cni", "conf_dir")
-    if plugin not in ("manifests", "none") and posixpath.normpath(str(nested(config, *path) or _CNI)) != _CNI:
-        yield _Problem(_IGNORED, path, f"is not {_CNI}, where {plugin} puts its configuration", "delete it")
+    if plugin not in ("manifests", "none") and posixpath.normpath(str(nested(config, *path) or _CNI_DIR)) != _CNI_DIR:
+        yield _Problem(_IGNORED, path, f"is not {_CNI_DIR}, where {plugin} puts its configuration", "delete it")
 
 
-def configuration(inventory: Inventory) -> Iterator[Finding]:
-    """Check that containerd starts with the user's settings, and they take effect."""
+def check_containerd_config(inventory: Inventory) -> Iterator[Finding]:
+    """Check that containerd starts with the user's settings and that they take effect."""
     for host in inventory.holders(VARIABLE):
         config = inventory.mapping(VARIABLE, host)
         for problem in (
-            *_keys(config),
-            *_daemon(config),
-            *_registries(config, bool(inventory.mapping("kube_registry_mirrors", host))),
-            *_runtimes(config),
-            *_network(config, inventory.text("kube_network_plugin")),
+            *_key_problems(config),
+            *_daemon_problems(config),
+            *_registry_problems(config, bool(inventory.mapping("kube_registry_mirrors", host))),
+            *_runtime_problems(config),
+            *_cni_problems(config, inventory.text("kube_network_plugin")),
         ):
-            yield about(inventory, problem.code, VARIABLE, problem.message, problem.fix, host, _toml(problem.path))
+            yield about(inventory, problem.code, VARIABLE, problem.message, problem.fix, host, _toml_path(problem.path))
 
 
-RULES = (Rule(_FATAL, configuration),)
+RULES = (Rule(_FATAL, check_containerd_config),)

@@ -15,10 +15,10 @@ from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 
 
-def manual_changes(context: Context) -> Iterator[Finding]:
+def check_manual_changes(context: Context) -> Iterator[Finding]:
     """Check that the run preserves manual changes. E1050 covers the first run on a cluster that another tool built.
 
-    While a restore rebuilds all control planes, containerd on workers is not changed.
+    Workers are skipped while a restore rebuilds all control planes, because their containerd is not changed then.
     """
     for host, facts in context.found(context.inventory.nodes if context.purpose in (BUILD, UPGRADE) else ()):
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
@@ -35,4 +35,4 @@ def manual_changes(context: Context) -> Iterator[Finding]:
             yield Finding("E1090", CONTAINERD.config, "", problem, fix, host)
 
 
-RULES = (Rule("E1090", manual_changes),)
+RULES = (Rule("E1090", check_manual_changes),)

@@ -36,11 +36,11 @@ _FLAGS = {section: EXTRA_ARGS[component] for component, section in SECTIONS.item
 # Directories that backups, joins and resets rely on.
 _FIXED_DIRECTORIES = {"certificatesDir": "/etc/kubernetes/pki", "etcd.local.dataDir": "/var/lib/etcd"}
 # Fields of older API versions, and their replacements.
-_MOVED = {
+_MOVED_FIELDS = {
     "timeoutForControlPlane": "set controlPlaneComponentHealthCheck in kube_timeouts",
     "timeouts": "set kube_timeouts",
 }
-# Variables and fields that have their own error code.
+# Variables and fields that have a dedicated error code.
 _CODES = {
     "kube_timeouts": "E0828",
     "encryptionAlgorithm": "E0709",
@@ -58,7 +58,7 @@ class Problem(NamedTuple):
     fix: str
 
 
-def managed_fields(inventory: Inventory) -> Iterator[Finding]:
+def check_managed_fields(inventory: Inventory) -> Iterator[Finding]:
     """Check that ClusterConfiguration does not contradict the variables."""
     for path, problem, fix in _contradictions(inventory):
         yield about(inventory, "E0831", CONFIGURATION, problem, fix, observed=path)
@@ -99,7 +99,7 @@ def variable_flags(inventory: Inventory) -> dict[str, dict[tuple[str, str], str]
     return result
 
 
-def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
+def check_replaced_flags(inventory: Inventory) -> Iterator[Finding]:
     """Check that extraArgs in ClusterConfiguration do not drop flags that are set through variables."""
     for section, flag_sources in variable_flags(inventory).items():
         listed = inventory.nested(CONFIGURATION, f"{section}.extraArgs")
@@ -117,47 +117,52 @@ def replaced_flags(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, code, CONFIGURATION, problem, fix, observed=f"{section}.extraArgs")
 
 
-def fields(inventory: Inventory) -> Iterator[Finding]:
+def check_fields(inventory: Inventory) -> Iterator[Finding]:
     """Check that every field exists in this Kubernetes version, and its value has the right type."""
-    for variable, kind in _DOCUMENTS.items():
+    for variable, field_type in _DOCUMENTS.items():
         configured = inventory.mapping(variable)
-        for problem in problems(accepted_by(inventory), kind, "", configured) if configured else ():
+        for problem in problems(accepted_by(inventory), field_type, "", configured) if configured else ():
             code = _CODES.get(variable) or _CODES.get(problem.path, problem.code)
             yield about(inventory, code, variable, problem.message, problem.fix, observed=problem.path)
 
 
-def problems(table: Table, kind: str, path: str, value: object) -> Iterator[Problem]:
+def problems(table: Table, field_type: str, path: str, value: object) -> Iterator[Problem]:
     """The problems in a value and its children, except those that another check reports."""
-    if not table or path in _MANAGED_FIELDS or isinstance(value, Misread) or (value is None and kind != "duration"):
+    if (
+        not table
+        or path in _MANAGED_FIELDS
+        or isinstance(value, Misread)
+        or (value is None and field_type != "duration")
+    ):
         return  # Go reads null as the default, but not as a duration
-    if kind in table and isinstance(value, Mapping):
+    if field_type in table and isinstance(value, Mapping):
         for key, item in value.items():
-            yield from _field_problems(table, kind, path, str(key), item)
-    elif kind.startswith("{}") and isinstance(value, Mapping):
+            yield from _field_problems(table, field_type, path, str(key), item)
+    elif field_type.startswith("{}") and isinstance(value, Mapping):
         for key, item in value.items():
-            yield from problems(table, kind[2:], f"{path}.{key}", item)
-    elif kind.startswith("[]") and isinstance(value, list):
+            yield from problems(table, field_type[2:], f"{path}.{key}", item)
+    elif field_type.startswith("[]") and isinstance(value, list):
         for number, item in enumerate(value):
-            yield from problems(table, kind[2:], f"{path}[{number}]", item)
-    elif kind.startswith("="):
-        choices = kind[1:].split("|")
+            yield from problems(table, field_type[2:], f"{path}[{number}]", item)
+    elif field_type.startswith("="):
+        choices = field_type[1:].split("|")
         if value not in ("", *choices):
             fix = f"change it to {closest(str(value), choices, likeness=0.6) or 'a supported value'}"
             one_of = "one of " if len(choices) > 1 else ""
             yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
-    elif kind.split("|")[0] not in KINDS or not is_kind(kind, value):
-        name, fix = _expected(table, kind, value)
+    elif field_type.split("|")[0] not in KINDS or not is_kind(field_type, value):
+        name, fix = _expected_type(table, field_type, value)
         observed = "null" if value is None else f"the {type_name(value)} {show(value)}"
         yield Problem("E0840", path, f"must be {name}, not {observed}", fix)
 
 
-def _field_problems(table: Table, kind: str, path: str, key: str, value: object) -> Iterator[Problem]:
-    known = table[kind]
+def _field_problems(table: Table, field_type: str, path: str, key: str, value: object) -> Iterator[Problem]:
+    known = table[field_type]
     field_name = key if key in known else _similar_field(key, known)
     place = f"{path}.{field_name or key}".lstrip(".")
     if field_name != key:
-        fix = _MANAGED_FIELDS.get(place, f"rename it to {field_name}") if field_name else _advice(table, key)
-        yield Problem("E0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or kind}", fix)
+        fix = _MANAGED_FIELDS.get(place, f"rename it to {field_name}") if field_name else _move_fix(table, key)
+        yield Problem("E0839", f"{path}.{key}".lstrip("."), f"is not a field of {path or field_type}", fix)
     if field_name:
         yield from problems(table, known[field_name], place, value)
 
@@ -168,37 +173,37 @@ def _similar_field(key: str, known: Iterable[str]) -> str:
     return next((name for name in known if name.lower() == normalized), "") or closest(key, known)
 
 
-def _advice(table: Table, key: str) -> str:
+def _move_fix(table: Table, key: str) -> str:
     """The fix for a field that may belong in another section or variable."""
-    paths = {variable: _path_to(table, kind, key) for variable, kind in _DOCUMENTS.items()}
+    paths = {variable: _path_to(table, field_type, key) for variable, field_type in _DOCUMENTS.items()}
     matches = [(path.count("."), variable, path) for variable, path in paths.items() if path]
-    if key in _MOVED or not matches:
-        return _MOVED.get(key, "remove it")
+    if key in _MOVED_FIELDS or not matches:
+        return _MOVED_FIELDS.get(key, "remove it")
     _depth, variable, path = min(matches)
     return _MANAGED_FIELDS.get(path, f"set {path} in {variable}")
 
 
-def _path_to(table: Table, kind: str, name: str) -> str:
+def _path_to(table: Table, field_type: str, name: str) -> str:
     """The path from a type down to a field of this name, "" if there is none."""
-    known = table.get(kind, {})
+    known = table.get(field_type, {})
     if name in known:
         return name
     below = ((field, _path_to(table, inner, name)) for field, inner in known.items())
     return next((f"{field}.{path}" for field, path in below if path), "")
 
 
-def _expected(table: Table, kind: str, value: object) -> tuple[str, str]:
-    """The name of this kind of value, and advice on how to write it."""
-    expected = KINDS.get(kind.split("|")[0])
+def _expected_type(table: Table, field_type: str, value: object) -> tuple[str, str]:
+    """The name of the expected type, and a fix that shows its syntax."""
+    expected = KINDS.get(field_type.split("|")[0])
     if expected:
         fits = isinstance(value, (str, int, float)) and re.fullmatch(expected.form, str(value))
         if fits and isinstance(value, str) != (str in expected.types):
             return expected.name, f"{'add' if str in expected.types else 'remove the'} quotes"
         return expected.name, f"use a value such as {expected.example}"
-    inner = f"{{{', '.join(table.get(kind.lstrip('[]{}'), ['key: value']))}}}"
-    if not kind.startswith("[]"):
+    inner = f"{{{', '.join(table.get(field_type.lstrip('[]{}'), ['key: value']))}}}"
+    if not field_type.startswith("[]"):
         return "a dict", f"use the form {inner}"
     return "a list", f"change it to [{value}]" if isinstance(value, str) else f"use a list of {inner}"
 
 
-RULES = (Rule("E0831", managed_fields), Rule("E0831", replaced_flags), Rule("E0839", fields))
+RULES = (Rule("E0831", check_managed_fields), Rule("E0831", check_replaced_flags), Rule("E0839", check_fields))

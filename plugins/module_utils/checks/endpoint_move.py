@@ -18,7 +18,7 @@ _SUBJECT = "API endpoint"
 _ADMIN_KUBECONFIG = "admin.conf"
 
 
-def confirmed(context: Context) -> Iterator[Finding]:
+def check_move_confirmed(context: Context) -> Iterator[Finding]:
     """Require the new endpoint on the command line, so that a typo cannot move the endpoint of a cluster."""
     first = context.first_control_plane()
     current = first.endpoints.get(KUBEADM_MAP, "") if first else ""
@@ -28,15 +28,15 @@ def confirmed(context: Context) -> Iterator[Finding]:
     addresses = cluster.first_addresses(inventory, context.facts)
     new_endpoint = endpoint.decide(inventory, addresses, inventory.control_planes[0])
     desired, address = str(new_endpoint), current.rpartition(":")[0].strip("[]")
-    # After a backup from before the move was restored, only the control planes' own kubeconfigs name the new one.
+    # If a backup from before the move was restored, kubeadm-config has the old endpoint and admin.conf the new one.
     moved = desired in {context.facts[host].endpoints.get(_ADMIN_KUBECONFIG) for host in context.existing()}
     if desired == current or moved or address in context.moved().values():
         return
     confirmation = inventory.text("kube_confirm_endpoint")
     if confirmation == desired and context.purpose == BUILD:
-        yield from _all_nodes_move(context, current)
+        yield from _check_all_nodes_move(context, current)
         return
-    problem = f"would move from {current}, which is in certificates and kubeconfigs, to {desired}"
+    problem = f"would move from {current} to {desired}, which changes certificates and kubeconfigs"
     alternative = f"set kube_api_endpoint: '{current}' to keep it"
     if new_endpoint.kind == endpoint.LOAD_BALANCER and not any(
         facts.interface_of(address) for facts in context.facts.values()
@@ -45,7 +45,7 @@ def confirmed(context: Context) -> Iterator[Finding]:
         alternative += f"; if it was the address of {host}, restore that address, or set kube_api_vip: {address}"
     owner = next((host for host in inventory.control_planes if address in context.addresses(host)), "")
     if owner and len(inventory.control_planes) > 1:
-        problem = f"is {current}, the address of {owner}, in all certificates and kubeconfigs, so it cannot fail over"
+        problem = f"is {current} in all certificates and kubeconfigs; this address of {owner} cannot fail over"
         alternative = (
             f"set kube_api_endpoint: '{current}' and kube_allow_single_endpoint: true to continue without failover"
         )
@@ -55,7 +55,7 @@ def confirmed(context: Context) -> Iterator[Finding]:
     yield Finding("E0412", _SUBJECT, "", problem, fix, file=inventory.origin("kube_api_endpoint"))
 
 
-def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
+def _check_all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
     """Check that every node moves in this run. Any other would be cut off when the old endpoint is removed."""
     unreachable = [host for host in context.inventory.nodes if host not in context.facts]
     joining = cluster.replaced_control_planes(context.inventory, context.facts)
@@ -65,11 +65,11 @@ def _all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
         (joining, "waiting to rejoin", f"join these nodes first, with kube_api_endpoint: '{current}'"),
     ):
         if names:
-            problem = f"cannot move from {current} unless all nodes move, and these are {problem}: "
+            problem = f"cannot move from {current} while these nodes are {problem}: "
             yield Finding("E0440", _SUBJECT, "", problem + ", ".join(names), fix)
 
 
-def old_addresses(context: Context) -> Iterator[Finding]:
+def check_old_addresses(context: Context) -> Iterator[Finding]:
     """Warn if load balancers must keep an old address or port because clients may still use it."""
     inventory, facts = context.inventory, context.facts
     if context.purpose != BUILD or not context.existing():
@@ -82,9 +82,9 @@ def old_addresses(context: Context) -> Iterator[Finding]:
     )
     if resolved:
         problem = (
-            f"resolves to {', '.join(resolved)}, which the inventory no longer has: the load balancers keep serving it"
+            f"resolves to {', '.join(resolved)}, an old address that the load balancers must therefore keep serving"
         )
-        fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml again to remove it"
+        fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml to remove the old one"
         yield Finding("W0441", _SUBJECT, "", problem, fix)
     elif uninspected and has_old:
         problem = (
@@ -94,7 +94,7 @@ def old_addresses(context: Context) -> Iterator[Finding]:
         yield Finding("W0442", _SUBJECT, "", problem, fix)
 
 
-def one_family(context: Context) -> Iterator[Finding]:
+def check_vip_ip_family(context: Context) -> Iterator[Finding]:
     """Check that the old and new virtual IPs and the VRRP peers have one IP family, as keepalived requires."""
     inventory = context.inventory
     vip = parse_address(inventory.text("kube_api_vip"))
@@ -113,12 +113,12 @@ def one_family(context: Context) -> Iterator[Finding]:
                 "E0443",
                 "kube_api_vip",
                 problem,
-                "assign such an address, or choose a virtual IP of the other family",
+                "assign such an address, or choose a virtual IP of the other IP family",
             )
         elif old_vips and context.existing():
             problem = f"has a different IP family than {old_vips[0]}; keepalived cannot serve both during the move"
-            fix = "keep the family, or move the endpoint to the address of a load balancer first"
+            fix = "use a virtual IP of the same IP family, or first move the endpoint to a load balancer's address"
             yield about(inventory, "E0443", "kube_api_vip", problem, fix)
 
 
-RULES = (Rule("E0412", confirmed), Rule("W0441", old_addresses), Rule("E0443", one_family))
+RULES = (Rule("E0412", check_move_confirmed), Rule("W0441", check_old_addresses), Rule("E0443", check_vip_ip_family))

@@ -45,7 +45,7 @@ def user_endpoint(inventory: Inventory) -> plan_endpoint.Endpoint | None:
         return None
 
 
-def syntax(inventory: Inventory) -> Iterator[Finding]:
+def check_endpoint_syntax(inventory: Inventory) -> Iterator[Finding]:
     """Check that kube_api_endpoint is host:port with a DNS name or an IP address."""
     text = inventory.text("kube_api_endpoint")
     if not text:
@@ -71,7 +71,7 @@ def _corrected_endpoint(inventory: Inventory, text: str) -> str:
     return next((join_host_port(host, port) for host in hosts if host), "")
 
 
-def ports(inventory: Inventory) -> Iterator[Finding]:
+def check_ports(inventory: Inventory) -> Iterator[Finding]:
     """Check that ports are 1-65535 and do not collide with a Kubernetes component."""
     kind = plan_endpoint.kind_of(inventory)
     for name in PORTS:
@@ -107,7 +107,7 @@ def _listens_on_nodes(inventory: Inventory, name: str, kind: str) -> bool:
     return name == "kube_api_port" or kind == plan_endpoint.LOCAL
 
 
-def virtual_ip(inventory: Inventory) -> Iterator[Finding]:
+def check_virtual_ip(inventory: Inventory) -> Iterator[Finding]:
     """Check that the virtual IP is valid and unused, and there are load balancers to hold it."""
     text = inventory.text("kube_api_vip")
     if not text:
@@ -133,14 +133,14 @@ def _is_assignable(text: str) -> bool:
     return address is not None and not (address.is_loopback or address.is_multicast or address.is_unspecified)
 
 
-def router_id(inventory: Inventory) -> Iterator[Finding]:
+def check_router_id(inventory: Inventory) -> Iterator[Finding]:
     """Check that the VRRP router ID fits into one byte."""
     if not 1 <= inventory.number("kube_api_vip_router_id") <= 255:
         problem = "must be 1-255 and unique in the network"
         yield about(inventory, "E0410", "kube_api_vip_router_id", problem, "use a number from 1 to 255, such as 51")
 
 
-def interface_name(inventory: Inventory) -> Iterator[Finding]:
+def check_interface_name(inventory: Inventory) -> Iterator[Finding]:
     """Check that the interface has a name that Linux allows."""
     for host in inventory.load_balancers:
         name = inventory.text("kube_api_vip_interface", host)
@@ -150,14 +150,14 @@ def interface_name(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0416", "kube_api_vip_interface", problem, fix, host=host)
 
 
-def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the endpoint is not the address of one of several control planes."""
+def check_single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the endpoint does not point to a single control plane if the cluster has several."""
     endpoint = user_endpoint(inventory)
     if endpoint is None:
         return
     if plan_endpoint.is_loopback(endpoint.host):
         problem = "is a loopback address, so every host would connect to itself"
-        fix = "remove it: without load balancers every node gets a local load balancer"
+        fix = "remove it; if the load_balancer group is empty, every node runs a local load balancer"
         yield about(inventory, "E0411", "kube_api_endpoint", problem, fix)
     address = parse_address(endpoint.host)
     for host in inventory.control_planes if len(inventory.control_planes) > 1 else ():
@@ -168,7 +168,7 @@ def single_point_of_failure(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0407", "kube_api_endpoint", f"points only to {host}, so there is no failover", fix)
 
 
-def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
+def check_endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
     """Check that the endpoint and the virtual IP are equal if both are IP addresses."""
     endpoint = user_endpoint(inventory)
     vip = parse_address(inventory.text("kube_api_vip"))
@@ -178,7 +178,7 @@ def endpoint_matches_vip(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "W0414", "kube_api_endpoint", problem, "remove either of the two variables")
 
 
-def extra_sans(inventory: Inventory) -> Iterator[Finding]:
+def check_extra_sans(inventory: Inventory) -> Iterator[Finding]:
     """Check that extra SANs are IP addresses or DNS names. Only the first label may be a wildcard."""
     for name in inventory.strings("kube_cert_extra_sans"):
         if not _is_valid_san(name):
@@ -193,12 +193,12 @@ def _is_valid_san(name: str) -> bool:
 
 
 RULES = (
-    Rule("E0401", syntax),
-    Rule("E0403", ports),
-    Rule("E0404", virtual_ip),
-    Rule("E0410", router_id),
-    Rule("E0416", interface_name),
-    Rule("E0407", single_point_of_failure),
-    Rule("W0414", endpoint_matches_vip),
-    Rule("E0413", extra_sans),
+    Rule("E0401", check_endpoint_syntax),
+    Rule("E0403", check_ports),
+    Rule("E0404", check_virtual_ip),
+    Rule("E0410", check_router_id),
+    Rule("E0416", check_interface_name),
+    Rule("E0407", check_single_point_of_failure),
+    Rule("W0414", check_endpoint_matches_vip),
+    Rule("E0413", check_extra_sans),
 )

@@ -26,7 +26,7 @@ _QUOTA = "quota-backend-bytes"
 _MAX_MEMBERS = 7
 _DEFAULT_HEARTBEAT_MS = 100
 _DEFAULT_ELECTION_MS = 1000
-_LONGEST_ELECTION_MS = 50_000
+_MAX_ELECTION_MS = 50_000
 # Flags that set a member's identity and data directory. Joins and restores rely on them.
 _MANAGED_FLAGS = (
     "advertise-client-urls",
@@ -41,7 +41,7 @@ _MANAGED_FLAGS = (
     "wal-dir",
 )
 # Flags that each release line has removed (flags of 3.5, 3.6 and 3.7 compared).
-_REMOVED = {
+_REMOVED_FLAGS = {
     "3.6": re.compile(r"enable-v2|experimental-enable-v2v3|proxy(-.+)?"),
     "3.7": re.compile(r"experimental-.+|discovery(-proxy)?"),
 }
@@ -53,8 +53,10 @@ _DAY = r"(mon(day)?|tue(sday)?|wed(nesday)?|thu(rsday)?|fri(day)?|sat(urday)?|su
 _DATE = rf"({_NUMBERS}-)?{_NUMBERS}[-~]{_NUMBERS}"
 _TIME = rf"{_NUMBERS}:{_NUMBERS}(:{_NUMBERS})?"
 _ZONE = r"(UTC|[A-Z]\w+(/[\w+-]+)+)"
-_WORD = r"minutely|hourly|daily|weekly|monthly|quarterly|semiannually|yearly|annually"
-_EVENT = re.compile(rf"(?i:(?=\S)({_DAY}((,|\.\.){_DAY})* ?)?({_DATE} ?)?({_TIME})?(?<! )|{_WORD})( {_ZONE})?")
+_SHORTHAND = r"minutely|hourly|daily|weekly|monthly|quarterly|semiannually|yearly|annually"
+_CALENDAR_EVENT = re.compile(
+    rf"(?i:(?=\S)({_DAY}((,|\.\.){_DAY})* ?)?({_DATE} ?)?({_TIME})?(?<! )|{_SHORTHAND})( {_ZONE})?"
+)
 
 
 def extra_flags(inventory: Inventory) -> dict[str, str]:
@@ -71,7 +73,7 @@ def _default_version(inventory: Inventory) -> str:
     return default_version(inventory.text("kube_version")) or default_version(versions.DEFAULT)
 
 
-def external(inventory: Inventory) -> Iterator[Finding]:
+def check_external_etcd(inventory: Inventory) -> Iterator[Finding]:
     """Check that external etcd has dedicated hosts, and a version that works with this Kubernetes version."""
     for host in inventory.etcd_hosts:
         if host in inventory.nodes:
@@ -84,10 +86,10 @@ def external(inventory: Inventory) -> Iterator[Finding]:
         fix = f"use a version such as '{_default_version(inventory)}'"
         yield about(inventory, "E0515", "kube_etcd_version", "is not a version of the form X.Y.Z", fix)
     elif inventory.etcd_hosts and version is not None:
-        yield from _compatibility(inventory, version)
+        yield from _check_compatibility(inventory, version)
 
 
-def _compatibility(inventory: Inventory, version: versions.Version) -> Iterator[Finding]:
+def _check_compatibility(inventory: Inventory, version: versions.Version) -> Iterator[Finding]:
     name = "kube_etcd_version"
     patched = versions.ETCD_SECURITY_FLOORS.get(version.line)
     oldest = versions.components_or_newest(versions.parse(inventory.text("kube_version"))).external_etcd
@@ -97,11 +99,11 @@ def _compatibility(inventory: Inventory, version: versions.Version) -> Iterator[
         fix = f"use {oldest} or later from the release lines {lines}, such as '{_default_version(inventory)}'"
         yield about(inventory, "E0508", name, problem, fix, observed=f"etcd {version}")
     elif patched is not None and version < patched:
-        problem = "can be blocked by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
+        problem = "is vulnerable to denial of service by unfinished TLS handshakes (GHSA-6vch-q96h-7gc3)"
         yield about(inventory, "W0611", name, problem, f"set it to '{patched}' or later", observed=f"etcd {version}")
 
 
-def members(inventory: Inventory) -> Iterator[Finding]:
+def check_member_count(inventory: Inventory) -> Iterator[Finding]:
     """Check that there is an odd number of external members, at most seven."""
     count = len(inventory.etcd_hosts)
     if count > _MAX_MEMBERS:
@@ -111,7 +113,7 @@ def members(inventory: Inventory) -> Iterator[Finding]:
         yield Finding("W0602", "etcd", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 
-def quota(inventory: Inventory) -> Iterator[Finding]:
+def check_quota(inventory: Inventory) -> Iterator[Finding]:
     """Check that the quota is 2-8 GiB: etcd's default is 2, and it recommends at most 8."""
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
@@ -128,7 +130,7 @@ def quota(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0604", _VARIABLE, problem, fix, observed=f"etcd quota-backend-bytes {text}")
 
 
-def retention(inventory: Inventory) -> Iterator[Finding]:
+def check_retention(inventory: Inventory) -> Iterator[Finding]:
     """Check that the retention is a duration or a number of hours."""
     text = inventory.text("kube_etcd_compaction_retention")
     if not text.isdigit() and seconds(text) is None:
@@ -136,27 +138,27 @@ def retention(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0612", "kube_etcd_compaction_retention", problem, "use a duration such as 8h")
 
 
-def schedule(inventory: Inventory) -> Iterator[Finding]:
+def check_snapshot_schedule(inventory: Inventory) -> Iterator[Finding]:
     """Check that the snapshot schedule is a systemd calendar event."""
     text = inventory.text("kube_etcd_snapshot_schedule")
-    if text and not _EVENT.fullmatch(text):
+    if text and not _CALENDAR_EVENT.fullmatch(text):
         fix = "use a schedule such as daily or '*-*-* 00/4:00', and test it with systemd-analyze calendar"
         yield about(inventory, "E0613", "kube_etcd_snapshot_schedule", "is not a systemd calendar event", fix)
 
 
-def election(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the election timeout is several heartbeats long, and not too long (etcd's tuning guide)."""
-    for variable, configured in _settings(inventory):
+def check_election_timeout(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the election timeout is at least 5 heartbeat intervals and at most 50 s (etcd's tuning guide)."""
+    for variable, configured in _flags_by_variable(inventory):
         heartbeat = _milliseconds(configured.get("heartbeat-interval"), _DEFAULT_HEARTBEAT_MS)
         timeout = _milliseconds(configured.get("election-timeout"), _DEFAULT_ELECTION_MS)
-        if not 0 < 5 * heartbeat <= timeout <= _LONGEST_ELECTION_MS:
-            problem = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_LONGEST_ELECTION_MS}"
-            suggested = heartbeat if 0 < 10 * heartbeat <= _LONGEST_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
+        if not 0 < 5 * heartbeat <= timeout <= _MAX_ELECTION_MS:
+            problem = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_MAX_ELECTION_MS}"
+            suggested = heartbeat if 0 < 10 * heartbeat <= _MAX_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
             fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
             yield about(inventory, "E0607", variable, problem, fix, observed=f"etcd election-timeout {timeout}")
 
 
-def _settings(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
+def _flags_by_variable(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
     """Each variable that configures etcd, with its values by flag name."""
     configured = {key.replace("_", "-"): str(value) for key, value in inventory.mapping("kube_etcd_config").items()}
     return [(_VARIABLE, extra_flags(inventory)), ("kube_etcd_config", configured)]
@@ -166,21 +168,21 @@ def _milliseconds(text: str | None, default: int) -> int:
     return int(text) if text is not None and text.isdigit() else default
 
 
-def managed_flags(inventory: Inventory) -> Iterator[Finding]:
+def check_managed_flags(inventory: Inventory) -> Iterator[Finding]:
     """Check that no flag is set that this collection manages."""
-    for variable, configured in _settings(inventory):
+    for variable, configured in _flags_by_variable(inventory):
         for name in configured:
             if name.replace("_", "-") in _MANAGED_FLAGS:
                 problem = "is managed by this collection"
                 yield about(inventory, "E0815", variable, problem, "remove it", observed=f"etcd flag '{name}'")
 
 
-def removed_flags(inventory: Inventory) -> Iterator[Finding]:
+def check_removed_flags(inventory: Inventory) -> Iterator[Finding]:
     """Check that no flag is set that this version of etcd has removed, because etcd would not start."""
     desired = target(inventory)
     parts = versions.components(desired) if desired else None
     stacked = versions.etcd_version(parts.etcd) if parts else None
-    for variable, configured in _settings(inventory):
+    for variable, configured in _flags_by_variable(inventory):
         deployed = stacked if variable == _VARIABLE else external_version(inventory)
         for name in configured:
             line = _removed_in(name, deployed) if deployed else ""
@@ -191,19 +193,19 @@ def removed_flags(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _removed_in(flag: str, deployed: versions.Version) -> str:
-    passed = (line for line in _REMOVED if versions.minor_number(line) <= deployed.minor)
-    return next((line for line in passed if _REMOVED[line].fullmatch(flag)), "")
+    passed = (line for line in _REMOVED_FLAGS if versions.minor_number(line) <= deployed.minor)
+    return next((line for line in passed if _REMOVED_FLAGS[line].fullmatch(flag)), "")
 
 
-def known_flags(inventory: Inventory) -> Iterator[Finding]:
+def check_known_flags(inventory: Inventory) -> Iterator[Finding]:
     """Check that etcd knows each flag and can parse its value.
 
     External etcd gets its flags as environment variables, and merely logs unknown ones.
     """
     if not accepted_by(inventory):  # an untested release may have a newer etcd
         return
-    for name, flag in settings.of_etcd(inventory).items():
-        if name not in FLAGS and not any(removed.fullmatch(name) for removed in _REMOVED.values()):
+    for name, flag in settings.etcd_settings(inventory).items():
+        if name not in FLAGS and not any(removed.fullmatch(name) for removed in _REMOVED_FLAGS.values()):
             code, effect = ("W0617", "it is ignored") if inventory.etcd_hosts else ("E0816", "etcd would not start")
             similar = closest(name, FLAGS)
             fix = f"remove it{', or use ' + similar if similar else ''}"
@@ -224,13 +226,13 @@ def for_stacked(inventory: Inventory, variable: str) -> str:
 
 
 RULES = (
-    Rule("E0601", members),
-    Rule("E0508", external),
-    Rule("E0604", quota),
-    Rule("E0612", retention),
-    Rule("E0613", schedule),
-    Rule("E0607", election),
-    Rule("E0815", managed_flags),
-    Rule("E0610", removed_flags),
-    Rule("E0816", known_flags),
+    Rule("E0601", check_member_count),
+    Rule("E0508", check_external_etcd),
+    Rule("E0604", check_quota),
+    Rule("E0612", check_retention),
+    Rule("E0613", check_snapshot_schedule),
+    Rule("E0607", check_election_timeout),
+    Rule("E0815", check_managed_flags),
+    Rule("E0610", check_removed_flags),
+    Rule("E0816", check_known_flags),
 )

@@ -22,36 +22,40 @@ RESTORED = "quorum_restored"
 """The group of control planes whose data restore.yml has replaced in this run, with the user's confirmation."""
 
 
-def _member(context: Context, view: HostFacts, host: str) -> MemberStatus | None:
+def _find_member(context: Context, view: HostFacts, host: str) -> MemberStatus | None:
     """The entry of `host` in the etcd member list reported by the host with the facts `view`."""
     name = context.inventory.node_name(host)
-    return next((one for one in view.etcd_members if one["name"] == name or _is_at(one, context.facts[host])), None)
+    return next(
+        (one for one in view.etcd_members if one["name"] == name or _runs_on_host(one, context.facts[host])), None
+    )
 
 
-def _is_at(member: MemberStatus, facts: HostFacts) -> bool:
+def _runs_on_host(member: MemberStatus, facts: HostFacts) -> bool:
     return any(etcd_peer_url(one.address) in member["peer_urls"] for one in facts.addresses or ())
 
 
-def _are_separate(context: Context, one: str, other: str) -> bool:
+def _in_separate_clusters(context: Context, one: str, other: str) -> bool:
     views = context.facts[one], context.facts[other]
     ids = {view.cluster.etcd["cluster_id"] for view in views if view.cluster and view.cluster.etcd} - {None, ""}
-    return len(ids) > 1 or not (_member(context, views[0], other) and _member(context, views[1], one))
+    return len(ids) > 1 or not (_find_member(context, views[0], other) and _find_member(context, views[1], one))
 
 
-def single_etcd_cluster(context: Context) -> Iterator[Finding]:
+def check_single_etcd_cluster(context: Context) -> Iterator[Finding]:
     """Check that all members with a quorum belong to one etcd cluster.
 
-    Two copies of the same data have the same UID of kube-system, so that comparison does not tell them apart. A host
-    that was waited for may have joined after the others were queried.
+    Comparing the UID of kube-system is not enough, because copies of the same data share it. Hosts that were still
+    starting are skipped: they may have joined after the other hosts were queried.
     """
     found = dict(context.found(context.inventory.control_planes))
     if len({facts.cluster.uid for facts in found.values() if facts.cluster and facts.cluster.uid}) > 1:
         return
     groups: list[list[str]] = []
     for host, facts in found.items():
-        member = _member(context, facts, host)
+        member = _find_member(context, facts, host)
         if member and member["healthy"] and not (member["is_learner"] or facts.waited):
-            matching_group = next((group for group in groups if not _are_separate(context, group[0], host)), None)
+            matching_group = next(
+                (group for group in groups if not _in_separate_clusters(context, group[0], host)), None
+            )
             if matching_group is None:
                 groups.append([host])
             else:
@@ -63,7 +67,7 @@ def single_etcd_cluster(context: Context) -> Iterator[Finding]:
         yield Finding("W1040" if context.maintains else "E1031", "control planes", "", problem, fix)
 
 
-def _rejoining(context: Context) -> list[str]:
+def _rejoining_hosts(context: Context) -> list[str]:
     """Control planes that cluster.yml resets and joins again, and that may have etcd data."""
     if context.purpose != BUILD or context.inventory.etcd_hosts or not context.existing():
         return []
@@ -76,28 +80,30 @@ def _rejoining(context: Context) -> list[str]:
     ]
 
 
-def rejoins(context: Context) -> Iterator[Finding]:
+def check_replaced_data(context: Context) -> Iterator[Finding]:
     """Report each host whose etcd data will be replaced. W1033 covers hosts that have lost their data."""
-    for host in _rejoining(context):
+    for host in _rejoining_hosts(context):
         facts = context.facts[host]
         if facts.etcd_data and facts.etcd_data["has_data"] and not facts.data_loss:
-            problem = f"is renamed to {ETCD_DATA}/{OLD_DATA_PREFIX}TIME, because the host is reset and joins again"
+            problem = f"will be moved to {ETCD_DATA}/{OLD_DATA_PREFIX}TIME, because the host is reset and joins again"
             reasons = f" ({'; '.join(facts.reasons)})" if facts.reasons else ""
             yield Finding(
                 "W1037", "etcd data", "", problem + reasons, "remove that copy when you no longer need it", host
             )
 
 
-def confirmed(context: Context) -> Iterator[Finding]:
+def check_rejoin_confirmed(context: Context) -> Iterator[Finding]:
     """Require confirmation to replace the etcd data of most control planes: the minority may have older data.
 
-    Hosts that are etcd members of the minority do not count. They have the same history, as after an interrupted join.
+    Hosts that the minority's etcd lists as members are exempt: they share its history, e.g. after an interrupted join.
     """
     first, remaining = context.first_control_plane(), context.existing()
-    if first is None or not _member(context, first, remaining[0]):
+    if first is None or not _find_member(context, first, remaining[0]):
         return
     restored = context.inventory.groups.get(RESTORED, ())
-    non_members = [host for host in _rejoining(context) if host not in restored and not _member(context, first, host)]
+    non_members = [
+        host for host in _rejoining_hosts(context) if host not in restored and not _find_member(context, first, host)
+    ]
     confirmed_hosts = split_list(context.inventory.text("kube_confirm_rejoin"))
     if len(non_members) > len(remaining) and not set(non_members) <= set(confirmed_hosts):
         source = ", ".join(remaining)
@@ -107,7 +113,7 @@ def confirmed(context: Context) -> Iterator[Finding]:
         yield Finding("E1038", ", ".join(non_members), "", problem, fix)
 
 
-def copies(context: Context) -> Iterator[Finding]:
+def check_old_data_copies(context: Context) -> Iterator[Finding]:
     """Report copies of old data. They use etcd's disk, and only reset.yml and remove_node.yml delete them."""
     for host, facts in context.found(context.inventory.hosts) if context.purpose == BUILD else ():
         sizes = facts.etcd_data["copies"] if facts.etcd_data else {}
@@ -117,24 +123,30 @@ def copies(context: Context) -> Iterator[Finding]:
             yield Finding("W1039", "etcd data from before a restore or rejoin", "", problem, fix, host)
 
 
-def same_machine(context: Context) -> Iterator[Finding]:
-    """Check that a join, which removes the etcd member of its name, spares a healthy member on another machine."""
+def check_member_name_conflict(context: Context) -> Iterator[Finding]:
+    """Check that no healthy etcd member on another machine has a joining host's name. The join would remove it."""
     first = context.first_control_plane()
     if first is None or context.purpose != BUILD:
         return
     for host, facts in context.found(context.inventory.control_planes):
-        member = _member(context, first, host)
-        if facts.state != COMPLETE and facts.addresses and member and member["healthy"] and not _is_at(member, facts):
+        member = _find_member(context, first, host)
+        if (
+            facts.state != COMPLETE
+            and facts.addresses
+            and member
+            and member["healthy"]
+            and not _runs_on_host(member, facts)
+        ):
             urls = ", ".join(member["peer_urls"])
-            problem = f"is healthy on another machine ({urls}), and would be removed when this host joins"
+            problem = f"is healthy on another machine ({urls}); joining this host would remove that member"
             fix = "correct ansible_host; to replace that machine, shut it down or use remove_node.yml first"
             yield Finding("E1041", "etcd member", member["name"], problem, fix, host)
 
 
 RULES = (
-    Rule("W1040", single_etcd_cluster),
-    Rule("W1037", rejoins),
-    Rule("E1038", confirmed),
-    Rule("W1039", copies),
-    Rule("E1041", same_machine),
+    Rule("W1040", check_single_etcd_cluster),
+    Rule("W1037", check_replaced_data),
+    Rule("E1038", check_rejoin_confirmed),
+    Rule("W1039", check_old_data_copies),
+    Rule("E1041", check_member_name_conflict),
 )

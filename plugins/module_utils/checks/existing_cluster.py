@@ -25,10 +25,10 @@ from .context import BUILD, MAINTAIN, UPGRADE, Context
 from .findings import Finding
 from .releases import target
 
-_REBUILD = "build a new cluster with this value and migrate the workloads"
+_REBUILD_FIX = "build a new cluster with this value and migrate the workloads"
 
 
-def api_available(context: Context) -> Iterator[Finding]:
+def check_api_available(context: Context) -> Iterator[Finding]:
     """Check that at least one API server of an existing cluster is ready, so that hosts can join."""
     existing = context.existing()
     is_ready = any(context.facts[host].api_ready for host in existing)
@@ -39,8 +39,8 @@ def api_available(context: Context) -> Iterator[Finding]:
         yield Finding("E1013", "cluster", "", problem, fix)
 
 
-def single_partial_control_plane(context: Context) -> Iterator[Finding]:
-    """Report a damaged cluster. An interrupted build leaves at most one incomplete control plane."""
+def check_incomplete_control_planes(context: Context) -> Iterator[Finding]:
+    """Report several incomplete control planes, or lost data. An interrupted first build causes neither."""
     partial = cluster.incomplete_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
@@ -53,7 +53,7 @@ def _reasons(context: Context, hosts: list[str]) -> str:
     return "; ".join(f"{host}: {', '.join(context.facts[host].reasons) or 'not finished'}" for host in hosts)
 
 
-def one_cluster(context: Context) -> Iterator[Finding]:
+def check_single_cluster(context: Context) -> Iterator[Finding]:
     """Check that all control planes serve the same cluster.
 
     A control plane that lost its data may have started an empty cluster. Load balancers also send clients there, and a
@@ -65,7 +65,7 @@ def one_cluster(context: Context) -> Iterator[Finding]:
             clusters.setdefault(facts.cluster.uid, []).append(host)
     if len(clusters) < 2:
         return
-    # The real cluster has the most control planes, or else the most nodes.
+    # Assume that the cluster to keep is the one with the most control planes, or on a tie the most nodes.
     groups = sorted(clusters.values(), key=lambda hosts: (-len(hosts), -_node_count(context, hosts)))
     stray_hosts = ",".join(host for hosts in groups[1:] for host in hosts)
     problem = f"belong to different clusters: {'; '.join(' and '.join(hosts) for hosts in groups)}"
@@ -77,7 +77,7 @@ def _node_count(context: Context, hosts: list[str]) -> int:
     return max(len(context.facts[host].cluster_nodes) for host in hosts)
 
 
-def etcd_data_present(context: Context) -> Iterator[Finding]:
+def check_etcd_data_present(context: Context) -> Iterator[Finding]:
     """Check that the disk with etcd's data is mounted. A member without its data has to join again."""
     for host, facts in context.found(context.inventory.etcd_hosts or context.inventory.control_planes):
         directory = context.inventory.text("kube_etcd_data_directory") if context.inventory.etcd_hosts else ETCD_DATA
@@ -90,7 +90,7 @@ def etcd_data_present(context: Context) -> Iterator[Finding]:
             yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOIN_FIX, host)
 
 
-def postponed_changes(context: Context) -> Iterator[Finding]:
+def check_postponed_changes(context: Context) -> Iterator[Finding]:
     """Warn that changed settings are postponed while this run replaces a lost control plane."""
     replaced = cluster.replaced_control_planes(context.inventory, context.facts) if context.purpose == BUILD else []
     postponed = cluster.make(context.inventory, context.facts)["postponed"] if replaced else ()
@@ -101,38 +101,40 @@ def postponed_changes(context: Context) -> Iterator[Finding]:
         yield Finding("W1034", "cluster", "", problem, "run cluster.yml again after this run")
 
 
-def same_cluster(context: Context) -> Iterator[Finding]:
+def check_cluster_ca(context: Context) -> Iterator[Finding]:
     """Check that every host with a CA has the CA of this cluster.
 
     If all control planes are lost, there is nothing to compare with. restore.yml then compares the CA of the backup.
     """
-    reference = _reference(context)
+    reference = _reference_control_plane(context)
     if reference is None and context.maintains:
         return
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):
             continue
         if reference is None:
-            problem = f"belongs to a cluster (CA {_short(facts.ca_sha256)}) that has no control plane in the inventory"
+            problem = (
+                f"belongs to a cluster (CA {_short_digest(facts.ca_sha256)}) that has no control plane in the inventory"
+            )
             fix = "restore the control planes with restore.yml, or reset this host if that cluster is not needed"
         else:
-            expected = _short(reference.ca_sha256 or "")
-            problem = f"belongs to another cluster (CA {_short(facts.ca_sha256)} is not {expected})"
+            expected = _short_digest(reference.ca_sha256 or "")
+            problem = f"belongs to another cluster (CA {_short_digest(facts.ca_sha256)} is not {expected})"
             fix = "reset it first (kubeadm reset), if that cluster is not needed"
         yield Finding("E1007", "", "", problem, fix, host)
 
 
-def _reference(context: Context) -> HostFacts | None:
+def _reference_control_plane(context: Context) -> HostFacts | None:
     """The control plane with the reference CA: the first complete one, or else any that has a CA."""
     with_ca = [facts for _host, facts in context.found(context.inventory.control_planes) if facts.ca_sha256]
     return context.first_control_plane() or (with_ca[0] if with_ca else None)
 
 
-def _short(digest: str) -> str:
+def _short_digest(digest: str) -> str:
     return digest[:15] + "..."
 
 
-def same_role(context: Context) -> Iterator[Finding]:
+def check_role_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its role. kubeadm cannot change it."""
     for host, facts in context.found(context.inventory.nodes):
         desired = CONTROL_PLANE if context.inventory.is_control_plane(host) else WORKER
@@ -142,7 +144,7 @@ def same_role(context: Context) -> Iterator[Finding]:
             yield Finding("E1008", "", "", problem, fix, host)
 
 
-def same_name(context: Context) -> Iterator[Finding]:
+def check_name_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its name, which is in its certificates and its Node object."""
     for host, facts in context.found(context.inventory.nodes):
         name = context.inventory.node_name(host)
@@ -152,8 +154,8 @@ def same_name(context: Context) -> Iterator[Finding]:
             yield Finding("E1024", "node name", show(name), problem, fix, host)
 
 
-def same_runtime(context: Context) -> Iterator[Finding]:
-    """Check that a node keeps its container runtime. Another runtime does not know its pods."""
+def check_runtime_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that a node keeps its container runtime. A new runtime would not find the running pods."""
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == COMPLETE and facts.cri_socket and socket_path(facts.cri_socket) != socket_path(CRI_SOCKET):
             problem = (
@@ -163,7 +165,7 @@ def same_runtime(context: Context) -> Iterator[Finding]:
             yield Finding("E1028", "container runtime", facts.cri_socket, problem, fix, host)
 
 
-def immutable_settings(context: Context) -> Iterator[Finding]:
+def check_immutable_settings(context: Context) -> Iterator[Finding]:
     """Check that settings that certificates, nodes and Services depend on do not change."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
@@ -180,19 +182,19 @@ def immutable_settings(context: Context) -> Iterator[Finding]:
         same = parse_networks(current) == parse_networks(desired) if name.endswith("subnet") else current == desired
         if current and not same:
             problem = f"cannot be changed on the existing cluster, which has {current}"
-            yield about(inventory, code, name, problem, f"set it back to '{current}', or {_REBUILD}")
-    yield from _same_masks(context, configuration)
-    yield from _same_etcd(context, configuration)
+            yield about(inventory, code, name, problem, f"set it back to '{current}', or {_REBUILD_FIX}")
+    yield from _check_node_cidr_masks(context, configuration)
+    yield from _check_etcd_topology(context, configuration)
 
 
-def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
+def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
     """Check that the etcd topology is unchanged. Unmanaged external etcd is accepted, except on control planes."""
     inventory = context.inventory
     external = nested(configuration, "etcd", "external") is not None
     if external != bool(inventory.etcd_hosts):
-        kinds = ("external", "local") if external else ("local", "external")
-        problem = f"cannot change between {kinds[0]} and {kinds[1]} etcd on the existing cluster"
-        fix = f"{'add the hosts to the etcd group again' if external else 'empty the etcd group'}, or {_REBUILD}"
+        old, new = ("external", "local") if external else ("local", "external")
+        problem = f"cannot change between {old} and {new} etcd on the existing cluster"
+        fix = f"{'add the hosts to the etcd group again' if external else 'empty the etcd group'}, or {_REBUILD_FIX}"
         urls = nested(configuration, "etcd", "external", "endpoints")
         etcd_addresses = (
             {url.rpartition(":")[0].rpartition("/")[2].strip("[]") for url in urls} if isinstance(urls, list) else set()
@@ -210,7 +212,7 @@ def _same_etcd(context: Context, configuration: Mapping[str, object]) -> Iterato
         yield Finding("E0605", "etcd", "", problem, fix)
 
 
-def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
+def _check_node_cidr_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
     """Check that the node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
     generated = find(documents.of_existing_cluster(documents.settings(context.inventory)), "ClusterConfiguration") or {}
     current, desired = (
@@ -224,11 +226,11 @@ def _same_masks(context: Context, configuration: Mapping[str, object]) -> Iterat
         if argument in current and argument in desired and current[argument] != desired[argument]:
             problem = f"cannot be changed on the existing cluster, which has {current[argument]}"
             yield about(
-                context.inventory, "E1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD}"
+                context.inventory, "E1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD_FIX}"
             )
 
 
-def same_port(context: Context) -> Iterator[Finding]:
+def check_port_unchanged(context: Context) -> Iterator[Finding]:
     """Check that the API server port does not change. It is in the manifests and kubeconfigs of every control plane."""
     port = str(context.inventory.number("kube_api_port"))
     for host in context.existing():
@@ -239,7 +241,7 @@ def same_port(context: Context) -> Iterator[Finding]:
             yield about(context.inventory, "E1026", "kube_api_port", problem, fix)
 
 
-def version(context: Context) -> Iterator[Finding]:
+def check_version_change(context: Context) -> Iterator[Finding]:
     """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
     desired = target(context.inventory)
     first = context.first_control_plane()
@@ -247,7 +249,7 @@ def version(context: Context) -> Iterator[Finding]:
     if desired is None or current is None or context.maintains:
         return
     kubelets = _control_plane_versions(context)
-    # An upgrade that was interrupted early has only changed the stored version. No host may join with that one yet.
+    # An upgrade that was interrupted early may have changed only kubeadm-config. No host may join until it finishes.
     newest = max([*kubelets.values(), *([current] if context.purpose == BUILD else [])], default=current)
     lagging = [f"{name} is at {found}" for name, found in predicates.lagging_nodes(kubelets, newest).items()]
     if lagging and not (context.purpose == UPGRADE and desired == newest):
@@ -260,17 +262,17 @@ def version(context: Context) -> Iterator[Finding]:
             fix,
         )
     elif context.purpose == UPGRADE:
-        yield from _upgrade(context, current, desired)
+        yield from _check_upgrade(context, current, desired)
     elif desired != current:
-        yield from _not_an_upgrade(context, current, desired)
+        yield from _check_version_mismatch(context, current, desired)
 
 
 def _control_plane_versions(context: Context) -> dict[str, versions.Version]:
     names = {context.inventory.node_name(host) for host in context.existing()}
-    return {name: found for name, found in _kubelets(context).items() if name in names}
+    return {name: found for name, found in _kubelet_versions(context).items() if name in names}
 
 
-def _kubelets(context: Context) -> dict[str, versions.Version]:
+def _kubelet_versions(context: Context) -> dict[str, versions.Version]:
     """Versions of the nodes' kubelets, by node name."""
     parsed = {node["name"]: versions.parse(node["version"]) for node in _cluster_nodes(context)}
     return {name: found for name, found in parsed.items() if found is not None}
@@ -281,7 +283,9 @@ def _cluster_nodes(context: Context) -> Sequence[NodeSummary]:
     return first.cluster_nodes if first else ()
 
 
-def _not_an_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
+def _check_version_mismatch(
+    context: Context, current: versions.Version, desired: versions.Version
+) -> Iterator[Finding]:
     joining = [host for host, _facts in context.joining()]
     for host in joining:
         problem = f"would join with {desired} but the cluster is {current}"
@@ -297,7 +301,7 @@ def _not_an_upgrade(context: Context, current: versions.Version, desired: versio
         yield about(context.inventory, "E0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
 
 
-def _upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
+def _check_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
     reason = versions.upgrade_problem(current, desired)
     if reason:
         code = "E0505" if desired < current else "E0504"
@@ -309,20 +313,20 @@ def _upgrade(context: Context, current: versions.Version, desired: versions.Vers
         )
         yield about(context.inventory, code, "kube_version", problem, fix)
         return
-    for name, kubelet in _kubelets(context).items():
+    for name, kubelet in _kubelet_versions(context).items():
         problem = versions.kubelet_problem(desired, kubelet) or ""
         if problem:
             fix = f"upgrade the node to {current} first"
             yield Finding("E0513", f"node {name}", f"kubelet {kubelet} with API server {desired}:", problem, fix)
     if not context.inventory.etcd_hosts:
-        yield from _etcd_upgrade(context, desired)
+        yield from _check_etcd_upgrade(context, desired)
         if not versions.rolls_back_etcd(desired):
-            problem = "has a kubeadm that restores etcd's data to the wrong directory if the etcd upgrade fails"
+            problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
             fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
             yield about(context.inventory, "W0516", "kube_version", problem, fix)
 
 
-def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
+def _check_etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
     """Check that kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
     parts = versions.components(desired)
     target_etcd = versions.etcd_version(parts.etcd) if parts else None
@@ -343,7 +347,7 @@ def _etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Findi
         )
 
 
-def ready(context: Context) -> Iterator[Finding]:
+def check_nodes_ready(context: Context) -> Iterator[Finding]:
     """Check that every node is Ready before an upgrade, except workers without facts."""
     skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
     for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
@@ -351,7 +355,7 @@ def ready(context: Context) -> Iterator[Finding]:
             yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair the node, or remove it")
 
 
-def not_joined(context: Context) -> Iterator[Finding]:
+def check_hosts_joined(context: Context) -> Iterator[Finding]:
     """Check that all hosts of an upgrade are nodes of the cluster, because upgrade.yml joins none."""
     first = context.first_control_plane()
     if first is None or context.purpose != UPGRADE:
@@ -370,15 +374,15 @@ def nodes_not_in_inventory(context: Context) -> list[str]:
     return predicates.unknown_nodes((node["name"] for node in _cluster_nodes(context)), known)
 
 
-def unknown_nodes(context: Context) -> Iterator[Finding]:
+def check_unknown_nodes(context: Context) -> Iterator[Finding]:
     """Check that the inventory has all nodes of the cluster. Other nodes are reported but not changed."""
     extra = nodes_not_in_inventory(context)
     if extra and not context.maintains:
         fix = "add these nodes to the inventory, or remove them with remove_node.yml"
-        yield Finding("W1027", "cluster", f"has {', '.join(extra)}", "which the inventory does not have", fix)
+        yield Finding("W1027", "cluster", "", f"has nodes that are not in the inventory: {', '.join(extra)}", fix)
 
 
-def drift(context: Context) -> Iterator[Finding]:
+def check_image_repository(context: Context) -> Iterator[Finding]:
     """Warn if the image repository, which cluster.yml does not change, differs from the cluster's."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
@@ -388,24 +392,26 @@ def drift(context: Context) -> Iterator[Finding]:
     current = configuration.get("imageRepository")
     if current and current != plan_images.repository(inventory):
         fix = "set it to the value in the cluster, or change the cluster with kubeadm"
-        yield about(inventory, "W1025", "kube_image_repository", f"is {current} in the cluster", fix)
+        yield about(
+            inventory, "W1025", "kube_image_repository", f"differs from the cluster's imageRepository, {current}", fix
+        )
 
 
 RULES = (
-    Rule("E1013", api_available),
-    Rule("E1014", single_partial_control_plane),
-    Rule("E1031", one_cluster),
-    Rule("E1032", etcd_data_present),
-    Rule("W1034", postponed_changes),
-    Rule("E1007", same_cluster),
-    Rule("E1008", same_role),
-    Rule("E1024", same_name),
-    Rule("E1028", same_runtime),
-    Rule("E1020", immutable_settings),
-    Rule("E1026", same_port),
-    Rule("E0511", version),
-    Rule("E1010", ready),
-    Rule("E1030", not_joined),
-    Rule("W1027", unknown_nodes),
-    Rule("W1025", drift),
+    Rule("E1013", check_api_available),
+    Rule("E1014", check_incomplete_control_planes),
+    Rule("E1031", check_single_cluster),
+    Rule("E1032", check_etcd_data_present),
+    Rule("W1034", check_postponed_changes),
+    Rule("E1007", check_cluster_ca),
+    Rule("E1008", check_role_unchanged),
+    Rule("E1024", check_name_unchanged),
+    Rule("E1028", check_runtime_unchanged),
+    Rule("E1020", check_immutable_settings),
+    Rule("E1026", check_port_unchanged),
+    Rule("E0511", check_version_change),
+    Rule("E1010", check_nodes_ready),
+    Rule("E1030", check_hosts_joined),
+    Rule("W1027", check_unknown_nodes),
+    Rule("W1025", check_image_repository),
 )

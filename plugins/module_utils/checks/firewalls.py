@@ -29,27 +29,27 @@ _COMMANDS = {
         "nft insert rule {chain} ip{six} saddr {source} accept",
     ),
 }
-_REPLIES = "nft insert rule {chain} ip{six} daddr {source} accept"
+_NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{six} daddr {source} accept"
 
 
-def blocked_traffic(context: Context) -> Iterator[Finding]:
+def check_blocked_traffic(context: Context) -> Iterator[Finding]:
     """Check that a new host's firewall allows traffic from the other hosts and from pods."""
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
-    kinds, flows = ports.kinds(inventory), list(ports.flows(inventory))
-    clients = {kind: _clients(hosts, addresses) for kind, hosts in kinds.items()}
+    hosts_by_kind, flows = ports.kinds(inventory), list(ports.flows(inventory))
+    clients = {kind: _sample_addresses(hosts, addresses) for kind, hosts in hosts_by_kind.items()}
     for host, facts in context.found(inventory.hosts if context.purpose != MAINTAIN else ()):
         rules, link = facts.packet_filter, facts.interface_of(addresses[host])
-        inbound = [flow for flow in flows if host in kinds[flow.listen]]
+        inbound = [flow for flow in flows if host in hosts_by_kind[flow.listen]]
         if not rules or link is None or any(str(flow.port) in (facts.ports or ()) for flow in inbound):
-            continue  # it has no rules, or already serves cluster traffic
+            continue  # the host has no firewall rules, or already serves cluster traffic
         blocked: dict[str, str] = {}
         for flow in inbound:
             for source in (one for kind in flow.connect for one in clients[kind] if one != addresses[host]):
                 packet = Packet(flow.protocol, int(flow.port), source, addresses[host], link.interface)
                 if chain := refused_by(rules, packet):
                     label = f"{flow.port}/{flow.protocol}" if flow.port else "VRRP"
-                    blocked.setdefault(label, _command(rules, chain, packet, source))
+                    blocked.setdefault(label, _allow_command(rules, chain, packet, source))
         blocked.update(_blocked_pod_traffic(context, host, rules, addresses[host]))
         if blocked:
             fix = "; ".join(dict.fromkeys(blocked.values()))
@@ -58,12 +58,12 @@ def blocked_traffic(context: Context) -> Iterator[Finding]:
             yield Finding("E0850", "firewall", "", problem, fix, host)
 
 
-def _clients(hosts: tuple[str, ...], addresses: Mapping[str, str]) -> list[str]:
+def _sample_addresses(hosts: tuple[str, ...], addresses: Mapping[str, str]) -> list[str]:
     """At most two addresses of each network. Rules rarely differ within a network, and clusters can be large."""
     found: dict[IPNetwork, list[str]] = {}
     for address in filter(None, (addresses[host] for host in hosts)):
         found.setdefault(next(iter(proxy.networks([address]))), []).append(address)
-    return [address for near in found.values() for address in near[:2]]
+    return [address for members in found.values() for address in members[:2]]
 
 
 def _blocked_pod_traffic(context: Context, host: str, rules: Mapping[str, Chain], address: str) -> dict[str, str]:
@@ -72,17 +72,17 @@ def _blocked_pod_traffic(context: Context, host: str, rules: Mapping[str, Chain]
     if host not in inventory.nodes or inventory.text("kube_network_plugin") != "flannel":
         return {}
     for network in inventory.pod_networks():
-        near, far = str(network[10]), str(network[-10])
-        packets = [Packet("tcp", 8080, near, far, "cni0", "flannel.1")]
-        if inventory.is_control_plane(host) and (":" in address) == (":" in near):
-            packets.append(Packet("tcp", inventory.number("kube_api_port"), near, address, "cni0"))
+        source_pod, remote_pod = str(network[10]), str(network[-10])
+        packets = [Packet("tcp", 8080, source_pod, remote_pod, "cni0", "flannel.1")]
+        if inventory.is_control_plane(host) and (":" in address) == (":" in source_pod):
+            packets.append(Packet("tcp", inventory.number("kube_api_port"), source_pod, address, "cni0"))
         for packet in packets:
             if chain := refused_by(rules, packet):
-                return {"pod traffic": _command(rules, chain, packet, str(network))}
+                return {"pod traffic": _allow_command(rules, chain, packet, str(network))}
     return {}
 
 
-def _command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str) -> str:
+def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str) -> str:
     """The command that allows this packet, for the firewall tool that blocks it."""
     if " firewalld " in chain:
         tool = "firewalld"
@@ -91,9 +91,9 @@ def _command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str
     else:
         tool = "ufw" if " ufw" in str(rules) else "iptables"
     by_source = not packet.port or packet.interface == "cni0"
-    command = _COMMANDS[tool][by_source] + (f"; {_REPLIES}" if packet.out and tool == "nft" else "")
+    command = _COMMANDS[tool][by_source] + (f"; {_NFT_ALLOW_REPLIES}" if packet.out and tool == "nft" else "")
     six = "6" if ":" in source else ""
     return command.format(port=packet.port, protocol=packet.protocol, source=source, chain=chain, six=six)
 
 
-RULES = (Rule("E0850", blocked_traffic),)
+RULES = (Rule("E0850", check_blocked_traffic),)

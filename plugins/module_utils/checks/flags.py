@@ -37,7 +37,7 @@ _FLAG = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*", re.IGNORECASE)
 _FILE_FLAG = re.compile(r".+(file|config|filepath-.+|-manifest|-authority|-cert|-key|-bundle)")
 _AUDIT_BACKENDS = ("audit-log-path", "audit-webhook-config-file")
 # Paths that kubeadm mounts into the containers (phases/controlplane/volumes.go), without those of managed flags.
-_CERTIFICATES = (
+_CERTIFICATE_MOUNTS = (
     "/etc/kubernetes/pki",
     "/etc/ssl/certs",
     "/etc/pki/ca-trust",
@@ -46,9 +46,9 @@ _CERTIFICATES = (
     "/usr/share/ca-certificates",
     "/usr/local/share/ca-certificates",
 )
-_MOUNTED = {
-    API_SERVER: _CERTIFICATES,
-    CONTROLLER_MANAGER: (*_CERTIFICATES, "/etc/kubernetes/controller-manager.conf"),
+_DEFAULT_MOUNTS = {
+    API_SERVER: _CERTIFICATE_MOUNTS,
+    CONTROLLER_MANAGER: (*_CERTIFICATE_MOUNTS, "/etc/kubernetes/controller-manager.conf"),
     SCHEDULER: ("/etc/kubernetes/scheduler.conf",),
 }
 _KUBECONFIGS = ("kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig")
@@ -104,7 +104,7 @@ def _managed_by(component: str, name: str) -> str | None:
     return "" if name in _MANAGED_FLAGS[component] else documents.FLAG_VARIABLES.get(f"{component} --{name}")
 
 
-def names(inventory: Inventory) -> Iterator[Finding]:
+def check_flag_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that flags have no leading dashes, are not managed by this collection, and exist in this version."""
     for flag in all_flags(inventory):
         variable = _managed_by(flag.component, flag.name)
@@ -124,7 +124,7 @@ def names(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
-    """Whether a managed flag has the value that it gets anyway, or one that nothing depends on."""
+    """Whether a managed flag has the value that this collection would set, or a value that breaks nothing."""
     if flag.name == "allocate-node-cidrs":
         plugin = inventory.text("kube_network_plugin")
         ipam = inventory.nested("kube_cilium_values", "ipam.mode") or "kubernetes"
@@ -140,7 +140,7 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     section = f"flags of {flag.component}"
     if known and flag.name not in known[section]:
         unmanaged = {name for name in known[section] if _managed_by(flag.component, name) is None}
-        yield _finding(inventory, "E0816", flag, *_unknown(flag, section, flag.name, unmanaged))
+        yield _finding(inventory, "E0816", flag, *_describe_unknown(flag, section, flag.name, unmanaged))
     elif known:
         kind = KINDS[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
@@ -148,14 +148,14 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
             observed = f"{flag.component} flag {flag.name} {show(flag.value)}"
             yield _finding(inventory, "E0842", flag, message, f"set its value to {kind.example}", observed)
         elif flag.component == KUBELET:
-            yield from _as_kubelet_field(inventory, flag)
+            yield from _check_as_kubelet_field(inventory, flag)
     for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
         if plugin not in known["admission plugins"]:
-            problem = _unknown(flag, "admission plugins", plugin, known["admission plugins"])
+            problem = _describe_unknown(flag, "admission plugins", plugin, known["admission plugins"])
             yield _finding(inventory, "E0816", flag, *problem, f"admission plugin {show(plugin)}")
 
 
-def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
+def _check_as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     """Check that the value of a kubelet flag is valid for the corresponding KubeletConfiguration field."""
     known = accepted_by(inventory)
     field, value = settings.as_field(known, flag)
@@ -167,7 +167,7 @@ def _as_kubelet_field(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
             )
 
 
-def _unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
+def _describe_unknown(flag: Setting, section: str, name: str, known: Iterable[str]) -> tuple[str, str]:
     """The message and the fix for a name that this version does not have."""
     release = removed_in(section, name)
     suggestion = "" if release else closest(name, known)
@@ -202,13 +202,13 @@ def _gates(inventory: Inventory) -> Iterator[_Gate]:
             yield _Gate(str(name), str(value), Setting(component, "feature-gates", "", variable), section)
 
 
-def feature_gates(inventory: Inventory) -> Iterator[Finding]:
+def check_feature_gates(inventory: Inventory) -> Iterator[Finding]:
     """Check that this version has every feature gate, and none is locked to another value."""
     for gate in _gates(inventory):
         known = accepted_by(inventory).get(gate.section, {})
         locked = known.get(gate.name, "")
         if known and gate.name not in known:
-            problem = _unknown(gate.flag, gate.section, gate.name, known)
+            problem = _describe_unknown(gate.flag, gate.section, gate.name, known)
         elif locked and is_true(gate.value) != is_true(locked):
             locked_value = "true" if is_true(locked) else "false"
             problem = f"is locked to {locked_value}: the {gate.flag.component} would not start", "remove it"
@@ -217,15 +217,15 @@ def feature_gates(inventory: Inventory) -> Iterator[Finding]:
         yield _finding(inventory, "E0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
 
 
-def api_server_usable(inventory: Inventory) -> Iterator[Finding]:
+def check_api_server_usable(inventory: Inventory) -> Iterator[Finding]:
     """Check that no flag makes a running API server unusable."""
     for flag in all_flags(inventory):
-        problem = _out_of_service(flag) if flag.component == API_SERVER else None
+        problem = _availability_problem(flag) if flag.component == API_SERVER else None
         if problem:
             yield _finding(inventory, "E0835", flag, *problem, f"{flag.component} flag {flag.name} {show(flag.value)}")
 
 
-def _out_of_service(flag: Setting) -> tuple[str, str] | None:
+def _availability_problem(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
         problem = "takes API servers out of service: the health checks of the kubelet and haproxy are anonymous"
         return problem, "remove it, and list the anonymous paths in the file for authentication-config"
@@ -237,10 +237,10 @@ def _out_of_service(flag: Setting) -> tuple[str, str] | None:
     return None
 
 
-def kubelet(inventory: Inventory) -> Iterator[Finding]:
+def check_kubelet_requirements(inventory: Inventory) -> Iterator[Finding]:
     """Check for kubelet settings that disable its APIs or node registration, or change its default paths."""
     for host in inventory.nodes:
-        configured = settings.of_kubelet(inventory, host)
+        configured = settings.kubelet_settings(inventory, host)
         for name, (needed, problem) in _KUBELET_REQUIREMENTS.items():
             one = configured.get(name)
             is_optional = name == "staticPodPath" and not inventory.is_control_plane(host)
@@ -250,7 +250,9 @@ def kubelet(inventory: Inventory) -> Iterator[Finding]:
             problem = "disables the kubelet's health endpoint, which kubeadm checks"
             yield port.finding(inventory, "E0837", problem, "remove it")
         if (root := configured.get("root-dir")) and _differs(root, paths.KUBELET):
-            problem = "is not checked for free space, and reset.yml leaves the pods' volumes there"
+            problem = (
+                "is not fully supported: its free space is not checked, and reset.yml leaves the pods' volumes there"
+            )
             yield root.finding(inventory, "W0858", problem, f"remove it, and mount the disk at {paths.KUBELET}")
 
 
@@ -258,8 +260,8 @@ def _differs(setting: Setting, needed: object) -> bool:
     return posixpath.normpath(setting.text) != str(needed)
 
 
-def reservations(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the kubelet reserves what its other settings need.
+def check_reservations(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the CPU manager policy and enforceNodeAllocatable have the resource reservations that they require.
 
     These are warnings, because /etc/default/kubelet on the host may have the missing flags.
     """
@@ -288,25 +290,25 @@ def _missing_reservations(configured: Mapping[str, object], args: Mapping[str, s
             yield "enforceNodeAllocatable", f"requires {cgroup}: the kubelet would not start", cgroup
 
 
-def files(inventory: Inventory) -> Iterator[Finding]:
+def check_mounted_files(inventory: Inventory) -> Iterator[Finding]:
     """Check that the files that a flag names are mounted into the component's container."""
     for flag in all_flags(inventory):
         if flag.component not in SECTIONS or not _FILE_FLAG.fullmatch(flag.name):
             continue
         for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
-            if path.startswith("/") and _mount(inventory, flag.component, path) is None:
+            if path.startswith("/") and _volume_for(inventory, flag.component, path) is None:
                 problem = f"is not mounted into the container of the {flag.component}, so it would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
                 fix = f"add it to {volumes}, and put it on every control plane"
                 yield _finding(inventory, "E0836", flag, problem, fix, f"{flag.name} {show(path)}")
 
 
-def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
+def _volume_for(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
     """The innermost volume that contains this container path."""
     extra_volumes = inventory.nested(CONFIGURATION, f"{SECTIONS[component]}.extraVolumes")
     volumes = [
         *(extra_volumes if isinstance(extra_volumes, list) else []),
-        *({"mountPath": one, "readOnly": True} for one in _MOUNTED[component]),
+        *({"mountPath": one, "readOnly": True} for one in _DEFAULT_MOUNTS[component]),
     ]
     by_path = {
         str(one.get("mountPath")).rstrip("/") + "/": one for one in reversed(volumes) if isinstance(one, Mapping)
@@ -314,9 +316,11 @@ def _mount(inventory: Inventory, component: str, path: str) -> Mapping[str, obje
     return by_path.get(max((one for one in by_path if f"{path}/".startswith(one)), key=len, default=""))
 
 
-def audit(inventory: Inventory) -> Iterator[Finding]:
+def check_audit(inventory: Inventory) -> Iterator[Finding]:
     """Check that auditing has a policy and a backend, and its log is written to the host."""
-    configured = {name: one for name, one in settings.of_control_plane(inventory, API_SERVER).items() if one.value}
+    configured = {
+        name: one for name, one in settings.control_plane_settings(inventory, API_SERVER).items() if one.value
+    }
     backends = [configured[name] for name in _AUDIT_BACKENDS if name in configured]
     policy, log = configured.get("audit-policy-file"), configured.get("audit-log-path")
     if backends and not policy:
@@ -325,7 +329,7 @@ def audit(inventory: Inventory) -> Iterator[Finding]:
         fix = f"set {' or '.join(_AUDIT_BACKENDS)} too"
         yield policy.finding(inventory, "W0857", "records no events without a backend", fix)
     if log and log.text != "-" and not log.text.startswith("/dev/"):
-        volume = _mount(inventory, API_SERVER, log.text)
+        volume = _volume_for(inventory, API_SERVER, log.text)
         fix = f"mount its directory writable with apiServer.extraVolumes in {CONFIGURATION}"
         if volume is None:
             yield log.finding(
@@ -335,13 +339,13 @@ def audit(inventory: Inventory) -> Iterator[Finding]:
             yield log.finding(inventory, "E0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
 
 
-def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
-    """Check that if API servers verify the kubelets' serving certificates, those are not self-signed."""
-    flag = settings.of_control_plane(inventory, API_SERVER).get("kubelet-certificate-authority")
+def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
+    """Check that kubelet serving certificates are not self-signed if the API servers verify them."""
+    flag = settings.control_plane_settings(inventory, API_SERVER).get("kubelet-certificate-authority")
     if not (flag and flag.value) or addons.kubelet_settings(inventory):
         return
     for host in inventory.nodes:
-        configured = settings.of_kubelet(inventory, host)
+        configured = settings.kubelet_settings(inventory, host)
         if not any(
             name in configured and configured[name].value for name in (addons.SERVER_TLS_BOOTSTRAP, "tlsCertFile")
         ):
@@ -353,12 +357,12 @@ def kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0815", names),
-    Rule("E0830", feature_gates),
-    Rule("E0835", api_server_usable),
-    Rule("E0836", files),
-    Rule("E0837", kubelet),
-    Rule("W0838", reservations),
-    Rule("W0857", audit),
-    Rule("W0857", kubelet_certificates),
+    Rule("E0815", check_flag_names),
+    Rule("E0830", check_feature_gates),
+    Rule("E0835", check_api_server_usable),
+    Rule("E0836", check_mounted_files),
+    Rule("E0837", check_kubelet_requirements),
+    Rule("W0838", check_reservations),
+    Rule("W0857", check_audit),
+    Rule("W0857", check_kubelet_certificates),
 )

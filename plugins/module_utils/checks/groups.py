@@ -18,7 +18,7 @@ from .findings import Finding
 _MAX_CONTROL_PLANES = 7
 
 
-def misspelt(raw: RawInventory) -> Iterator[Finding]:
+def check_misspelled_groups(raw: RawInventory) -> Iterator[Finding]:
     """Report unknown groups whose name resembles a known group."""
     for name, intended in misspelt_groups(raw.groups, own_groups(raw)).items():
         problem = f"has hosts that are not in '{intended}'"
@@ -29,7 +29,7 @@ def misspelt(raw: RawInventory) -> Iterator[Finding]:
         yield Finding("E0116", "inventory", f"unknown group '{name}'", problem, fix, blocks=blocks)
 
 
-def children(raw: RawInventory) -> Iterator[Finding]:
+def check_groups_as_hosts(raw: RawInventory) -> Iterator[Finding]:
     """Report groups that are listed as a host of another group instead of as its child."""
     for host, name in groups_as_hosts(raw.groups).items():
         problem = f"is a group, but is listed as a host of '{name}'"
@@ -37,7 +37,7 @@ def children(raw: RawInventory) -> Iterator[Finding]:
         yield Finding("E0124", "inventory", f"'{host}'", problem, fix)
 
 
-def unused_hosts(inventory: Inventory) -> Iterator[Finding]:
+def check_unused_hosts(inventory: Inventory) -> Iterator[Finding]:
     """Warn about hosts that are in no group of this collection, unless kube_own_groups covers them."""
     unmanaged_groups = {name for host in inventory.values for name in inventory.strings("kube_own_groups", host)}
     used = {
@@ -64,7 +64,7 @@ def _is_controller(inventory: Inventory, host: str) -> bool:
     return endpoint.is_loopback(host) or inventory.plain_text(host, "ansible_connection") == "local"
 
 
-def control_planes(inventory: Inventory) -> Iterator[Finding]:
+def check_control_plane_count(inventory: Inventory) -> Iterator[Finding]:
     """Check that there is an odd number of control planes, from one to seven."""
     count = len(inventory.control_planes)
     if not count:
@@ -78,7 +78,7 @@ def control_planes(inventory: Inventory) -> Iterator[Finding]:
         yield Finding("W0102", "kube_control_plane", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 
-def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
+def check_schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
     """Warn if no host accepts workload pods."""
     if inventory.control_planes and not inventory.groups.get("kube_node"):
         problem = "has no hosts, so workload pods would stay Pending"
@@ -86,7 +86,7 @@ def schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
         yield Finding("W0104", "inventory", "group 'kube_node'", problem, fix)
 
 
-def shared_port(inventory: Inventory) -> Iterator[Finding]:
+def check_load_balancer_port(inventory: Inventory) -> Iterator[Finding]:
     """Check that haproxy and the API server use different ports if they share a host."""
     port = inventory.number("kube_load_balancer_port")
     for host in inventory.load_balancers:
@@ -97,16 +97,16 @@ def shared_port(inventory: Inventory) -> Iterator[Finding]:
             yield Finding("E0110", "load_balancer", "", problem, fix, host)
 
 
-def local_port(inventory: Inventory) -> Iterator[Finding]:
+def check_local_load_balancer_port(inventory: Inventory) -> Iterator[Finding]:
     """Check that the local load balancer, which also runs on control planes, does not use the API server's port."""
     port = inventory.number("kube_local_load_balancer_port")
     if endpoint.kind_of(inventory) == endpoint.LOCAL and port == inventory.number("kube_api_port"):
-        problem = "is also the API server's port, and both listen on every control plane"
+        problem = "is also the API server's port, so the two would conflict on every control plane"
         fix = f"choose another port, such as {free_port(inventory, 'kube_local_load_balancer_port')}"
         yield about(inventory, "E0111", "kube_local_load_balancer_port", problem, fix)
 
 
-def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
+def check_vip_required(inventory: Inventory) -> Iterator[Finding]:
     """Check that multiple load balancers have a virtual IP, or a user-provided endpoint in front of them."""
     count = len(inventory.load_balancers)
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
@@ -115,7 +115,7 @@ def several_load_balancers(inventory: Inventory) -> Iterator[Finding]:
         yield Finding("E0112", "kube_api_vip", f"{count} load balancers", problem, fix)
 
 
-def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
+def check_loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
     """Check that no host is known only by a loopback address, which other nodes cannot reach."""
     for host in inventory.hosts:
         address = inventory.plain_text(host, "ansible_host")
@@ -128,7 +128,7 @@ def loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
             )
 
 
-def same_machine(inventory: Inventory) -> Iterator[Finding]:
+def check_duplicate_connections(inventory: Inventory) -> Iterator[Finding]:
     """Check that no two hosts have the same connection address and port."""
     for host, other, target in duplicates((host, _connection(inventory, host)) for host in inventory.hosts):
         problem = (
@@ -148,14 +148,14 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
     return (str(parse_address(address) or address.lower()), port) if address else None
 
 
-RAW_RULES = (Rule("E0116", misspelt), Rule("E0124", children))
+RAW_RULES = (Rule("E0116", check_misspelled_groups), Rule("E0124", check_groups_as_hosts))
 RULES = (
-    Rule("W0123", unused_hosts),
-    Rule("E0101", control_planes),
-    Rule("W0104", schedulable_nodes),
-    Rule("E0110", shared_port),
-    Rule("E0111", local_port),
-    Rule("E0112", several_load_balancers),
-    Rule("E0113", loopback_hosts),
-    Rule("E0117", same_machine),
+    Rule("W0123", check_unused_hosts),
+    Rule("E0101", check_control_plane_count),
+    Rule("W0104", check_schedulable_nodes),
+    Rule("E0110", check_load_balancer_port),
+    Rule("E0111", check_local_load_balancer_port),
+    Rule("E0112", check_vip_required),
+    Rule("E0113", check_loopback_hosts),
+    Rule("E0117", check_duplicate_connections),
 )

@@ -28,7 +28,7 @@ from .releases import target
 
 SYSTEMS = {"debian": ("12", "13"), "ubuntu": ("22.04", "24.04", "26.04")}
 ARCHITECTURES = ("amd64", "arm64")
-_SUPPORT = "Debian 12-13, Ubuntu 22.04-26.04; amd64, arm64"
+_SUPPORTED_SYSTEMS_TEXT = "Debian 12-13, Ubuntu 22.04-26.04; amd64, arm64"
 
 _CONTROL_PLANE_MIB = 1700  # kubeadm's preflight check Mem
 _CONTROL_PLANE_CPUS = 2  # kubeadm's preflight check NumCPU
@@ -40,16 +40,18 @@ _READY_PORT = 8404
 """HAProxy's health endpoint, which keepalived checks before the host takes the virtual IP."""
 
 
-def system(context: Context) -> Iterator[Finding]:
+def check_operating_system(context: Context) -> Iterator[Finding]:
     """Check that the operating system and the architecture are supported."""
     for host, facts in context.found(context.inventory.hosts):
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
             observed = f"runs {os['pretty'] or os['id']} on {arch}"
-            yield Finding("E0809", "", observed, "(not supported)", f"use a supported system ({_SUPPORT})", host)
+            yield Finding(
+                "E0809", "", observed, "(not supported)", f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})", host
+            )
 
 
-def control_plane_size(context: Context) -> Iterator[Finding]:
+def check_control_plane_size(context: Context) -> Iterator[Finding]:
     """Check that a control plane has the memory and the CPUs that kubeadm requires."""
     for host, facts in context.joining():
         if not (facts.machine and context.inventory.is_control_plane(host)):
@@ -65,7 +67,7 @@ def control_plane_size(context: Context) -> Iterator[Finding]:
             yield Finding("E0812", "CPU count", str(cpus), problem, fix, host)
 
 
-def reserved_memory(context: Context) -> Iterator[Finding]:
+def check_reserved_memory(context: Context) -> Iterator[Finding]:
     """Check that the kubelet reserves less memory than the host has."""
     configured = context.inventory.mapping("kube_kubelet_config")
     parts = {key: mib(nested(configured, key, "memory")) for key in ("kubeReserved", "systemReserved")}
@@ -78,7 +80,7 @@ def reserved_memory(context: Context) -> Iterator[Finding]:
             )
 
 
-def swap(context: Context) -> Iterator[Finding]:
+def check_swap(context: Context) -> Iterator[Finding]:
     """Check that swap is off, or the kubelet accepts it."""
     inventory = context.inventory
     is_allowed = inventory.mapping("kube_kubelet_config").get("failSwapOn") is False
@@ -89,7 +91,7 @@ def swap(context: Context) -> Iterator[Finding]:
             yield Finding("E0814", "swap", ", ".join(devices), "is on, and the kubelet would not start", fix, host)
 
 
-def cgroups(context: Context) -> Iterator[Finding]:
+def check_cgroups(context: Context) -> Iterator[Finding]:
     """Check that the host has cgroup v2. From 1.35 on, kubelet and kubeadm both refuse cgroup v1 by default."""
     desired = target(context.inventory)
     if desired is None or desired.minor < versions.minor_number(versions.FAIL_CGROUP_V1_SINCE):
@@ -102,11 +104,11 @@ def cgroups(context: Context) -> Iterator[Finding]:
                 "boot it with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or set failCgroupV1: false in"
                 " kube_kubelet_config and add SystemVerification to kube_ignore_preflight_errors"
             )
-            problem = f"is refused by Kubernetes {desired.line}"
+            problem = f"is not supported by Kubernetes {desired.line}"
             yield Finding("E0817", "", "cgroup v1", problem, fix, host)
 
 
-def kernel(context: Context) -> Iterator[Finding]:
+def check_kernel(context: Context) -> Iterator[Finding]:
     """Check that the kernel is new enough for kube-proxy's nftables mode."""
     if context.inventory.text("kube_proxy_mode") != "nftables":
         return
@@ -118,7 +120,7 @@ def kernel(context: Context) -> Iterator[Finding]:
             yield Finding("E0832", "kernel", release, problem, "use iptables mode, or upgrade the kernel", host)
 
 
-def clocks(context: Context) -> Iterator[Finding]:
+def check_clocks(context: Context) -> Iterator[Finding]:
     """Check that the clocks of the hosts agree."""
     offsets = {
         host: predicates.clock_offset(facts.asked, facts.epoch, facts.epoch, context.now)
@@ -132,10 +134,10 @@ def clocks(context: Context) -> Iterator[Finding]:
         yield Finding(code, f"{ahead} and {behind}", "", f"have clocks at least {gap:.0f} s apart", fix)
 
 
-def ports(context: Context) -> Iterator[Finding]:
+def check_free_ports(context: Context) -> Iterator[Finding]:
     """Check that the ports that Kubernetes needs are free on new hosts."""
     for host, facts in context.found(context.inventory.hosts):
-        if not facts.ports or (facts.existing_setup and facts.existing_setup.distribution):  # E1055 covers the latter
+        if not facts.ports or (facts.existing_setup and facts.existing_setup.distribution):  # E1055 reports k3s etc.
             continue
         for port, expected_processes in _needed_ports(context, host, facts).items():
             listener = facts.ports.get(str(port))
@@ -169,7 +171,7 @@ def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tu
     return needed
 
 
-def disks(context: Context) -> Iterator[Finding]:
+def check_free_disk_space(context: Context) -> Iterator[Finding]:
     """Check that there is enough free space for images, pods and etcd."""
     quota = etcd.extra_flags(context.inventory).get("quota-backend-bytes", "0")
     for host, facts in context.joining():
@@ -178,13 +180,13 @@ def disks(context: Context) -> Iterator[Finding]:
             if disk is None or (is_etcd and not context.inventory.is_control_plane(host)):
                 continue
             if disk["free_mib"] < needed_mib:
-                problem = f"has {disk['free_mib']} MiB free, less than {needed_mib}"
+                problem = f"has {disk['free_mib']} MiB free, less than the required {needed_mib} MiB"
                 yield Finding("E0821", path, "", problem, "free up space, or move it to a separate file system", host)
             elif is_etcd and quota.isdigit():
-                yield from _quota(context.inventory, host, int(quota) / 2**20, disk["free_mib"])
+                yield from _check_etcd_quota(context.inventory, host, int(quota) / 2**20, disk["free_mib"])
 
 
-def disk_pressure(context: Context) -> Iterator[Finding]:
+def check_disk_pressure(context: Context) -> Iterator[Finding]:
     """Check that available disk space is above the kubelet's hard eviction threshold."""
     limits = defaults.with_default_thresholds(context.inventory.mapping("kube_kubelet_config")).get(
         "evictionHard", disk_limits.DEFAULTS
@@ -196,14 +198,12 @@ def disk_pressure(context: Context) -> Iterator[Finding]:
                 continue
             available, total = disk["available_mib"], disk["total_mib"]
             if available < disk_limits.threshold_mib(limits, path, total):
-                problem = (
-                    f"has {available} of {total} MiB available, and below {limits[signal]} the kubelet evicts pods"
-                )
-                fix = f"free up space, or set {signal} of evictionHard in kube_kubelet_config"
+                problem = f"has {available} of {total} MiB available, below the eviction threshold of {limits[signal]}"
+                fix = f"free up space, or lower evictionHard's {signal} in kube_kubelet_config"
                 yield Finding("E0821", path, "", problem, fix, host)
 
 
-def _quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterator[Finding]:
+def _check_etcd_quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterator[Finding]:
     if quota > free / 2:
         problem = f"is more than half of the free disk ({host} has {free:.0f} MiB free)"
         observed = f"etcd quota-backend-bytes {quota:.0f} MiB"
@@ -217,7 +217,7 @@ def _quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterat
         )
 
 
-def unique(context: Context) -> Iterator[Finding]:
+def check_unique_identity(context: Context) -> Iterator[Finding]:
     """Check that no two machines have the same host name or machine ID."""
     nodes = context.inventory.nodes
     for host, other, name in duplicates((host, facts.hostname) for host, facts in context.found(nodes)):
@@ -230,7 +230,7 @@ def unique(context: Context) -> Iterator[Finding]:
         yield Finding("W0217", f"{other} and {host}", "", problem, fix)
 
 
-def static_pods(context: Context) -> Iterator[Finding]:
+def check_static_pods(context: Context) -> Iterator[Finding]:
     """Report static pods that kubeadm did not create. They are not changed."""
     for host, facts in context.found(context.inventory.nodes):
         if facts.unknown_manifests:
@@ -241,7 +241,7 @@ def static_pods(context: Context) -> Iterator[Finding]:
             )
 
 
-def containerd(context: Context) -> Iterator[Finding]:
+def check_containerd_version(context: Context) -> Iterator[Finding]:
     """Check that the installed containerd works with the new kubelet."""
     desired = target(context.inventory)
     if desired is None or context.purpose != "upgrade":
@@ -256,17 +256,17 @@ def containerd(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0809", system),
-    Rule("E0810", control_plane_size),
-    Rule("E0813", reserved_memory),
-    Rule("E0814", swap),
-    Rule("E0817", cgroups),
-    Rule("E0832", kernel),
-    Rule("E0818", clocks),
-    Rule("E0820", ports),
-    Rule("E0821", disks),
-    Rule("E0821", disk_pressure),
-    Rule("W0216", unique),
-    Rule("W0823", static_pods),
-    Rule("E0512", containerd),
+    Rule("E0809", check_operating_system),
+    Rule("E0810", check_control_plane_size),
+    Rule("E0813", check_reserved_memory),
+    Rule("E0814", check_swap),
+    Rule("E0817", check_cgroups),
+    Rule("E0832", check_kernel),
+    Rule("E0818", check_clocks),
+    Rule("E0820", check_free_ports),
+    Rule("E0821", check_free_disk_space),
+    Rule("E0821", check_disk_pressure),
+    Rule("W0216", check_unique_identity),
+    Rule("W0823", check_static_pods),
+    Rule("E0512", check_containerd_version),
 )

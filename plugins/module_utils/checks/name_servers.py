@@ -20,7 +20,7 @@ from .releases import target
 _FIX = "list your network's name servers in a file on every node, and set resolvConf in kube_kubelet_config to its path"
 
 
-def in_ranges(context: Context) -> Iterator[Finding]:
+def check_outside_cluster_cidrs(context: Context) -> Iterator[Finding]:
     """Check that no name server is in the pod or Service CIDR."""
     ranges = [(name, network) for name in RANGES for network in networks(context.inventory, name)]
     for host, facts in context.joining():
@@ -33,7 +33,7 @@ def in_ranges(context: Context) -> Iterator[Finding]:
                     yield Finding("E0306", "", f"resolver {server}", problem, fix, host)
 
 
-def reachable_from_pods(context: Context) -> Iterator[Finding]:
+def check_reachable_from_pods(context: Context) -> Iterator[Finding]:
     """Check that the kubelet's resolv.conf exists and lists a name server that pods can reach."""
     if nested(context.inventory.mapping("kube_cluster_configuration"), "dns", "disabled") is True:
         return
@@ -53,7 +53,7 @@ def reachable_from_pods(context: Context) -> Iterator[Finding]:
 
 
 def _resolv_conf_path(context: Context, host: str, facts: HostFacts) -> str:
-    """The resolv.conf that this host's kubelet reads, "" if its --resolv-conf flag sets one.
+    """The resolv.conf that this host's kubelet reads, or "" if the --resolv-conf flag overrides it.
 
     Before 1.36.5 and 1.37.1, kubeadm stores the path that it detects on the first control plane for all kubelets.
     """
@@ -72,4 +72,4 @@ def _kubeadm_shares_resolv_conf(context: Context) -> bool:
     return version is not None and (version < (1, 36, 5) or version == (1, 37, 0))
 
 
-RULES = (Rule("E0306", in_ranges), Rule("E0848", reachable_from_pods))
+RULES = (Rule("E0306", check_outside_cluster_cidrs), Rule("E0848", check_reachable_from_pods))

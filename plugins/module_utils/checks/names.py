@@ -21,7 +21,7 @@ _HOST_LIST_CHARACTERS = re.compile(r"[{},;]")
 _CONNECTION_TARGET = re.compile(r"(?![0-9.]+/)[\w.%@+-]+(/[\w.%@+-]+)*|[0-9A-Fa-f:.]+%[\w.-]+|")
 
 
-def node_names(inventory: Inventory) -> Iterator[Finding]:
+def check_node_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that node names are lowercase DNS names (RFC 1123). The API server rejects others."""
     for host in inventory.nodes:
         name = inventory.node_name(host)
@@ -54,14 +54,14 @@ def _sanitized_name(name: str) -> str:
     return ".".join(label for label in labels if label)
 
 
-def duplicate_names(inventory: Inventory) -> Iterator[Finding]:
+def check_duplicate_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that node names are unique. Otherwise two hosts would use the same Node object."""
     for host, other, name in duplicates((host, inventory.node_name(host)) for host in inventory.nodes):
         problem = f"is also used by {other}"
         yield about(inventory, "E0204", "kube_node_name", problem, "use a unique name", host=host, observed=show(name))
 
 
-def cluster_name(inventory: Inventory) -> Iterator[Finding]:
+def check_cluster_name(inventory: Inventory) -> Iterator[Finding]:
     """Check that the cluster name can be used in file names and kubeconfig contexts."""
     if not _CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
         problem = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
@@ -70,7 +70,7 @@ def cluster_name(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0206", "kube_cluster_name", problem, fix)
 
 
-def dns_domain(inventory: Inventory) -> Iterator[Finding]:
+def check_dns_domain(inventory: Inventory) -> Iterator[Finding]:
     """Check that the cluster domain is a lowercase DNS name."""
     text = inventory.text("kube_dns_domain")
     if not is_dns_name(text):
@@ -78,7 +78,7 @@ def dns_domain(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0212", "kube_dns_domain", "is not a lowercase DNS name", fix)
 
 
-def addresses(inventory: Inventory) -> Iterator[Finding]:
+def check_node_addresses(inventory: Inventory) -> Iterator[Finding]:
     """Check that node addresses are valid and routable, with at most one for each IP family."""
     for host in inventory.hosts:
         name = "kube_node_ip" if inventory.text("kube_node_ip", host) else "ansible_host"
@@ -129,7 +129,7 @@ def _address_problem(text: str) -> tuple[str, str] | None:
     return None
 
 
-def connections(inventory: Inventory) -> Iterator[Finding]:
+def check_connection_targets(inventory: Inventory) -> Iterator[Finding]:
     """Check that the connection target is a valid host name. Other rules check IP addresses and node names."""
     for host in inventory.hosts:
         ansible_host = inventory.plain_text(host, "ansible_host")
@@ -140,7 +140,7 @@ def connections(inventory: Inventory) -> Iterator[Finding]:
             yield Finding("E0920", subject, show(text), "is neither an IP address nor a host name", fix, host, file)
 
 
-def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
+def check_duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
     """Check that two hosts do not have the same node address. A duplicate ansible_host is reported as E0117."""
     declared = (
         (host, str(parse_address(text) or ""))
@@ -153,7 +153,7 @@ def duplicate_addresses(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0211", "kube_node_ip", problem, fix, host=host, observed=show(address))
 
 
-def labels(inventory: Inventory) -> Iterator[Finding]:
+def check_labels(inventory: Inventory) -> Iterator[Finding]:
     """Check that labels are valid for the API server."""
     fix = "use a name and a quoted value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
@@ -165,7 +165,7 @@ def labels(inventory: Inventory) -> Iterator[Finding]:
                 )
 
 
-def taints(inventory: Inventory) -> Iterator[Finding]:
+def check_taints(inventory: Inventory) -> Iterator[Finding]:
     """Check that taints are valid for the API server."""
     fix = "use a key and a value of at most 63 letters, digits, '-', '_' and '.' each"
     for host in inventory.nodes:
@@ -194,13 +194,13 @@ def _label_value_problem(value: object) -> str:
 
 
 RULES = (
-    Rule("E0203", node_names),
-    Rule("E0204", duplicate_names),
-    Rule("E0206", cluster_name),
-    Rule("E0212", dns_domain),
-    Rule("E0209", addresses),
-    Rule("E0920", connections),
-    Rule("E0211", duplicate_addresses),
-    Rule("E0213", labels),
-    Rule("E0214", taints),
+    Rule("E0203", check_node_names),
+    Rule("E0204", check_duplicate_names),
+    Rule("E0206", check_cluster_name),
+    Rule("E0212", check_dns_domain),
+    Rule("E0209", check_node_addresses),
+    Rule("E0920", check_connection_targets),
+    Rule("E0211", check_duplicate_addresses),
+    Rule("E0213", check_labels),
+    Rule("E0214", check_taints),
 )

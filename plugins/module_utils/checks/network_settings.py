@@ -18,7 +18,7 @@ from .findings import Finding
 
 _VALUES = "kube_cilium_values"
 # Download sources and versions are omitted, because a site may set them for all of its clusters.
-_SETTINGS = {
+_PLUGINS_BY_VARIABLE = {
     "kube_flannel_interface": ("flannel",),
     "kube_calico_vxlan": ("calico",),
     "kube_calico_ip_autodetection": ("calico",),
@@ -27,7 +27,7 @@ _SETTINGS = {
     "kube_network_mtu": ("flannel", "calico", "cilium"),
 }
 # Values that the chart's templates/validate.yaml rejects, with the minor version of Cilium that removed them.
-_REMOVED = {
+_REMOVED_VALUES = {
     "tunnel": 15,
     "enableK8sEventHandover": 15,
     "enableCnpStatusUpdates": 15,
@@ -47,17 +47,17 @@ _BOOLEAN_REPLACEMENT_SINCE = 16
 _AUTODETECTION = re.compile(r"first-found|kubernetes-internal-ip|(can-reach|interface|skip-interface|cidr)=\S.*")
 
 
-def unused(inventory: Inventory) -> Iterator[Finding]:
+def check_unused_settings(inventory: Inventory) -> Iterator[Finding]:
     """Warn about settings for a CNI plugin other than the selected one."""
     plugin = inventory.text("kube_network_plugin")
-    for name, plugins in _SETTINGS.items():
+    for name, plugins in _PLUGINS_BY_VARIABLE.items():
         if plugin not in plugins and inventory.deciding_host(name) and inventory.value(name) != default_of(name):
             problem = f"has no effect, because kube_network_plugin is {plugin}"
             choose = f", or choose {plugins[0]} before you build the cluster" if len(plugins) == 1 else ""
             yield about(inventory, "W0940", name, problem, f"remove it{choose}", observed="")
 
 
-def calico(inventory: Inventory) -> Iterator[Finding]:
+def check_calico_autodetection(inventory: Inventory) -> Iterator[Finding]:
     """Check the IP autodetection method. calico-node exits if it is unknown."""
     name = "kube_calico_ip_autodetection"
     method = inventory.text(name)
@@ -68,10 +68,16 @@ def calico(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0456", name, "is not a Calico IP autodetection method", fix)
 
 
-def cilium(inventory: Inventory) -> Iterator[Finding]:
+def check_cilium_values(inventory: Inventory) -> Iterator[Finding]:
     """Report invalid Helm values early, because the chart is rendered only after kubeadm init."""
     if inventory.text("kube_network_plugin") == "cilium":
-        for check in (_rejected, _agent, _services, _api_address, _pod_addresses):
+        for check in (
+            _check_rejected_values,
+            _check_agent_enabled,
+            _check_kube_proxy_replacement,
+            _check_api_address,
+            _check_pod_cidrs,
+        ):
             yield from check(inventory)
 
 
@@ -81,14 +87,14 @@ def _finding(inventory: Inventory, code: str, path: str, problem: str, fix: str)
     )
 
 
-def _cidrs(inventory: Inventory) -> dict[int, str]:
+def _pod_cidrs(inventory: Inventory) -> dict[int, str]:
     return {network.version: str(network) for network in inventory.pod_networks()}
 
 
-def _rejected(inventory: Inventory) -> Iterator[Finding]:
+def _check_rejected_values(inventory: Inventory) -> Iterator[Finding]:
     version = versions.parse(inventory.text("kube_cilium_version"))
     minor = version.minor if version else 0
-    for path, since in _REMOVED.items():
+    for path, since in _REMOVED_VALUES.items():
         if minor >= since and cilium_value(inventory, path):
             fix = f"see the upgrade notes of Cilium 1.{since} for its replacement"
             yield _finding(inventory, "E0453", path, f"was removed in Cilium 1.{since}", fix)
@@ -100,7 +106,7 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
     exempt = derived or mode in ("eni", "alibabacloud") or cilium_value(inventory, "ipMasqAgent.enabled")
     if cilium_value(inventory, "routingMode") != "native" or exempt or cilium_value(inventory, "eni.enabled"):
         return
-    for family, cidr in _cidrs(inventory).items():
+    for family, cidr in _pod_cidrs(inventory).items():
         masquerades = all(
             cilium_value(inventory, one, True) for one in (f"enableIPv{family}Masquerade", f"ipv{family}.enabled")
         )
@@ -109,12 +115,12 @@ def _rejected(inventory: Inventory) -> Iterator[Finding]:
             yield _finding(inventory, "E0453", "routingMode", f"needs {key}", f"add {key}: {cidr}")
 
 
-def _agent(inventory: Inventory) -> Iterator[Finding]:
+def _check_agent_enabled(inventory: Inventory) -> Iterator[Finding]:
     if as_text(cilium_value(inventory, "agent", True)) == "false":
         yield _finding(inventory, "E0454", "agent", "leaves all nodes without a CNI", "delete this value")
 
 
-def _services(inventory: Inventory) -> Iterator[Finding]:
+def _check_kube_proxy_replacement(inventory: Inventory) -> Iterator[Finding]:
     if has_kube_proxy(inventory):
         return
     if as_text(cilium_value(inventory, "kubeProxyReplacement", True)) == "false":
@@ -126,13 +132,13 @@ def _services(inventory: Inventory) -> Iterator[Finding]:
         yield _finding(inventory, "E0454", "k8sServiceHost", problem, "delete this value")
 
 
-def _api_address(inventory: Inventory) -> Iterator[Finding]:
+def _check_api_address(inventory: Inventory) -> Iterator[Finding]:
     host, port = (as_text(cilium_value(inventory, f"k8sService{part}", "")) for part in ("Host", "Port"))
     try:
         api = endpoint.decide(inventory, {}, "")
     except ValueError:  # reported with kube_api_endpoint
         return
-    fix = "delete k8sServiceHost and k8sServicePort: the role sets them where they are needed"
+    fix = "delete k8sServiceHost and k8sServicePort; this collection sets them when needed"
     if endpoint.is_loopback(host) and not endpoint.is_loopback(api.host) and inventory.workers:
         problem = "is a loopback address, but workers run no local load balancer for the API"
         yield _finding(inventory, "W0455", "k8sServiceHost", problem, fix)
@@ -140,8 +146,8 @@ def _api_address(inventory: Inventory) -> Iterator[Finding]:
         yield _finding(inventory, "W0455", "k8sServicePort", f"is not the port of the API endpoint, {api.port}", fix)
 
 
-def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
-    cidrs = _cidrs(inventory)
+def _check_pod_cidrs(inventory: Inventory) -> Iterator[Finding]:
+    cidrs = _pod_cidrs(inventory)
     for family in (4, 6) if cidrs else ():
         path = f"ipv{family}.enabled"
         if cilium_value(inventory, path, family in cidrs) != (family in cidrs):
@@ -160,4 +166,8 @@ def _pod_addresses(inventory: Inventory) -> Iterator[Finding]:
             yield _finding(inventory, "W0455", "ipam.mode", problem, fix)
 
 
-RULES = (Rule("W0940", unused), Rule("E0456", calico), Rule("E0453", cilium))
+RULES = (
+    Rule("W0940", check_unused_settings),
+    Rule("E0456", check_calico_autodetection),
+    Rule("E0453", check_cilium_values),
+)

@@ -16,7 +16,7 @@ from .common import Rule
 from .findings import Finding
 
 
-def foreign_settings(inventory: Inventory) -> Iterator[Finding]:
+def check_foreign_settings(inventory: Inventory) -> Iterator[Finding]:
     """Check that no setting is ignored because it uses another tool's variable name.
 
     This is an error if the setting is immutable, or if the name starts with kube_. Nothing is reported if the inventory
@@ -28,7 +28,7 @@ def foreign_settings(inventory: Inventory) -> Iterator[Finding]:
                 yield _finding(inventory, host, setting)
 
 
-def features(inventory: Inventory) -> Iterator[Finding]:
+def check_foreign_features(inventory: Inventory) -> Iterator[Finding]:
     """Check that no feature is requested through another tool's variable. Values may be secret and are not shown."""
     for host, variables in _foreign_variables(inventory):
         found: dict[tuple[str, str], list[str]] = {}
@@ -50,13 +50,13 @@ def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> boo
     return isinstance(value, str) and any(re.search(pattern, inventory.text(name, host)) for name in variable)
 
 
-def runtime(inventory: Inventory) -> Iterator[Finding]:
+def check_foreign_runtime(inventory: Inventory) -> Iterator[Finding]:
     """Check that no variable selects Docker or CRI-O."""
     for host, variables in _foreign_variables(inventory):
         for name in filter(chooses_runtime, variables):
             if isinstance(variables[name], str) and "containerd" not in str(variables[name]):
                 problem, file = "has no effect: containerd is always used", inventory.origin(name, host)
-                fix = "remove it, as containerd runs the same images; or list it in kube_own_variables"
+                fix = "remove it (containerd runs the same images), or list it in kube_own_variables"
                 yield Finding("W0942", name, show(variables[name]), problem, fix, host, file)
 
 
@@ -110,4 +110,8 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
     )
 
 
-RULES = (Rule("E0907", foreign_settings), Rule("W0925", features), Rule("W0942", runtime))
+RULES = (
+    Rule("E0907", check_foreign_settings),
+    Rule("W0925", check_foreign_features),
+    Rule("W0942", check_foreign_runtime),
+)

@@ -21,7 +21,7 @@ _KUBECONFIG = "kube_kubeconfig_path"
 _TEMPORARY_DIRECTORIES = ("/tmp", "/run", "/var/run", "/dev/shm")  # noqa: S108 - only compared, never written to
 
 
-def confirmations(raw: RawInventory) -> Iterator[Finding]:
+def check_stored_confirmations(raw: RawInventory) -> Iterator[Finding]:
     """Check that no confirmation is stored in a file, where it would also confirm all later runs."""
     for host, found in raw.stored_confirmations.items():
         for name, file in found.items():
@@ -30,7 +30,7 @@ def confirmations(raw: RawInventory) -> Iterator[Finding]:
             yield Finding("E0915", name, "", problem, fix, host, file)
 
 
-def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
+def check_kubeconfig_path(raw: RawInventory) -> Iterator[Finding]:
     """Check that the admin kubeconfig has a dedicated path: cluster.yml overwrites it and reset.yml removes it."""
     for host, values in raw.values.items():
         path = values.get(_KUBECONFIG)
@@ -41,7 +41,7 @@ def kubeconfig(raw: RawInventory) -> Iterator[Finding]:
             yield Finding("E0914", _KUBECONFIG, show(path), problem, fix, host, file)
 
 
-def data_directory(inventory: Inventory) -> Iterator[Finding]:
+def check_data_directory(inventory: Inventory) -> Iterator[Finding]:
     """Check that external etcd has a dedicated data directory. The variable has no effect on stacked etcd."""
     path = inventory.text(_DATA)
     if inventory.etcd_hosts and path.startswith("/") and etcd_data_directory.is_system_directory(path):
@@ -50,7 +50,7 @@ def data_directory(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0614", _DATA, problem, fix)
 
 
-def backups(inventory: Inventory) -> Iterator[Finding]:
+def check_backup_directory(inventory: Inventory) -> Iterator[Finding]:
     """Check that backups are not in a directory that is lost together with etcd's data."""
     path, data_path = inventory.text(_BACKUPS), inventory.text(_DATA)
     if not path.startswith("/"):
@@ -71,5 +71,5 @@ def backups(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "W0945", _BACKUPS, f"is inside {temporary[0]}, which is emptied on reboot", fix)
 
 
-RAW_RULES = (Rule("E0915", confirmations), Rule("E0914", kubeconfig))
-RULES = (Rule("E0614", data_directory), Rule("E0615", backups))
+RAW_RULES = (Rule("E0915", check_stored_confirmations), Rule("E0914", check_kubeconfig_path))
+RULES = (Rule("E0614", check_data_directory), Rule("E0615", check_backup_directory))

@@ -18,10 +18,10 @@ from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 from .releases import target
 
-_KUBERNETES = ("kubeadm", "kubelet", "kubectl")
+_KUBERNETES_PACKAGES = ("kubeadm", "kubelet", "kubectl")
 
 
-def _installing(context: Context) -> Iterator[tuple[str, HostFacts]]:
+def _nodes_to_install(context: Context) -> Iterator[tuple[str, HostFacts]]:
     """The nodes on which this playbook installs packages. upgrade.yml skips those that have the desired kubelet."""
     desired = str(target(context.inventory))
     for host, facts in context.found(context.inventory.nodes):
@@ -30,17 +30,21 @@ def _installing(context: Context) -> Iterator[tuple[str, HostFacts]]:
             yield host, facts
 
 
-def newer_kubernetes(context: Context) -> Iterator[Finding]:
+def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
     """Check that no node has a newer kubeadm, kubelet or kubectl than the run installs. apt would not downgrade it."""
     inventory, first = context.inventory, context.first_control_plane()
     desired = target(inventory)
     running = versions.parse(first.cluster_version) if first else None
     if desired is None or (running and running > desired):  # E0505 reports that once
         return
-    for host, facts in _installing(context):
+    for host, facts in _nodes_to_install(context):
         older = versions.parse(cluster.older_kubelet(inventory, facts)) if context.purpose == BUILD else None
         planned = older or desired
-        newer = {name: found for name in _KUBERNETES if (found := packages.installed(facts, name)) and found > planned}
+        newer = {
+            name: found
+            for name in _KUBERNETES_PACKAGES
+            if (found := packages.installed(facts, name)) and found > planned
+        }
         if not newer or packages.allows_downgrade(facts):
             continue
         newest = max(newer.values())
@@ -50,25 +54,25 @@ def newer_kubernetes(context: Context) -> Iterator[Finding]:
             fix = "finish the upgrade with upgrade.yml"
         else:
             fix = f"run upgrade.yml with kube_version {newest}, or downgrade on the node: {downgrade}"
-        problem = f"is installed, and the run would have to downgrade it to {planned}"
+        problem = f"is newer than {planned}, which this run installs; packages are not downgraded"
         yield Finding("E0517", ", ".join(newer), str(newest), problem, fix, host)
 
 
-def newer_containerd(context: Context) -> Iterator[Finding]:
+def check_newer_containerd(context: Context) -> Iterator[Finding]:
     """Check that no node has a newer containerd than the inventory asks for."""
     inventory = context.inventory
-    for host, facts in _installing(context):
+    for host, facts in _nodes_to_install(context):
         found = packages.installed(facts, CONTAINERD)
         matched = versions.pattern_range(packages.containerd_pattern(inventory, context.facts, host))
         if found and matched and found > matched[1] and not packages.allows_downgrade(facts):
-            problem = f"is older than the installed {CONTAINERD} {found}, which is not downgraded on a node"
+            problem = f"is older than the installed {CONTAINERD} {found}, and packages are not downgraded"
             fix = f"set it to '{found.line}.*', or remove it to keep the installed version"
             yield about(inventory, "E0517", CONTAINERD_VARIABLE, problem, fix, host)
 
 
-def containerd_end_of_life(context: Context) -> Iterator[Finding]:
+def check_containerd_end_of_life(context: Context) -> Iterator[Finding]:
     """Check that an installed containerd that the run does not upgrade is still supported upstream."""
-    for host, _facts in _installing(context):
+    for host, _facts in _nodes_to_install(context):
         found = packages.retained_containerd(context.inventory, context.facts, host)
         end_of_life = versions.containerd_end_of_life(found, context.inventory.today) if found else None
         if end_of_life:
@@ -77,15 +81,15 @@ def containerd_end_of_life(context: Context) -> Iterator[Finding]:
                 "W0514",
                 CONTAINERD,
                 str(found),
-                f"is not upgraded, and has been end-of-life since {end_of_life}",
+                f"has been end-of-life since {end_of_life}; this run does not upgrade it",
                 fix,
                 host,
             )
 
 
-def runc(context: Context) -> Iterator[Finding]:
+def check_runc_conflict(context: Context) -> Iterator[Finding]:
     """Check for the runc package, which conflicts with containerd.io from Docker's repository."""
-    for host, facts in _installing(context):
+    for host, facts in _nodes_to_install(context):
         from_docker = not context.inventory.has(host, "kube_containerd_repository")
         if from_docker and "runc" in facts.packages and not {CONTAINERD, "containerd"} & set(facts.packages):
             drain = "drain the node, " if facts.state == COMPLETE else ""
@@ -94,14 +98,14 @@ def runc(context: Context) -> Iterator[Finding]:
             yield Finding("E1054", "runc", facts.packages["runc"], problem, fix, host)
 
 
-def apparmor_restriction(context: Context) -> Iterator[Finding]:
+def check_apparmor_restriction(context: Context) -> Iterator[Finding]:
     """Warn that the run disables an AppArmor restriction of the distribution."""
     inventory = context.inventory
     for host, facts in context.found(inventory.nodes if context.purpose == BUILD else ()):
         is_needed = packages.disables_apparmor_restriction(inventory, context.facts, host)
         if is_needed and facts.machine and facts.machine["apparmor"] == apparmor.RESTRICTED:
             problem = (
-                "is 1 and will be set to 0, unless node_sysctls sets it: while it is 1, containerd before 2.3.8 and "
+                "will be changed from 1 to 0 (unless node_sysctls sets it), because at 1 containerd before 2.3.8 and "
                 "2.4.3 denies signals inside containers"
             )
             fix = f"restart this host's pods; to keep it at 1 on new hosts, use {CONTAINERD_VARIABLE} '2.4.3*' or later"
@@ -109,9 +113,9 @@ def apparmor_restriction(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0517", newer_kubernetes),
-    Rule("E0517", newer_containerd),
-    Rule("W0514", containerd_end_of_life),
-    Rule("E1054", runc),
-    Rule("W0890", apparmor_restriction),
+    Rule("E0517", check_newer_kubernetes),
+    Rule("E0517", check_newer_containerd),
+    Rule("W0514", check_containerd_end_of_life),
+    Rule("E1054", check_runc_conflict),
+    Rule("W0890", check_apparmor_restriction),
 )

@@ -15,7 +15,7 @@ from .findings import Finding
 from .releases import target, untested
 
 # The newest Kubernetes minor version tested with each Cilium minor version (Cilium's page "Kubernetes Compatibility").
-_TESTED = {17: "1.32", 18: "1.33", 20: "1.36"}
+_CILIUM_TESTED_WITH = {17: "1.32", 18: "1.33", 20: "1.36"}
 # The minor version of the Kubernetes client libraries in each Calico minor version. They also support the next one.
 _CALICO_CLIENT = {32: 35}
 
@@ -25,7 +25,7 @@ def _pod_network(context: Context) -> PodNetwork:
     return first.pod_network if first else PodNetwork()
 
 
-def cilium(context: Context) -> Iterator[Finding]:
+def check_cilium_version_step(context: Context) -> Iterator[Finding]:
     """Check that Cilium changes by at most one minor version, as its upgrade guide requires."""
     inventory, name = context.inventory, "kube_cilium_version"
     desired, running = versions.parse(inventory.text(name)), versions.parse(_pod_network(context).cilium)
@@ -37,27 +37,25 @@ def cilium(context: Context) -> Iterator[Finding]:
         yield about(inventory, "E0530", name, problem, f"first install the latest {running.major}.{step}.x")
 
 
-def tested(context: Context) -> Iterator[Finding]:
+def check_tested_versions(context: Context) -> Iterator[Finding]:
     """Warn if the CNI plugin is untested with the Kubernetes version of a new cluster or an upgrade."""
     inventory, is_new = context.inventory, context.purpose == BUILD and not context.existing()
     if not (is_new or context.purpose == UPGRADE):
         return
     plugin, kubernetes = inventory.text("kube_network_plugin"), target(inventory)
-    chosen = versions.parse(inventory.text(f"kube_{plugin}_version")) if plugin in ("cilium", "calico") else None
-    agent = chosen if is_new and plugin == "cilium" else versions.parse(_pod_network(context).cilium)
-    if agent and agent.minor in _TESTED:
-        yield from untested(inventory, "W0531", f"Cilium {agent}", _TESTED[agent.minor], "Cilium")
-    client = _CALICO_CLIENT.get(chosen.minor) if chosen and plugin == "calico" else None
+    desired = versions.parse(inventory.text(f"kube_{plugin}_version")) if plugin in ("cilium", "calico") else None
+    agent = desired if is_new and plugin == "cilium" else versions.parse(_pod_network(context).cilium)
+    if agent and agent.minor in _CILIUM_TESTED_WITH:
+        yield from untested(inventory, "W0531", f"Cilium {agent}", _CILIUM_TESTED_WITH[agent.minor], "Cilium")
+    client = _CALICO_CLIENT.get(desired.minor) if desired and plugin == "calico" else None
     if client and kubernetes and kubernetes.minor > client + 1:
-        problem = (
-            f"is more than one minor version ahead of 1.{client}, the Kubernetes that Calico {chosen} is built with"
-        )
+        problem = f"is more than one minor version ahead of 1.{client}, the version that Calico {desired} is built for"
         yield about(
             inventory, "W0532", "kube_version", problem, "use a newer Calico, or test this on another cluster first"
         )
 
 
-def takeover(context: Context) -> Iterator[Finding]:
+def check_cni_takeover(context: Context) -> Iterator[Finding]:
     """Check that an unmanaged CNI plugin keeps its settings when cluster.yml takes it over."""
     inventory, name, cni = context.inventory, "kube_network_plugin", _pod_network(context).unmanaged
     if context.maintains or cni is None or cni.plugin != inventory.text(name):
@@ -74,7 +72,7 @@ def takeover(context: Context) -> Iterator[Finding]:
         yield about(inventory, "W1062", name, f"{installed}, and cluster.yml takes it over", fix)
 
 
-def calico(context: Context) -> Iterator[Finding]:
+def check_existing_calico(context: Context) -> Iterator[Finding]:
     """Check that an existing Calico matches the one that the run would install, whose manifest supports only IPv4."""
     inventory, running = context.inventory, _pod_network(context)
     if inventory.text("kube_network_plugin") != "calico":
@@ -85,17 +83,17 @@ def calico(context: Context) -> Iterator[Finding]:
             inventory, "E0450", "kube_pod_subnet", "includes IPv6, which this Calico setup does not support", fix
         )
     namespace, mode = running.calico, running.vxlan
-    keep = "set kube_network_plugin: none to leave it unchanged"
+    keep_fix = "set kube_network_plugin: none to leave it unchanged"
     if namespace not in ("", "kube-system"):
-        problem = f"runs in the namespace {namespace} already, and would be installed a second time"
-        yield about(inventory, "E0451", "kube_network_plugin", problem, keep)
+        problem = f"is already installed in the namespace {namespace}; this run would install a second copy"
+        yield about(inventory, "E0451", "kube_network_plugin", problem, keep_fix)
     elif mode not in ("", inventory.text("kube_calico_vxlan")):
         problem = f"differs from the vxlanMode of the cluster's IP pool, {mode}"
-        fix = keep if mode == "Never" else f"set it to {mode}, or change the pool with `kubectl patch ippools`"
+        fix = keep_fix if mode == "Never" else f"set it to {mode}, or change the pool with `kubectl patch ippools`"
         yield about(inventory, "E0452", "kube_calico_vxlan", problem, fix)
 
 
-def policies(context: Context) -> Iterator[Finding]:
+def check_network_policies(context: Context) -> Iterator[Finding]:
     """Warn if NetworkPolicies exist but nothing enforces them."""
     policy = _pod_network(context).unenforced
     if policy and context.inventory.text("kube_network_plugin") == "flannel":
@@ -105,9 +103,9 @@ def policies(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0530", cilium),
-    Rule("W0531", tested),
-    Rule("E0450", calico),
-    Rule("W1060", policies),
-    Rule("E1061", takeover),
+    Rule("E0530", check_cilium_version_step),
+    Rule("W0531", check_tested_versions),
+    Rule("E0450", check_existing_calico),
+    Rule("W1060", check_network_policies),
+    Rule("E1061", check_cni_takeover),
 )

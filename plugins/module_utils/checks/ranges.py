@@ -30,7 +30,7 @@ from .address_space import (
 from .common import Rule, about, nested
 from .findings import Finding
 
-_LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
+_DEFAULT_PREFIX_LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
 _UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
 
 
@@ -40,7 +40,7 @@ def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "
     return f", e.g. {found}" if found else ""
 
 
-def syntax(inventory: Inventory) -> Iterator[Finding]:
+def check_cidr_syntax(inventory: Inventory) -> Iterator[Finding]:
     """Check that each variable has one CIDR, or one for each IP family."""
     for name in RANGES:
         parts = split_list(inventory.text(name))
@@ -69,7 +69,7 @@ def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
     except ValueError:
         return "is not a valid CIDR", ""
     if not slash:
-        return "has no prefix length", f"{address}/{_LENGTHS[name][network.version]}"
+        return "has no prefix length", f"{address}/{_DEFAULT_PREFIX_LENGTHS[name][network.version]}"
     if stripped != part:
         return "is not a valid CIDR", str(network)
     if not length.isdigit():
@@ -79,7 +79,7 @@ def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
     return None
 
 
-def reserved(inventory: Inventory) -> Iterator[Finding]:
+def check_reserved_ranges(inventory: Inventory) -> Iterator[Finding]:
     """Check that a CIDR does not overlap a reserved range, such as the loopback addresses."""
     for name in RANGES:
         for network in networks(inventory, name):
@@ -90,7 +90,7 @@ def reserved(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E0315", name, problem, fix, observed=str(network))
 
 
-def disjoint(inventory: Inventory) -> Iterator[Finding]:
+def check_cidr_overlap(inventory: Inventory) -> Iterator[Finding]:
     """Check that pod and Service CIDRs do not overlap."""
     for pod in inventory.pod_networks():
         for service in inventory.service_networks():
@@ -104,7 +104,7 @@ def disjoint(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E0303", name, f"{verb} {other} {inner}", fix, observed=str(outer))
 
 
-def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
+def check_hosts_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
     """Check that the CIDRs do not contain the address of a host or of the API endpoint."""
     for name in RANGES:
         for network in networks(inventory, name):
@@ -118,7 +118,7 @@ def hosts_outside(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E0304", name, problem, fix, observed=str(network))
 
 
-def sources_outside(inventory: Inventory) -> Iterator[Finding]:
+def check_repositories_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
     """Check that registries and repositories are outside the CIDRs: nodes need them before the pod network is up."""
     for variable, host, address in sources(inventory):
         for name in RANGES:
@@ -129,7 +129,7 @@ def sources_outside(inventory: Inventory) -> Iterator[Finding]:
                     yield about(inventory, "W0418", variable, problem, fix, host=host, observed=str(address))
 
 
-def service_size(inventory: Inventory) -> Iterator[Finding]:
+def check_service_cidr_size(inventory: Inventory) -> Iterator[Finding]:
     """Check that a Service CIDR has at least 10 addresses, and at most 20 bits for the host part."""
     for network in inventory.service_networks():
         shortest, longest = SERVICE_LENGTHS[network.version]
@@ -140,8 +140,8 @@ def service_size(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0307", SERVICE, problem, fix, observed=str(network))
 
 
-def node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
-    """Check that a node CIDR is smaller than the pod CIDR, which has enough node CIDRs for all nodes."""
+def check_node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the node CIDR mask size splits the pod CIDR into enough node CIDRs for all nodes."""
     for network in inventory.pod_networks():
         name = NODE_MASKS[network.version]
         mask = inventory.number(name)
@@ -165,7 +165,7 @@ def _node_mask_fix(inventory: Inventory, network: IPNetwork) -> str:
     return f"use a larger {POD}{_example(inventory, POD, str(network))}"
 
 
-def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
+def check_pods_per_node(inventory: Inventory) -> Iterator[Finding]:
     """Check that a node CIDR has an address for each of its pods."""
     name = "kube_kubelet_config"
     max_pods = nested(inventory.mapping(name), "maxPods")
@@ -186,10 +186,10 @@ def pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         )
 
 
-def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
+def check_max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
     """Warn if the kubelet flag --max-pods exceeds the node CIDR. The node works until it runs out of IPs."""
     for host in inventory.nodes:
-        flag = settings.of_kubelet(inventory, host).get("maxPods")
+        flag = settings.kubelet_settings(inventory, host).get("maxPods")
         if not (flag and flag.host and isinstance(flag.value, int)):
             continue
         for network in inventory.pod_networks():
@@ -200,7 +200,7 @@ def max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
                 yield flag.finding(inventory, "W0317", problem, f"remove it, or lower it to {capacity}")
 
 
-def families(inventory: Inventory) -> Iterator[Finding]:
+def check_service_ip_families(inventory: Inventory) -> Iterator[Finding]:
     """Check that Services use only IP families that pods use too."""
     pods = {network.version for network in inventory.pod_networks()}
     for network in inventory.service_networks():
@@ -210,7 +210,7 @@ def families(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0312", SERVICE, problem, fix, observed=str(network))
 
 
-def node_families(inventory: Inventory) -> Iterator[Finding]:
+def check_node_ip_families(inventory: Inventory) -> Iterator[Finding]:
     """Check that the declared address of a node is of an IP family that pods use."""
     pods = {network.version for network in inventory.pod_networks()}
     for host in inventory.nodes:
@@ -223,7 +223,7 @@ def node_families(inventory: Inventory) -> Iterator[Finding]:
             yield Finding("E0313", "", "", problem, fix, host, inventory.origin("kube_node_ip", host))
 
 
-def dns_address(inventory: Inventory) -> Iterator[Finding]:
+def check_dns_address(inventory: Inventory) -> Iterator[Finding]:
     """Check that clusterDNS is in the Service CIDR, and is not its first address, which the API server uses.
 
     A DNS cache on every node (NodeLocal DNSCache) listens on a link-local address, or with IPv6 on a unique local one.
@@ -236,7 +236,7 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
         inside = next((network for network in services if address is not None and address in network), None)
         if address is not None and inside is None and address in _UNIQUE_LOCAL:
             problem = f"is outside {SERVICE}, so only NodeLocal DNSCache can serve it"
-            fix = "run that cache on every node, or omit clusterDNS"
+            fix = "run NodeLocal DNSCache on every node, or omit clusterDNS"
             yield about(inventory, "W0318", name, problem, fix, observed=f"clusterDNS {text}")
             continue
         if address is not None and inside is None and services and not address.is_link_local:
@@ -250,16 +250,16 @@ def dns_address(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0301", syntax),
-    Rule("E0315", reserved),
-    Rule("E0303", disjoint),
-    Rule("E0304", hosts_outside),
-    Rule("W0418", sources_outside),
-    Rule("E0307", service_size),
-    Rule("E0308", node_cidr_size),
-    Rule("E0310", pods_per_node),
-    Rule("W0317", max_pods_flag),
-    Rule("E0312", families),
-    Rule("E0313", node_families),
-    Rule("E0314", dns_address),
+    Rule("E0301", check_cidr_syntax),
+    Rule("E0315", check_reserved_ranges),
+    Rule("E0303", check_cidr_overlap),
+    Rule("E0304", check_hosts_outside_cidrs),
+    Rule("W0418", check_repositories_outside_cidrs),
+    Rule("E0307", check_service_cidr_size),
+    Rule("E0308", check_node_cidr_size),
+    Rule("E0310", check_pods_per_node),
+    Rule("W0317", check_max_pods_flag),
+    Rule("E0312", check_service_ip_families),
+    Rule("E0313", check_node_ip_families),
+    Rule("E0314", check_dns_address),
 )

@@ -12,14 +12,16 @@ from .context import BUILD, Context
 from .findings import Finding
 
 
-def missing_hosts(context: Context) -> Iterator[Finding]:
-    """Report hosts without facts. A run continues without workers; other hosts must be excluded with --limit."""
+def check_missing_hosts(context: Context) -> Iterator[Finding]:
+    """Report hosts without facts. Unreachable workers are skipped; any other host must be excluded with --limit."""
     inventory, exists = context.inventory, bool(context.existing())
     for host in (host for host in inventory.hosts if host not in context.facts and host not in context.skipped):
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
                 fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
-                yield Finding("E1012", "", "returned no facts,", "and it may already run a cluster", fix, host)
+                yield Finding(
+                    "E1012", "", "returned no facts,", "so it is unknown whether it runs a cluster", fix, host
+                )
         elif host not in context.lost:
             yield Finding(
                 "W1011", "", "", "is excluded by --limit and is not changed", "include it in a later run", host
@@ -29,10 +31,10 @@ def missing_hosts(context: Context) -> Iterator[Finding]:
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
             fix = f"make it reachable, or continue without it: --limit '!{host}'"
-            yield Finding("E1015", "", "", f"{context.lost[host]}, and the cluster depends on it", fix, host)
+            yield Finding("E1015", "", "", f"{context.lost[host]}; the run needs this host", fix, host)
 
 
-def cluster_wide_changes(context: Context) -> Iterator[Finding]:
+def check_cluster_wide_changes(context: Context) -> Iterator[Finding]:
     """Warn if cluster-wide changes are postponed because --limit excludes all control planes."""
     existing = context.existing()
     if context.purpose != BUILD or not existing or existing[0] not in context.delegates:
@@ -43,4 +45,4 @@ def cluster_wide_changes(context: Context) -> Iterator[Finding]:
         yield Finding("W1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
 
 
-RULES = (Rule("E1012", missing_hosts), Rule("W1016", cluster_wide_changes))
+RULES = (Rule("E1012", check_missing_hosts), Rule("W1016", check_cluster_wide_changes))

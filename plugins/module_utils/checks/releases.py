@@ -35,12 +35,12 @@ def untested(inventory: Inventory, code: str, program: str, newest: str, product
 
 
 def accepted_by(inventory: Inventory) -> Table:
-    """The settings that kube_version accepts: none known if it is untested, the newest table if it is invalid."""
+    """The settings that kube_version accepts: an empty table if it is untested, the newest table if it is invalid."""
     desired = target(inventory)
     return accepted(desired.line if desired else versions.SUPPORTED[-1])
 
 
-def kubernetes(inventory: Inventory) -> Iterator[Finding]:
+def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
     """Check that the Kubernetes version has the form X.Y.Z, is supported, and has not reached end of life."""
     text = inventory.text("kube_version")
     version = versions.parse(text)
@@ -69,7 +69,7 @@ def _is_supported(text: str) -> bool:
     return version is not None and version.line in versions.SUPPORTED
 
 
-def containerd(inventory: Inventory) -> Iterator[Finding]:
+def check_containerd_version(inventory: Inventory) -> Iterator[Finding]:
     """Check that the containerd version is an apt version pattern, and works with this Kubernetes version."""
     name = "kube_containerd_version"
     for host in inventory.holders(name):
@@ -81,7 +81,7 @@ def containerd(inventory: Inventory) -> Iterator[Finding]:
             problem = "is neither a full apt package version nor a pattern that ends in *"
             yield about(inventory, "E0515", name, problem, fix, host=host)
         else:
-            yield from _containerd_line(inventory, host, pattern)
+            yield from _check_containerd_release(inventory, host, pattern)
 
 
 def _is_package_version(pattern: str) -> bool:
@@ -89,7 +89,7 @@ def _is_package_version(pattern: str) -> bool:
     return bool(_PACKAGE_PATTERN.fullmatch(pattern)) and any(sign in pattern for sign in "*?[-")
 
 
-def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[Finding]:
+def _check_containerd_release(inventory: Inventory, host: str, pattern: str) -> Iterator[Finding]:
     name = "kube_containerd_version"
     desired = target(inventory)
     matched = versions.pattern_range(pattern)
@@ -98,7 +98,7 @@ def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[
     newest, fix = matched[1], f"set it to '{default_of(name)}'"
     if not versions.containerd_accepted(desired, newest):
         minimums = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
-        problem = f"is too old for Kubernetes {desired}, which needs at least one of {minimums} (per release line)"
+        problem = f"is too old for Kubernetes {desired}, which needs one of {minimums} or a later patch release"
         yield about(inventory, "E0512", name, problem, fix, host=host)
     elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
         major = versions.CONTAINERD_CONFIG_MAJOR
@@ -109,7 +109,7 @@ def _containerd_line(inventory: Inventory, host: str, pattern: str) -> Iterator[
         yield about(inventory, "W0514", name, f"reached end of life on {end_of_life}", fix, host=host)
 
 
-def repository(inventory: Inventory) -> Iterator[Finding]:
+def check_package_repository(inventory: Inventory) -> Iterator[Finding]:
     """Warn if the package repository is for another minor version. Hosts that have the packages still work."""
     name, desired = "kube_package_repository", target(inventory)
     for host in inventory.holders(name) if desired else ():
@@ -120,7 +120,7 @@ def repository(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "W0518", name, problem, fix, host=host, observed="")
 
 
-def flannel(inventory: Inventory) -> Iterator[Finding]:
+def check_flannel_version(inventory: Inventory) -> Iterator[Finding]:
     """Check that the flannel version supports the pod CIDR."""
     name = "kube_flannel_version"
     if inventory.text("kube_network_plugin") != "flannel":
@@ -134,7 +134,7 @@ def flannel(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0806", name, problem, fix, observed=f"flannel {show(text)}")
 
 
-def cni_versions(inventory: Inventory) -> Iterator[Finding]:
+def check_cni_versions(inventory: Inventory) -> Iterator[Finding]:
     """Check that the versions of the CNI plugin and of Helm have the form X.Y.Z, if they are used."""
     used = {"flannel": ("flannel",), "calico": ("calico",), "cilium": ("cilium", "helm")}
     for name in (f"kube_{one}_version" for one in used.get(inventory.text("kube_network_plugin"), ())):
@@ -147,9 +147,9 @@ def cni_versions(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E0502", kubernetes),
-    Rule("E0512", containerd),
-    Rule("W0518", repository),
-    Rule("E0515", flannel),
-    Rule("E0515", cni_versions),
+    Rule("E0502", check_kubernetes_version),
+    Rule("E0512", check_containerd_version),
+    Rule("W0518", check_package_repository),
+    Rule("E0515", check_flannel_version),
+    Rule("E0515", check_cni_versions),
 )

@@ -152,11 +152,11 @@ def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]
         try:
             found.extend(rule.check(subject))
         except Exception as error:  # one broken check must not hide what the others find
-            found.append(_crashed(rule.code, error))
+            found.append(_crash_finding(rule.code, error))
     return found
 
 
-def _crashed(code: str, error: Exception) -> Finding:
+def _crash_finding(code: str, error: Exception) -> Finding:
     problem = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
     return Finding(
         "E0999", f"check {number(code)}", "", problem, "report the bug, with your inventory minus its secrets"
@@ -174,7 +174,7 @@ def report(inventory: Inventory, findings: Iterable[Finding], run_scope: scope.S
 
 
 def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
-    """Check the inventory for an operation, by default the strictest. An unreadable source hides all other findings."""
+    """Check the inventory for an operation, by default the strictest. Stops early if a source is unreadable."""
     inventory = inventory_of(raw, today)
     found = run_rules(SOURCE_RULES, raw)
     if not any(part.is_fatal for part in raw.unread):

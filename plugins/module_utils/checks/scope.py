@@ -25,8 +25,8 @@ FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
 
-_NO_VALUE = ("E0904", "E0905")
-_EXTERNAL_ETCD = frozenset(
+_UNDEFINED_VALUE_ERRORS = ("E0904", "E0905")
+_EXTERNAL_ETCD_VARIABLES = frozenset(
     f"kube_etcd_{name}" for name in ("version", "data_directory", "quota_mib", "compaction_retention", "config")
 )
 
@@ -55,8 +55,12 @@ class Scope:
             return not name.startswith(self.ignored_prefixes)
         if self.only_servers and host and host not in (*inventory.control_planes, *inventory.etcd_hosts):
             return False
-        is_used = name in self.used_variables and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD)
-        return finding.code in self.codes or is_used or (finding.code in _NO_VALUE and name in self.templated_variables)
+        is_used = name in self.used_variables and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD_VARIABLES)
+        return (
+            finding.code in self.codes
+            or is_used
+            or (finding.code in _UNDEFINED_VALUE_ERRORS and name in self.templated_variables)
+        )
 
 
 def _codes(*groups: str) -> frozenset[str]:
@@ -75,16 +79,16 @@ _HOST_ERRORS = "E0113 E0117 E0603"
 _MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1024 E1031"
 _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
-_ARCHIVE = "etcd_archive_url etcd_archive_checksum"
-_DRAIN = "drain_timeout drain_empty_dir drain_unmanaged node_name"
-_CHECK = "check_accept check_strict check_json check_page check_service"
+_ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
+_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name"
+_CHECK_VARIABLES = "check_accept check_strict check_json check_page check_service"
 
 _RESTORE = Scope(
     RESTORE,
     _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1032"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
-    | _EXTERNAL_ETCD,
-    _variables(_FACT_VARIABLES, _ARCHIVE, "backup_passphrase"),
+    | _EXTERNAL_ETCD_VARIABLES,
+    _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
     only_servers=True,
 )
 _OTHER_PLAYBOOK_PREFIXES = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot"
@@ -98,12 +102,14 @@ SCOPES: dict[str, Scope] = {
     FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
     BUILD: Scope(),
     UPGRADE: Scope(UPGRADE),
-    "check": Scope(MAINTAIN, _codes(_GROUP_ERRORS), _variables(_CHECK), _variables("version backup_directory")),
+    "check": Scope(
+        MAINTAIN, _codes(_GROUP_ERRORS), _variables(_CHECK_VARIABLES), _variables("version backup_directory")
+    ),
     "backup": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, "E0603 E1007 E1031"),
         _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
-        _variables(_FACT_VARIABLES, _ARCHIVE),
+        _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES),
         only_servers=True,
     ),
     RESTORE: _RESTORE,
@@ -117,13 +123,13 @@ SCOPES: dict[str, Scope] = {
     "maintenance": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS),
-        _variables(_DRAIN, "maintenance_hosts"),
+        _variables(_DRAIN_VARIABLES, "maintenance_hosts"),
         _variables(_FACT_VARIABLES),
     ),
     "remove_node": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
-        _variables(_DRAIN, "remove_hosts cluster_name api_endpoint"),
+        _variables(_DRAIN_VARIABLES, "remove_hosts cluster_name api_endpoint"),
         _variables(_FACT_VARIABLES),
     ),
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
@@ -171,7 +177,7 @@ def downgrade_errors(findings: Iterable[Finding], scope: Scope, inventory: Inven
 
 
 def _blocks(finding: Finding) -> str:
-    """A variable named like another tool's setting may be the user's own, unless it starts with kube_."""
+    """When the finding stops a run. E0907 is less strict without the kube_ prefix: the variable may be unrelated."""
     if finding.code != "E0907" or finding.subject.startswith("kube_"):
         return finding.blocks
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW

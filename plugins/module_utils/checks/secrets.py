@@ -25,7 +25,7 @@ _DEFAULT_CA_LIFETIME_H = 87600
 _WITHOUT_ML_DSA = (("debian", "12"), ("ubuntu", "22.04"), ("ubuntu", "24.04"))
 
 
-def exposed(raw: RawInventory) -> Iterator[Finding]:
+def check_plain_text_secrets(raw: RawInventory) -> Iterator[Finding]:
     """Check that no secret is stored in plain text in a world-readable file."""
     for host, found in raw.exposed.items():
         for name, mode in found.items():
@@ -34,7 +34,7 @@ def exposed(raw: RawInventory) -> Iterator[Finding]:
             yield Finding("W0707", name, "", problem, "use ansible-vault, or chmod 600 the file", host, file)
 
 
-def fingerprints(inventory: Inventory) -> Iterator[Finding]:
+def check_fingerprints(inventory: Inventory) -> Iterator[Finding]:
     """Check that fingerprints of signing keys are complete."""
     for name in _FINGERPRINTS:
         for host in inventory.holders(name):
@@ -45,7 +45,7 @@ def fingerprints(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
 
 
-def checksum(inventory: Inventory) -> Iterator[Finding]:
+def check_checksums(inventory: Inventory) -> Iterator[Finding]:
     """Check that checksums of archives are complete SHA-256 digests."""
     for name in (one for one in VARIABLES if one.endswith("_checksum")):
         text = inventory.text(name)
@@ -55,7 +55,7 @@ def checksum(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0712", name, "is not a SHA-256 checksum", fix)
 
 
-def lifetimes(inventory: Inventory) -> Iterator[Finding]:
+def check_certificate_validity(inventory: Inventory) -> Iterator[Finding]:
     """Check that validity periods are not zero, and no certificate outlives its CA."""
     configuration = inventory.mapping(_CONFIGURATION)
     hours: dict[str, float] = {
@@ -77,7 +77,7 @@ def lifetimes(inventory: Inventory) -> Iterator[Finding]:
         )
 
 
-def passphrase(inventory: Inventory) -> Iterator[Finding]:
+def check_passphrase(inventory: Inventory) -> Iterator[Finding]:
     """Check that the backup passphrase, if set, is one that backup.yml accepts."""
     name = "kube_backup_passphrase"
     text = inventory.text(name)
@@ -86,7 +86,7 @@ def passphrase(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0713", name, problem, "choose a longer passphrase without line breaks", observed="")
 
 
-def key_algorithm(context: Context) -> Iterator[Finding]:
+def check_key_algorithm(context: Context) -> Iterator[Finding]:
     """Check that the hosts' OpenSSL supports the key algorithm. Health checks and backups depend on it."""
     algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
     for host, facts in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
@@ -98,10 +98,12 @@ def key_algorithm(context: Context) -> Iterator[Finding]:
             )
 
 
-def passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
+def check_passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
     """Check that no URL has a password, because URLs appear in files, logs and error messages."""
     problem = "(value not shown) contains a URL with a password"
-    fix = "allow your hosts on the server without a password, or store the credentials in a file on the hosts"
+    fix = (
+        "configure the server to accept your hosts without a password, or store the credentials in a file on the hosts"
+    )
     for name in VARIABLES:
         for host in inventory.holders(name):
             value = inventory.host_value(host, name) if host else inventory.value(name)
@@ -117,12 +119,12 @@ def _strings(value: object) -> Iterator[str]:
             yield from _strings(item)
 
 
-RAW_RULES = (Rule("W0707", exposed),)
+RAW_RULES = (Rule("W0707", check_plain_text_secrets),)
 RULES = (
-    Rule("E0708", fingerprints),
-    Rule("E0712", checksum),
-    Rule("E0710", lifetimes),
-    Rule("W0711", passwords_in_urls),
-    Rule("E0713", passphrase),
+    Rule("E0708", check_fingerprints),
+    Rule("E0712", check_checksums),
+    Rule("E0710", check_certificate_validity),
+    Rule("W0711", check_passwords_in_urls),
+    Rule("E0713", check_passphrase),
 )
-HOST_RULES = (Rule("E0714", key_algorithm),)
+HOST_RULES = (Rule("E0714", check_key_algorithm),)

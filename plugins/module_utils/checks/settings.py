@@ -37,10 +37,10 @@ VARIABLES = {
 SECTIONS = {API_SERVER: "apiServer", CONTROLLER_MANAGER: "controllerManager", SCHEDULER: "scheduler"}
 """The section of each component in ClusterConfiguration."""
 
-# A repeated flag replaces the earlier one, but these accumulate.
+# A repeated flag usually replaces the earlier value. The values of these flags accumulate instead.
 _ACCUMULATING = (*LIST_FLAGS, "disable-admission-plugins", "authorization-mode", "node-labels", "tls-cipher-suites")
 # Kubelet flags whose field has another name (AddKubeletConfigFlags in cmd/kubelet/app/options).
-_RENAMED = {
+_FIELD_BY_FLAG = {
     "event-qps": "eventRecordQPS",
     "image-gc-high-threshold": "imageGCHighThresholdPercent",
     "image-gc-low-threshold": "imageGCLowThresholdPercent",
@@ -50,7 +50,7 @@ _RENAMED = {
     "reserved-cpus": "reservedSystemCPUs",
     "rotate-server-certificates": "serverTLSBootstrap",
 }
-_NESTED = ("crashLoopBackOff", "iptables", "ipvs", "nftables", "conntrack")
+_NESTED_SECTIONS = ("crashLoopBackOff", "iptables", "ipvs", "nftables", "conntrack")
 _PROXY_MODES = ("iptables", "ipvs", "nftables")
 
 
@@ -98,10 +98,10 @@ def all_flags(inventory: Inventory) -> Iterator[Setting]:
             for name, value in flags(inventory.records(variable, host)):
                 yield Setting(component, name, value, variable, host)
     for component in SECTIONS:
-        yield from _of_configuration(inventory, component, SECTIONS[component])
+        yield from _extra_args(inventory, component, SECTIONS[component])
 
 
-def _of_configuration(inventory: Inventory, component: str, *path: str) -> Iterator[Setting]:
+def _extra_args(inventory: Inventory, component: str, *path: str) -> Iterator[Setting]:
     for name, value in flags(nested(inventory.mapping(CONFIGURATION), *path, "extraArgs")):
         yield Setting(component, name.replace("_", "-"), value, CONFIGURATION)  # Kubernetes accepts both spellings
 
@@ -109,11 +109,11 @@ def _of_configuration(inventory: Inventory, component: str, *path: str) -> Itera
 def flag_list(inventory: Inventory, component: str) -> list[Setting]:
     """The flags of a control plane component. extraArgs in ClusterConfiguration replace those of its variable."""
     variable = VARIABLES[component]
-    of_variable = [Setting(component, name, value, variable) for name, value in flags(inventory.records(variable))]
-    return list(_of_configuration(inventory, component, SECTIONS[component])) or of_variable
+    from_variable = [Setting(component, name, value, variable) for name, value in flags(inventory.records(variable))]
+    return list(_extra_args(inventory, component, SECTIONS[component])) or from_variable
 
 
-def of_control_plane(inventory: Inventory, component: str) -> Settings:
+def control_plane_settings(inventory: Inventory, component: str) -> Settings:
     """The flags of a control plane component, by name."""
     return _by_name(flag_list(inventory, component))
 
@@ -126,16 +126,16 @@ def _by_name(entries: Iterable[Setting]) -> dict[str, Setting]:
     return found
 
 
-def of_etcd(inventory: Inventory) -> Settings:
+def etcd_settings(inventory: Inventory) -> Settings:
     """The flags of stacked etcd, or of external etcd if the inventory has hosts for it."""
     if not inventory.etcd_hosts:
-        return _by_name(_of_configuration(inventory, ETCD, "etcd", "local"))
+        return _by_name(_extra_args(inventory, ETCD, "etcd", "local"))
     variable = "kube_etcd_config"
     entries = inventory.mapping(variable).items()
     return _by_name(Setting(ETCD, key.replace("_", "-").lower(), str(value), variable) for key, value in entries)
 
 
-def of_proxy(inventory: Inventory) -> Settings:
+def proxy_settings(inventory: Inventory) -> Settings:
     """kube-proxy's fields by path, without the sections of unused proxy modes."""
     unused = set(_PROXY_MODES) - {inventory.text("kube_proxy_mode")}
     fields = _fields(inventory, PROXY, "kube_proxy_config")
@@ -145,14 +145,14 @@ def of_proxy(inventory: Inventory) -> Settings:
 def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Setting]:
     found: dict[str, object] = {}
     for key, value in inventory.mapping(variable).items():
-        if key in _NESTED and isinstance(value, Mapping):
+        if key in _NESTED_SECTIONS and isinstance(value, Mapping):
             found.update((f"{key}.{inner}", item) for inner, item in value.items())
         else:
             found[key] = value
     return {path: Setting(component, path, value, variable) for path, value in found.items() if value is not None}
 
 
-def of_kubelet(inventory: Inventory, host: str, host_flags: Iterable[Setting] = ()) -> Settings:
+def kubelet_settings(inventory: Inventory, host: str, host_flags: Iterable[Setting] = ()) -> Settings:
     """The kubelet's settings on a host, by field where there is one. Precedence: `host_flags`, flags, fields."""
     found = _fields(inventory, KUBELET, KUBELET_CONFIG)
     inventory_flags = (
@@ -167,17 +167,17 @@ def of_kubelet(inventory: Inventory, host: str, host_flags: Iterable[Setting] = 
 
 def as_field(table: Table, flag: Setting) -> tuple[str, object]:
     """The field of KubeletConfiguration for a flag, and the value in its type; the flag itself if there is none."""
-    kinds = table.get("KubeletConfiguration", {})
+    field_types = table.get("KubeletConfiguration", {})
     spelling = normalize_name(flag.name)
-    field = _RENAMED.get(flag.name) or next((one for one in kinds if one.lower() == spelling), "")
-    kind = kinds.get(field)
-    if kind is None:
+    field = _FIELD_BY_FLAG.get(flag.name) or next((one for one in field_types if one.lower() == spelling), "")
+    field_type = field_types.get(field)
+    if field_type is None:
         return field or flag.name, flag.value
-    if kind.startswith("{}"):
+    if field_type.startswith("{}"):
         pairs = ([*re.split("[=<]", item, maxsplit=1), ""] for item in flag.items)
         return field, {pair[0].strip(): pair[1].strip() for pair in pairs}
-    if kind.startswith("[]"):
+    if field_type.startswith("[]"):
         return field, flag.items
-    if kind in ("bool", "int") and re.fullmatch(KINDS[kind].form, flag.text):
-        return field, is_true(flag.value) if kind == "bool" else int(flag.text.partition(".")[0])
+    if field_type in ("bool", "int") and re.fullmatch(KINDS[field_type].form, flag.text):
+        return field, is_true(flag.value) if field_type == "bool" else int(flag.text.partition(".")[0])
     return field, flag.value

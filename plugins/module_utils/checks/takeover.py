@@ -21,12 +21,12 @@ from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 
 # Matches CNI plugins in the file names in /etc/cni/net.d.
-_NETWORKS = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
+_CNI_NAME = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
 _MANIFESTS = "static pod manifests"
 _KEEP_CNI_FIX = "set kube_network_plugin: none to leave it unchanged"
 
 
-def distribution(context: Context) -> Iterator[Finding]:
+def check_distribution(context: Context) -> Iterator[Finding]:
     """Check that no node runs a Kubernetes distribution that does not use kubeadm."""
     for host, facts in context.found(context.inventory.nodes):
         name = facts.existing_setup.distribution if facts.existing_setup else ""
@@ -36,8 +36,8 @@ def distribution(context: Context) -> Iterator[Finding]:
             yield Finding("E1055", "", "", problem, fix, host)
 
 
-def settings(context: Context) -> Iterator[Finding]:
-    """Check that the inventory has all custom settings of the cluster. The first run would remove any that it lacks."""
+def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
+    """Check that the inventory has all custom settings of the cluster. The first run would remove the missing ones."""
     existing = context.existing()
     nodes = [(host, facts) for host, facts in context.found(context.inventory.nodes) if facts.state == COMPLETE]
     unmanaged = [(host, facts) for host, facts in nodes if not facts.managed]
@@ -46,7 +46,7 @@ def settings(context: Context) -> Iterator[Finding]:
     documents = context.plan["configuration"]
     stored = context.facts[existing[0]].stored_config
     if any(context.facts[host].managed for host in existing):
-        stored = drift.Configuration()  # an earlier run has already replaced it with that of the inventory
+        stored = drift.Configuration()  # an earlier run already replaced the stored configuration
     common = unmanaged_settings.settings(drift.Running(), stored, documents, ())
     found = {"": common}
     for host, facts in unmanaged:
@@ -62,7 +62,7 @@ def settings(context: Context) -> Iterator[Finding]:
                 yield about(context.inventory, "E1050", name, problem, fix, host, observed="")
 
 
-def manifests(context: Context) -> Iterator[Finding]:
+def check_edited_manifests(context: Context) -> Iterator[Finding]:
     """Check that no run drops a manual change of a static pod's manifest, or starts etcd on another directory."""
     first = context.first_control_plane()
     if first is None or context.purpose not in (BUILD, UPGRADE):
@@ -70,14 +70,14 @@ def manifests(context: Context) -> Iterator[Finding]:
     stored, desired = first.stored_config, drift.of_documents(context.plan["configuration"])
     for host in context.existing():
         facts = context.facts[host]
-        running, rewritten = facts.running_config, _rewritten(context, host)
+        running, rewritten = facts.running_config, _rewritten_components(context, host)
         # kubeadm upgrade reads the stored configuration, not the inventory.
         manual = manual_changes.find(running, stored, desired if context.purpose == BUILD else None)
         moved = manual_changes.moved_data(running, stored)
         if moved:
-            yield _moved_data(host, moved, drift.ETCD in rewritten)
+            yield _moved_data_finding(host, moved, drift.ETCD in rewritten)
             manual.pop(drift.ETCD, None)
-        if context.purpose == BUILD and not facts.managed:  # `settings` reports these
+        if context.purpose == BUILD and not facts.managed:  # E1050 reports added flags
             manual = {
                 name: [one for one in found if not unmanaged_settings.is_added_flag(one)]
                 for name, found in manual.items()
@@ -87,7 +87,7 @@ def manifests(context: Context) -> Iterator[Finding]:
         )
 
 
-def _rewritten(context: Context, host: str) -> list[str]:
+def _rewritten_components(context: Context, host: str) -> list[str]:
     """The components whose manifest this run writes."""
     if context.purpose == BUILD:
         return list(context.plan["changes"].get(host, ()))
@@ -106,7 +106,7 @@ def _manual_change_findings(
     fix = _how_to_keep(context, host, manual)
     if dropped:
         yield Finding(
-            "E1070", _MANIFESTS, "", f"{summary}; this run would drop those of {', '.join(dropped)}", fix, host
+            "E1070", _MANIFESTS, "", f"{summary}; this run would drop the changes to {', '.join(dropped)}", fix, host
         )
     if dropped and context.inventory.flag(manual_changes.OVERWRITE):
         yield Finding("W1071", _MANIFESTS, "", f"{summary}, which this run removes", fix, host)
@@ -129,10 +129,10 @@ def _how_to_keep(context: Context, host: str, manual: dict[str, list[str]]) -> s
     return log_lines.printable(f"to keep them, {', and '.join(steps)}")
 
 
-def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> Finding:
+def _moved_data_finding(host: str, moved: manual_changes.MovedData, rewritten: bool) -> Finding:
     when = "this run" if rewritten else "the next upgrade or change of etcd"
     problem = (
-        f"is in {moved.actual} after a manual change to etcd.yaml, and {when} would start etcd on {moved.generated}"
+        f"is in {moved.actual} after a manual change to etcd.yaml, but {when} would start etcd on {moved.generated}"
     )
     fix = (
         f"repeat the change in a kubeadm patch, {data_guard.PATCHES}/etcd+strategic.yaml; or stop this member, move its"
@@ -141,7 +141,7 @@ def _moved_data(host: str, moved: manual_changes.MovedData, rewritten: bool) -> 
     return Finding("E1072" if rewritten else "W1073", "etcd data", "", log_lines.printable(problem), fix, host)
 
 
-def data_directory(context: Context) -> Iterator[Finding]:
+def check_data_directory(context: Context) -> Iterator[Finding]:
     """Check that kubeadm keeps etcd's data where this collection protects and removes it."""
     first = context.first_control_plane()
     directory = manual_changes.data_directory(first.cluster_configuration) if first else ETCD_DATA
@@ -154,7 +154,7 @@ def data_directory(context: Context) -> Iterator[Finding]:
         yield Finding("W1074", "etcd data", "", problem, fix)
 
 
-def graceful_shutdown(context: Context) -> Iterator[Finding]:
+def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
     """Check that logind allows the kubelet's shutdown grace period. unattended-upgrades sets a lower limit."""
     settings = context.inventory.mapping("kube_kubelet_config")
     period = seconds(settings.get("shutdownGracePeriod")) or 0
@@ -175,7 +175,7 @@ def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFac
     return [one for one in tables if one.partition(".")[2] not in configured]
 
 
-def restarts(context: Context) -> Iterator[Finding]:
+def check_api_downtime(context: Context) -> Iterator[Finding]:
     """Warn that the API is unavailable while the only control plane restarts its API server or etcd."""
     existing = context.existing()
     if context.purpose != BUILD or len(existing) != 1 or len(context.inventory.control_planes) != 1:
@@ -188,11 +188,13 @@ def restarts(context: Context) -> Iterator[Finding]:
         yield Finding("W1051", "", "", problem, "run the playbook when this downtime is acceptable", existing[0])
 
 
-def balancers(context: Context) -> Iterator[Finding]:
+def check_shared_load_balancers(context: Context) -> Iterator[Finding]:
     """Check that HAProxy and keepalived serve only this cluster's API, because their configuration is replaced."""
     for host in context.inventory.hosts if context.purpose == BUILD else ():
         for program, sections in load_balancer.unmanaged_sections(context.inventory, context.facts, host).items():
-            problem = f"also serves other applications ({', '.join(sections)}), and its configuration would be replaced"
+            problem = (
+                f"also serves other applications ({', '.join(sections)}); this run would replace its configuration"
+            )
             group = (
                 " and remove the hosts from the load_balancer group" if host in context.inventory.load_balancers else ""
             )
@@ -200,13 +202,13 @@ def balancers(context: Context) -> Iterator[Finding]:
             yield Finding("E1052", program, "", problem, fix, host)
 
 
-def network(context: Context) -> Iterator[Finding]:
+def check_existing_cni(context: Context) -> Iterator[Finding]:
     """Check that the run installs no second CNI plugin, and no flannel that conflicts with the existing one."""
     first, plugin = context.first_control_plane(), context.inventory.text("kube_network_plugin")
     if first is None or context.purpose != BUILD or plugin in ("manifests", "none"):
         return
     files = first.existing_setup.networks if first.existing_setup else ()
-    installed = next(filter(None, map(_NETWORKS.search, files)), None)  # the container runtime uses the first file
+    installed = next(filter(None, map(_CNI_NAME.search, files)), None)  # the container runtime uses the first file
     flannel = first.cluster.flannel if first.cluster else None
     backend, namespace = (flannel.backend, flannel.namespace) if flannel else ("", "")
     if installed and installed[0] != plugin:
@@ -214,11 +216,11 @@ def network(context: Context) -> Iterator[Finding]:
         yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP_CNI_FIX)
     elif plugin == "flannel" and (namespace not in ("", "kube-flannel") or backend not in ("", "vxlan")):
         observed = f"the backend {backend}" if backend not in ("", "vxlan") else f"the namespace {namespace}"
-        problem = f"runs with {observed} in the cluster, and would be installed a second time or change all routes"
+        problem = f"is already installed with {observed}, but this collection uses vxlan and the namespace kube-flannel"
         yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP_CNI_FIX)
 
 
-def containerd(context: Context) -> Iterator[Finding]:
+def check_containerd_package(context: Context) -> Iterator[Finding]:
     """Check for the distribution's containerd package, which containerd.io cannot replace on a running node."""
     for host, facts in context.found(context.inventory.nodes):
         package = (facts.package_states or {}).get("containerd")
@@ -226,12 +228,12 @@ def containerd(context: Context) -> Iterator[Finding]:
             found = versions.parse_package(package["version"]) or package["version"]
             vendor = (facts.os and facts.os["id"]) or "the distribution"
             problem = f"is the package from {vendor}, which conflicts with containerd.io"
-            drained = "drain the node, " if facts.state == COMPLETE else ""
-            fix = f"{drained}remove the package (apt-get remove containerd), and run again"
+            drain_step = "drain the node, " if facts.state == COMPLETE else ""
+            fix = f"{drain_step}remove the package (apt-get remove containerd), and run again"
             yield Finding("E1054", "containerd", str(found), problem, fix, host)
 
 
-def kubelets(context: Context) -> Iterator[Finding]:
+def check_kubelet_versions(context: Context) -> Iterator[Finding]:
     """Check that every node has the cluster's version."""
     for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
         older = cluster.older_kubelet(context.inventory, facts)
@@ -244,14 +246,14 @@ def kubelets(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E1055", distribution),
-    Rule("E1050", settings),
-    Rule("E1070", manifests),
-    Rule("W1074", data_directory),
-    Rule("W1075", graceful_shutdown),
-    Rule("W1051", restarts),
-    Rule("E1052", balancers),
-    Rule("E1053", network),
-    Rule("E1054", containerd),
-    Rule("W1057", kubelets),
+    Rule("E1055", check_distribution),
+    Rule("E1050", check_unmanaged_settings),
+    Rule("E1070", check_edited_manifests),
+    Rule("W1074", check_data_directory),
+    Rule("W1075", check_graceful_shutdown),
+    Rule("W1051", check_api_downtime),
+    Rule("E1052", check_shared_load_balancers),
+    Rule("E1053", check_existing_cni),
+    Rule("E1054", check_containerd_package),
+    Rule("W1057", check_kubelet_versions),
 )

@@ -12,13 +12,13 @@ from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 
-#: Without these queries the plan would miss changes and errors. Tokens that cannot be listed are deleted anyway.
+# Without these queries the plan would miss changes and errors. The token query is optional: cleanup runs without it.
 _REQUIRED_QUERIES = ("nodes", "configuration", "objects", "network", "flannel")
 _KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
 _RESTORE_FIX = "run cluster.yml with the cluster's current kube_version first, which restores it"
 
 
-def failed_queries(context: Context) -> Iterator[Finding]:
+def check_failed_queries(context: Context) -> Iterator[Finding]:
     """Check that the API server from which the plan is made returns the cluster's nodes and stored configuration."""
     for host in context.existing()[:1]:
         facts = context.facts[host]
@@ -30,16 +30,16 @@ def failed_queries(context: Context) -> Iterator[Finding]:
             problem = f"is ready, but the cluster's state is unknown: {_describe_failures(needed)}"
             fix = f"run '{_KUBECTL}' on this host, correct what it reports, and run again; check.yml gives more detail"
             yield Finding("E1080", "API server", "", problem, fix, host)
-        yield from _unknown(host, {name: reason for name, reason in failed.items() if name not in needed})
+        yield from _unknown_facts_warning(host, {name: reason for name, reason in failed.items() if name not in needed})
 
 
-def failed_probes(context: Context) -> Iterator[Finding]:
+def check_failed_probes(context: Context) -> Iterator[Finding]:
     """Check that every fact of a host was gathered."""
     for host, facts in context.found(context.inventory.hosts):
-        yield from _unknown(host, facts.failed)
+        yield from _unknown_facts_warning(host, facts.failed)
 
 
-def _unknown(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
+def _unknown_facts_warning(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
     if failed:
         problem = f"are unknown, so checks and changes that depend on them are skipped: {_describe_failures(failed)}"
         yield Finding("W1082", "facts", "", problem, "correct the cause, and run again", host)
@@ -50,7 +50,7 @@ def _describe_failures(failed: Mapping[str, str]) -> str:
     return f"{', '.join(failed)} ({next(iter(failed.values())).rstrip('.')})"
 
 
-def deleted_objects(context: Context) -> Iterator[Finding]:
+def check_deleted_objects(context: Context) -> Iterator[Finding]:
     """Report missing kubeadm objects. cluster.yml restores them, and an upgrade needs some of them."""
     existing = context.existing()
     found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
@@ -71,4 +71,4 @@ def deleted_objects(context: Context) -> Iterator[Finding]:
         yield Finding("W1083", "cluster", "", problem, _RESTORE_FIX)
 
 
-RULES = (Rule("E1080", failed_queries), Rule("W1082", failed_probes), Rule("W1083", deleted_objects))
+RULES = (Rule("E1080", check_failed_queries), Rule("W1082", check_failed_probes), Rule("W1083", check_deleted_objects))

@@ -38,7 +38,7 @@ _UNDEFINED = re.compile(r"'(\w+)' is undefined")
 _PLAY_VARIABLE = re.compile(r"ansible_(play|role|dependent_role|collection)_\w+|play_hosts|role_(names?|path|uuid)")
 
 
-def unknown_names(raw: RawInventory) -> Iterator[Finding]:
+def check_unknown_names(raw: RawInventory) -> Iterator[Finding]:
     """Report unknown kube_* variables, unless kube_own_variables lists them.
 
     If no known name is similar, it probably belongs to another tool. Such variables are reported once per file.
@@ -55,13 +55,13 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
                 or equivalents(name)
             ):
                 continue
-            if replacement(name):  # other_tools.features reports it
+            if replacement(name):  # reported as W0925
                 continue
             file, suggestion = raw.origins.get(host, {}).get(name, ""), _suggestion(name)
             # kube_network_plugin_multus next to kube_network_plugin is not a typo.
             if suggestion and not (suggestion in values and name.startswith(f"{suggestion}_")):
                 fix = f"did you mean {suggestion}? If it is your own, list it in kube_own_variables"
-                # The name may be older than the variable that it resembles.
+                # An existing inventory may have used this name before the collection added the similar variable.
                 blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
                 yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
             else:
@@ -70,7 +70,7 @@ def unknown_names(raw: RawInventory) -> Iterator[Finding]:
             problem = "is not a variable of this collection and has no effect"
             if len(names) > 1:
                 problem = "are not variables of this collection and have no effect"
-            fix = "remove what you do not need, and list the rest in kube_own_variables"
+            fix = "remove unused variables, and list the rest in kube_own_variables"
             yield Finding("W0908", ", ".join(names), "", problem, fix, host, file)
 
 
@@ -79,7 +79,7 @@ def _suggestion(name: str) -> str:
     return closest(name, VARIABLES)
 
 
-def misspelt_connections(raw: RawInventory) -> Iterator[Finding]:
+def check_misspelled_connection_variables(raw: RawInventory) -> Iterator[Finding]:
     """Report misspelled connection variables such as ansible_host, which Ansible silently ignores."""
     user_defined = own_variables.listed(raw)
     for host, found in raw.misspelt.items():
@@ -90,13 +90,13 @@ def misspelt_connections(raw: RawInventory) -> Iterator[Finding]:
                 yield Finding("E0941", name, "", "is not an Ansible variable", fix, host, file, UNLESS_CLUSTER_EXISTS)
 
 
-def repeated(raw: RawInventory) -> Iterator[Finding]:
+def check_duplicate_definitions(raw: RawInventory) -> Iterator[Finding]:
     """Check that no variable is defined twice in a file."""
     for name, file in raw.repeated.items():
         yield Finding("W0943", name, "", "is defined twice, and the last definition wins", "remove one", file=file)
 
 
-def orphans(raw: RawInventory) -> Iterator[Finding]:
+def check_unused_vars_files(raw: RawInventory) -> Iterator[Finding]:
     """Report variables files that match no group or host. It is an error if a new cluster would lose settings."""
     user_defined, unmatched = own_groups(raw), []
     defined = {name for values in raw.values.values() for name in values}
@@ -107,7 +107,7 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
         }
         if one.owner in user_defined:
             continue
-        # A group of this collection may be omitted on purpose, and its file kept.
+        # A group_vars file for an optional group of this collection may exist although the group is unused.
         if important <= defined or one.is_shared or one.owner in GROUPS or one.file.startswith("host_vars"):
             unmatched.append(one.file)
             continue
@@ -120,7 +120,7 @@ def orphans(raw: RawInventory) -> Iterator[Finding]:
         yield Finding("W0927", ", ".join(unmatched), "", "ignored because no group or host has that name", fix)
 
 
-def broken_values(raw: RawInventory) -> Iterator[Finding]:
+def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
     """Report variables whose template fails, or whose vault cannot be decrypted."""
     for host, found in raw.broken.items():
         for name, reason in found.items():
@@ -146,11 +146,11 @@ def _needs_facts(name: str, reason: str) -> bool:
     return name in role_variables.NAMES and bool(re.search(r"\b(ansible_|quorum_|__preflight)", reason))
 
 
-def role_overrides(raw: RawInventory) -> Iterator[Finding]:
-    """Warn if a control_plane or worker role variable lacks the effect of the kube_* variable that it overrides."""
+def check_role_overrides(raw: RawInventory) -> Iterator[Finding]:
+    """Warn about control_plane and worker role variables that the playbooks ignore, or apply only in part."""
     for name, file in raw.partly_applied.items():
         public = role_variables.NAMES[name]
-        problem = f"is used for kubeadm's configuration, but other roles use {public}, which differs"
+        problem = f"only affects kubeadm's configuration; other roles use {public}, which has a different value"
         yield Finding("W0947", name, "", problem, f"rename it to {public}", file=file)
     for host, values in raw.plain.items():
         for name, public in role_variables.NAMES.items():
@@ -159,11 +159,11 @@ def role_overrides(raw: RawInventory) -> Iterator[Finding]:
                 problem = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
                 yield Finding("W0947", name, "", problem, "use a value that does not depend on facts", host, file)
             elif public in VERSIONS and name in values and values[name] != raw.values[host].get(public):
-                problem = f"is ignored by the playbooks, which install {public}"
+                problem = f"is ignored: the playbooks install the version set in {public}"
                 yield Finding("W0947", name, "", problem, "remove it", host, file)
 
 
-def types(raw: RawInventory) -> Iterator[Finding]:
+def check_types(raw: RawInventory) -> Iterator[Finding]:
     """Check that values are parsed as they were written, have the right type, and are among the choices."""
     for host, values in raw.values.items():
         for name, value in values.items():
@@ -221,7 +221,7 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
     return None
 
 
-def required(inventory: Inventory) -> Iterator[Finding]:
+def check_required_variables(inventory: Inventory) -> Iterator[Finding]:
     """Check that required variables are set and not empty."""
     for name, variable in VARIABLES.items():
         if not variable.required or not inventory.nodes:
@@ -229,10 +229,10 @@ def required(inventory: Inventory) -> Iterator[Finding]:
         if not any(inventory.text(name, host) for host in inventory.nodes):
             file = inventory.origin(name, inventory.nodes[0])
             fix = f"set it in group_vars/all/cluster.yml, such as {name}: {DEFAULT}"
-            yield Finding("E0905", name, "", "is required and is empty", fix, file=file)
+            yield Finding("E0905", name, "", "is required, but is unset or empty", fix, file=file)
 
 
-def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
+def check_cluster_wide_values(inventory: Inventory) -> Iterator[Finding]:
     """Check that cluster-wide variables have the same value on all hosts that need them."""
     hosts = {
         "nodes": inventory.nodes,
@@ -248,7 +248,7 @@ def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
         value = inventory.value(name)
         for host in inventory.hosts:
             if inventory.has(host, name) and inventory.host_value(host, name) != value:
-                yield _differs(inventory, name, first, host)
+                yield _mismatch_finding(inventory, name, first, host)
                 break
             if not inventory.has(host, name) and host in hosts[variable.needed_by] and value != variable.default:
                 fix = _ADVICE_IF_DIFFERENT.get(name, "") + "set it in group_vars/all, so that every host has it"
@@ -256,14 +256,14 @@ def same_everywhere(inventory: Inventory) -> Iterator[Finding]:
                 break
 
 
-def _differs(inventory: Inventory, name: str, first: str, host: str) -> Finding:
+def _mismatch_finding(inventory: Inventory, name: str, first: str, host: str) -> Finding:
     one, other = show(inventory.host_value(first, name)), show(inventory.host_value(host, name))
     problem = f"is {one} on {first} and {other} on {host}"
     fix = _ADVICE_IF_DIFFERENT.get(name, "") + "set it once, in group_vars/all"
     return Finding("E0909", name, "", problem, fix, "", inventory.origin(name, host))
 
 
-def numbers(inventory: Inventory) -> Iterator[Finding]:
+def check_minimums(inventory: Inventory) -> Iterator[Finding]:
     """Check that numbers are at least their minimum."""
     for name, variable in VARIABLES.items():
         if (minimum := variable.minimum) is not None and inventory.number(name) < minimum:
@@ -275,7 +275,7 @@ def numbers(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0912", "kube_upgrade_batch", problem, fix)
 
 
-def without_effect(inventory: Inventory) -> Iterator[Finding]:
+def check_unused_variables(inventory: Inventory) -> Iterator[Finding]:
     """Check that no variable configures a component that this cluster does not have."""
     components = {
         "external_etcd": (bool(inventory.etcd_hosts), "hosts in the group etcd"),
@@ -290,7 +290,7 @@ def without_effect(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "W0940", name, f"has no effect without {component}", fix, observed="")
 
 
-def paths(inventory: Inventory) -> Iterator[Finding]:
+def check_paths(inventory: Inventory) -> Iterator[Finding]:
     """Check that paths are absolute, so that they do not depend on the current directory."""
     for name, variable in VARIABLES.items():
         if not (variable.path_on and inventory.deciding_host(name)):
@@ -324,7 +324,7 @@ def _is_clean_absolute_path(text: str) -> bool:
     return text.startswith("/") and ".." not in text.split("/") and text == text.strip(" '\"")
 
 
-def files(raw: RawInventory) -> Iterator[Finding]:
+def check_manifest_files(raw: RawInventory) -> Iterator[Finding]:
     """Check that the files in kube_network_manifests exist."""
     for host, values in raw.values.items():
         for path in strings(values, "kube_network_manifests"):
@@ -335,19 +335,19 @@ def files(raw: RawInventory) -> Iterator[Finding]:
 
 
 RAW_RULES = (
-    Rule("E0901", unknown_names),
-    Rule("E0941", misspelt_connections),
-    Rule("W0943", repeated),
-    Rule("W0927", orphans),
-    Rule("E0904", broken_values),
-    Rule("W0947", role_overrides),
-    Rule("E0903", types),
-    Rule("E0911", files),
+    Rule("E0901", check_unknown_names),
+    Rule("E0941", check_misspelled_connection_variables),
+    Rule("W0943", check_duplicate_definitions),
+    Rule("W0927", check_unused_vars_files),
+    Rule("E0904", check_broken_values),
+    Rule("W0947", check_role_overrides),
+    Rule("E0903", check_types),
+    Rule("E0911", check_manifest_files),
 )
 RULES = (
-    Rule("E0905", required),
-    Rule("E0909", same_everywhere),
-    Rule("E0912", numbers),
-    Rule("W0940", without_effect),
-    Rule("E0910", paths),
+    Rule("E0905", check_required_variables),
+    Rule("E0909", check_cluster_wide_values),
+    Rule("E0912", check_minimums),
+    Rule("W0940", check_unused_variables),
+    Rule("E0910", check_paths),
 )

@@ -94,7 +94,7 @@ WRONG = [
         "W1036",
         both(interface("w1", "eth1", "192.168.7.1", 24), value("kube_node_ip", "192.168.7.1", "w1")),
         "w1 address",
-        "192.168.7.1 differs from the address that the node joined with, 10.0.0.21",
+        "192.168.7.1 differs from 10.0.0.21, the address that the node joined with",
         living,
     ),
     Case(

@@ -85,7 +85,7 @@ WRONG = [
         "E0825",
         value("kube_registry_mirrors", {"https://ghcr.io": ["https://m"]}),
         "kube_registry_mirrors",
-        "is not a registry's host",
+        "is not a registry name",
         fix=value("kube_registry_mirrors", {"registry.k8s.io": ["https://mirror.example.com"]}),
     ),
     Case(

@@ -76,7 +76,7 @@ WRONG = [
         "E0412",
         both(value("kube_api_vip", "10.0.0.101")),
         "API endpoint",
-        "would move from 10.0.0.100:6443, which is in certificates and kubeconfigs, to 10.0.0.101:6443."
+        "would move from 10.0.0.100:6443 to 10.0.0.101:6443, which changes certificates and kubeconfigs."
         " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=10.0.0.101:6443; or set",
         living,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
@@ -85,7 +85,7 @@ WRONG = [
         "E0412",
         more_control_planes,
         "API endpoint",
-        "is 10.0.0.11:6443, the address of cp1, in all certificates and kubeconfigs, so it cannot fail over."
+        "is 10.0.0.11:6443 in all certificates and kubeconfigs; this address of cp1 cannot fail over."
         " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=127.0.0.1:8443; or set kube_api_endpoint:"
         " '10.0.0.11:6443' and kube_allow_single_endpoint: true",
         began_alone,
@@ -95,7 +95,7 @@ WRONG = [
         "E0412",
         both(value("kube_api_vip", "10.0.0.101"), value("kube_confirm_endpoint", "10.0.0.110:6443")),
         "API endpoint",
-        "to 10.0.0.101:6443; kube_confirm_endpoint is 10.0.0.110:6443.",
+        "and kubeconfigs; kube_confirm_endpoint is 10.0.0.110:6443.",
         living,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
@@ -103,7 +103,7 @@ WRONG = [
         "E0440",
         both(moves, lambda made: made.facts.pop("w2")),
         "API endpoint",
-        "cannot move from 10.0.0.100:6443 unless all nodes move, and these are unreachable: w2",
+        "cannot move from 10.0.0.100:6443 while these nodes are unreachable: w2",
         living,
         fix=repaired,
     ),
@@ -111,7 +111,7 @@ WRONG = [
         "E0440",
         both(moves, lambda made: [one["nodes"].append(node("w9", "1.37.1")) for one in clusters(made)]),
         "API endpoint",
-        "these are not in the inventory: w9",
+        "these nodes are not in the inventory: w9",
         living,
         fix=grouped("kube_node", "w1", "w2", "w9"),
     ),
@@ -119,7 +119,7 @@ WRONG = [
         "E0440",
         both(moves, reset("cp3")),
         "API endpoint",
-        "these are waiting to rejoin: cp3. Fix: join these nodes first, with kube_api_endpoint: '10.0.0.100:6443'",
+        "are waiting to rejoin: cp3. Fix: join these nodes first, with kube_api_endpoint: '10.0.0.100:6443'",
         living,
         fix=repaired,
     ),

@@ -67,7 +67,7 @@ WRONG = [
         "E0817",
         fact("w1", "cgroup_version", 1),
         "w1",
-        "cgroup v1 is refused by Kubernetes 1.37",
+        "cgroup v1 is not supported by Kubernetes 1.37",
         fix=both(
             value(KUBELET, {"failCgroupV1": False}), value("kube_ignore_preflight_errors", ["SystemVerification"])
         ),
@@ -113,14 +113,24 @@ WRONG = [
         external_etcd,
     ),
     Case("E0821", fact("w1", "disk", "/var/lib/containerd", "free_mib", 500), "w1 /var/lib/containerd", "500 MiB free"),
-    Case("E0821", fact("cp1", "disk", "/var/lib/etcd", "free_mib", 200), "cp1 /var/lib/etcd", "less than 1024"),
+    Case(
+        "E0821",
+        fact("cp1", "disk", "/var/lib/etcd", "free_mib", 200),
+        "cp1 /var/lib/etcd",
+        "less than the required 1024",
+    ),
     Case(
         "E0821",
         fact("w1", "disk", "/var/lib/containerd", "available_mib", 7499),
         "w1 /var/lib/containerd",
-        "has 7499 of 50000 MiB available, and below 15% the kubelet evicts pods",
+        "has 7499 of 50000 MiB available, below the eviction threshold of 15%",
     ),
-    Case("E0821", fact("cp1", "disk", "/var/lib/kubelet", "available_mib", 4999), "cp1 /var/lib/kubelet", "below 10%"),
+    Case(
+        "E0821",
+        fact("cp1", "disk", "/var/lib/kubelet", "available_mib", 4999),
+        "cp1 /var/lib/kubelet",
+        "threshold of 10%",
+    ),
     Case(
         "E0821",
         both(
@@ -128,7 +138,7 @@ WRONG = [
             fact("w1", "disk", "/var/lib/kubelet", "available_mib", 10249),
         ),
         "w1 /var/lib/kubelet",
-        "below 20.5%",
+        "threshold of 20.5%",
     ),
     Case(
         "E0821",
@@ -137,7 +147,7 @@ WRONG = [
             fact("w1", "disk", "/var/lib/containerd", "available_mib", 5119),
         ),
         "w1 /var/lib/containerd",
-        "below 5Gi",
+        "threshold of 5Gi",
     ),
     Case("W0823", fact("w1", "kubeadm", "unknown_manifests", ["vip.yaml"]), "w1 static pod", "vip.yaml", fix=repaired),
     Case(

@@ -48,7 +48,7 @@ WRONG = [
         "W0890",
         fact("w1", "apparmor", "restricted"),
         "w1 kernel.apparmor_restrict_unprivileged_unconfined",
-        "will be set to 0",
+        "will be changed from 1 to 0",
         fix=value(CONTAINERD, "2.4.3*"),
     ),
 ]

@@ -62,7 +62,7 @@ WRONG = [
         "E0451",
         found(calico="calico-system", vxlan="CrossSubnet"),
         "kube_network_plugin",
-        "runs in the namespace calico-system already",
+        "is already installed in the namespace calico-system",
         on_calico,
         fix=value("kube_network_plugin", "none"),
     ),

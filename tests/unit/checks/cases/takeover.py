@@ -94,7 +94,7 @@ WRONG = [
         "E1070",
         both(ALWAYS_PULL, value("kube_apiserver_extra_args", EVENT_TTL)),
         "cp2 static pod manifests",
-        "AlwaysPullImages); this run would drop those of kube-apiserver",
+        "AlwaysPullImages); this run would drop the changes to kube-apiserver",
         living,
         fix=value("kube_apiserver_extra_args", [*EVENT_TTL, *KEEP_PULL]),
     ),
@@ -210,12 +210,12 @@ WRONG = [
         "'cilium' differs from the cluster's CNI plugin, flannel",
         by_hand,
     ),
-    Case("E1053", flannel(backend="host-gw"), "kube_network_plugin", "runs with the backend host-gw", by_hand),
+    Case("E1053", flannel(backend="host-gw"), "kube_network_plugin", "installed with the backend host-gw", by_hand),
     Case(
         "E1053",
         flannel(namespace="kube-system", backend="vxlan"),
         "kube_network_plugin",
-        "runs with the namespace kube-system",
+        "installed with the namespace kube-system",
         by_hand,
     ),
     Case(
