@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions of what the API servers depend on: admission webhooks, aggregated APIs, kubelets and controllers."""
+"""Conditions for API server dependencies: admission webhooks, aggregated APIs, kubelets and controllers."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .machines import BROKEN_MACHINE, duration
+from .machines import MACHINE_CAUSES, duration
 from .model import WARNING, Cluster, Condition, Fault
 
 #: Errors which show that the backend does not exist, so that no node or network fault is the cause.
@@ -46,7 +46,6 @@ def unreachable_kubelets(cluster: Cluster) -> Iterator[Fault]:
 
 
 def stuck_namespaces(cluster: Cluster) -> Iterator[Fault]:
-    """Namespaces whose deletion does not finish."""
     for namespace in cluster.objects.stuck_namespaces:
         yield Fault(f"namespace {namespace.name} is stuck in Terminating", state=WARNING, detail=namespace.message)
 
@@ -59,7 +58,7 @@ def leaderless_controllers(cluster: Cluster) -> Iterator[Fault]:
 
 
 #: Conditions whose failure makes a backend pod unreachable.
-_NO_ROUTE = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards", "PodRoutesExist", "PodNetworkConnects")
+_POD_CAUSES = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards", "PodRoutesExist", "PodNetworkConnects")
 
 CONDITIONS = (
     Condition(
@@ -68,15 +67,15 @@ CONDITIONS = (
         "start the webhook's pods, or delete its configuration"
         " (kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations)",
         unreachable_webhooks,
-        _NO_ROUTE,
+        _POD_CAUSES,
     ),
     Condition(
         "ControllersWork",
         "New pods are not scheduled, and failed pods are not replaced.",
-        "check their containers on the control planes (crictl ps -a, crictl logs)",
+        "check the scheduler and controller manager containers on the control planes (crictl ps -a, crictl logs)",
         leaderless_controllers,
         (
-            *BROKEN_MACHINE,
+            *MACHINE_CAUSES,
             "ContainerdRuns",
             "KubeletRuns",
             "EtcdMembersWork",
@@ -90,15 +89,15 @@ CONDITIONS = (
         "kubectl logs, exec and top fail for pods on these nodes.",
         "check what blocks TCP port 10250 from the control planes (nft list ruleset, iptables -S INPUT)",
         unreachable_kubelets,
-        (*BROKEN_MACHINE, "KubeletRuns", "NodesAreReady", "EtcdMembersConnect"),
+        (*MACHINE_CAUSES, "KubeletRuns", "NodesAreReady", "EtcdMembersConnect"),
     ),
     Condition(
         "ApisAreServed",
-        "Clients of this API fail, such as kubectl top or autoscaling, and namespaces cannot be deleted.",
-        "start the pods that serve it, or delete it if it is no longer needed (kubectl delete apiservice)",
+        "Clients of this API, such as kubectl top or autoscalers, fail, and namespaces cannot be deleted.",
+        "start the pods that serve this API, or remove the API if it is unused (kubectl delete apiservice)",
         unavailable_apis,
         (
-            *_NO_ROUTE,
+            *_POD_CAUSES,
             "CertificatesAreValid",
             "SystemPodsRun",
             "PodsStart",

@@ -12,7 +12,7 @@ from itertools import chain
 from ..core.paths import COMPONENTS
 from ..host.apparmor import RESTRICTION
 from ..kubeadm.crashes import Crash
-from .machines import BROKEN_NODE, stopped_service
+from .machines import NODE_CAUSES, stopped_service
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 SYSTEM_NAMESPACES = ("kube-system", "kube-flannel", "calico-system")
@@ -35,20 +35,20 @@ def _crashes(cluster: Cluster, category: str) -> Iterator[tuple[str, Crash]]:
             yield from ((host, crash) for crash in facts.containers["ended"] if _category(crash) == category)
 
 
-def crashed(category: str, cluster: Cluster) -> Iterator[Fault]:
-    """Crashed containers of one category. An application crash is a warning, and is ignored the first time."""
+def crashed_containers(category: str, cluster: Cluster) -> Iterator[Fault]:
+    """Crashed containers of one category. An application's crash is only a warning, and only after a restart."""
     for host, crash in _crashes(cluster, category):
         if category == APPLICATION and not crash["restarts"]:
             continue
         restarts = f", restarted {crash['restarts']} times" if crash["restarts"] > 1 else ""
         log = f": {crash['said']}" if crash["said"] else ""
         detail = f"pod {crash['pod']}, exit code {crash['exit_code']}{restarts}{log}"
-        where, state = (f" in namespace {crash['namespace']}", WARNING) if category == APPLICATION else ("", ERROR)
+        scope, state = (f" in namespace {crash['namespace']}", WARNING) if category == APPLICATION else ("", ERROR)
         problem = "crashed" if crash["exit_code"] else "keeps exiting without an error (CrashLoopBackOff)"
-        yield Fault(f"container {crash['name']}{where} {problem}", (host,), state, detail)
+        yield Fault(f"container {crash['name']}{scope} {problem}", (host,), state, detail)
 
 
-def not_started(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:
+def unstarted_static_pods(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:
     """The static pods in `names` that have a manifest but no container."""
     for host, facts in cluster.facts_of(cluster.control_planes):
         if not facts.kubeadm or not facts.containers or facts.containers.get("wrong"):
@@ -103,39 +103,41 @@ CONDITIONS = (
         "EtcdRuns",
         "An etcd member is down, so fault tolerance is reduced.",
         f"{_FIX_READ_LOG}; for external etcd, journalctl -u etcd",
-        lambda cluster: chain(stopped_service("etcd", cluster), crashed(ETCD, cluster), not_started((ETCD,), cluster)),
-        (*BROKEN_NODE, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes"),
+        lambda cluster: chain(
+            stopped_service("etcd", cluster), crashed_containers(ETCD, cluster), unstarted_static_pods((ETCD,), cluster)
+        ),
+        (*NODE_CAUSES, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes"),
     ),
     Condition(
         "ComponentsRun",
         "A control plane component is down, so fault tolerance is reduced.",
         _FIX_READ_LOG,
-        lambda cluster: chain(crashed(COMPONENT, cluster), not_started(COMPONENTS, cluster)),
-        (*BROKEN_NODE, *_NODE_SETUP_CAUSES, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
+        lambda cluster: chain(crashed_containers(COMPONENT, cluster), unstarted_static_pods(COMPONENTS, cluster)),
+        (*NODE_CAUSES, *_NODE_SETUP_CAUSES, "EtcdRuns", "EtcdMembersWork", "EtcdHasQuorum"),
     ),
     Condition(
         "DnsHasNoLoop",
         "Pods cannot resolve Service names or external names.",
-        "use the upstream name servers in resolvConf (kube_kubelet_config) or in the Corefile's forward plugin",
+        "point resolvConf (kube_kubelet_config) or the Corefile's forward plugin at non-loopback name servers",
         dns_loops,
     ),
     Condition(
         "SystemPodsRun",
-        "System pods provide networking, DNS and IP addresses to all other pods.",
+        "Other pods may lose networking or DNS while a system pod is down.",
         _FIX_READ_LOG,
-        partial(crashed, SYSTEM_POD),
-        (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "EndpointAnswers"),
+        partial(crashed_containers, SYSTEM_POD),
+        (*NODE_CAUSES, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "EndpointAnswers"),
     ),
     Condition(
         "ApplicationsRun",
         "A container in CrashLoopBackOff is unavailable, and its restart delay keeps growing.",
         "read the container log with kubectl logs --previous",
-        partial(crashed, APPLICATION),
-        (*BROKEN_NODE, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "DnsHasNoLoop", "DnsAnswers", "SystemPodsRun"),
+        partial(crashed_containers, APPLICATION),
+        (*NODE_CAUSES, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "DnsHasNoLoop", "DnsAnswers", "SystemPodsRun"),
     ),
     Condition(
         "ContainersCanSignal",
-        "PostgreSQL cannot start or checkpoint if the processes of a container cannot signal each other.",
+        "Applications whose processes signal each other, such as PostgreSQL, fail to start or to checkpoint.",
         f"{_FIX_SYSCTL}; {_UPGRADE_CONTAINERD}",
         denied_signals,
     ),

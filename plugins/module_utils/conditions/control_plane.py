@@ -30,12 +30,11 @@ _FREE_SPACE = (
 
 def all_members(cluster: Cluster) -> Sequence[MemberStatus]:
     """The etcd members, including learners, as reported by the control plane that reaches most of them."""
-    lists = [view.etcd["members"] for view in cluster.views.values() if view.etcd]
-    return max(lists, key=lambda members: (sum(map(is_healthy, members)), sum(map(responds, members))), default=())
+    reports = [view.etcd["members"] for view in cluster.views.values() if view.etcd]
+    return max(reports, key=lambda members: (sum(map(is_healthy, members)), sum(map(responds, members))), default=())
 
 
 def voting_members(cluster: Cluster) -> list[MemberStatus]:
-    """The etcd members without learners."""
     return [one for one in all_members(cluster) if not one["is_learner"]]
 
 
@@ -55,42 +54,42 @@ def is_leaderless(voters: Sequence[MemberStatus]) -> bool:
 
 
 def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
-    """Loss of quorum. An etcd member or the API servers must confirm it; unreachable hosts are not enough."""
+    """Report lost quorum if etcd or the API servers confirm it. Hosts that are unreachable by SSH do not prove it."""
     voters, hosts = voting_members(cluster), cluster.etcd_hosts or cluster.control_planes
     if voters:
-        down = [host for one in voters if not responds(one) for host in cluster.host_of(one["name"])]
+        down_hosts = [host for one in voters if not responds(one) for host in cluster.host_of(one["name"])]
         total, up, is_lost = len(voters), sum(map(responds, voters)), is_leaderless(voters)
     else:  # no member returned the member list, so count the inventory's hosts
-        down = list(filter(cluster.is_down, hosts))
-        total, up = len(hosts), len(hosts) - len(down)
+        down_hosts = list(filter(cluster.is_down, hosts))
+        total, up = len(hosts), len(hosts) - len(down_hosts)
         is_lost = up < majority(total) and any(cluster.facts_of(cluster.control_planes)) and is_api_down(cluster)
     if is_lost:
         message = f"etcd has no quorum: {up} of {total} members respond, {majority(total)} are needed"
         if up >= majority(total):
             message = f"etcd has no leader, although {up} of {total} members respond"
-        yield Fault(message, suspects=tuple(down or hosts), cluster_wide=True)
+        yield Fault(message, suspects=tuple(down_hosts or hosts), cluster_wide=True)
 
 
 def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
     """etcd members that never started, do not respond, have an alarm, or are close to their quota."""
     voters = voting_members(cluster)
-    for one in all_members(cluster):
-        if one["is_learner"] and not one["name"]:
+    for member in all_members(cluster):
+        if member["is_learner"] and not member["name"]:
             fix = "run cluster.yml to remove the learner; no other member can join until then"
-            yield Fault(f"etcd learner {', '.join(one['peer_urls'])} has never started", state=WARNING, fix=fix)
-    for one in voters:
-        hosts = cluster.host_of(one["name"])
-        subject = "the etcd member" if hosts else f"etcd member {one['name'] or ', '.join(one['peer_urls'])}"
-        size, quota = one["db_size"] or 0, one["db_size_quota"]
-        if one["alarms"]:
-            is_full = "NOSPACE" in one["alarms"]
+            yield Fault(f"etcd learner {', '.join(member['peer_urls'])} has never started", state=WARNING, fix=fix)
+    for member in voters:
+        hosts = cluster.host_of(member["name"])
+        subject = "the etcd member" if hosts else f"etcd member {member['name'] or ', '.join(member['peer_urls'])}"
+        size, quota = member["db_size"] or 0, member["db_size_quota"]
+        if member["alarms"]:
+            is_full = "NOSPACE" in member["alarms"]
             detail = "the database has reached its quota and rejects writes" if is_full else ""
-            message = f"{subject} has an active alarm: {', '.join(one['alarms'])}"
+            message = f"{subject} has an active alarm: {', '.join(member['alarms'])}"
             yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=_FREE_SPACE if is_full else "")
-        elif not responds(one) or not (is_healthy(one) or is_leaderless(voters)):
-            yield Fault(f"{subject} does not respond", hosts, detail=one["error"])
+        elif not responds(member) or not (is_healthy(member) or is_leaderless(voters)):
+            yield Fault(f"{subject} does not respond", hosts, detail=member["error"])
         elif quota and (used := 100 * size / quota) > MAX_QUOTA_PERCENT:
-            unused = 100 * (1 - (one["db_size_in_use"] or 0) / size)
+            unused = 100 * (1 - (member["db_size_in_use"] or 0) / size)
             defragment = f"run etcdctl defrag on one member at a time, which frees {unused:.0f} % of the database"
             fix = defragment if unused > DEFRAGMENT_PERCENT else _FREE_SPACE
             yield Fault(f"{subject} uses {used:.0f} % of its storage quota", hosts, WARNING, fix=fix, harmless=True)
@@ -104,13 +103,12 @@ def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
         if view.etcd
     }
     running = {peer for peers in reachable.values() for peer, is_reached in peers.items() if is_reached}
-    links = [{host, peer} for host, peers in reachable.items() for peer in running if not peers.get(peer, True)]
-    if len(links) > 1:
-        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, links))
+    broken_links = [{host, peer} for host, peers in reachable.items() for peer in running if not peers.get(peer, True)]
+    if len(broken_links) > 1:
+        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, broken_links))
 
 
 def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts whose scheduled etcd snapshots fail."""
     for host, facts in cluster.facts_of(cluster.hosts):
         if (status := facts.snapshots) and status["wrong"]:
             age = duration(facts.epoch - status["last"])
@@ -121,12 +119,14 @@ def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
 def stale_backups(cluster: Cluster) -> Iterator[Fault]:
     """Corrupt backups, and clusters without a recent backup or snapshot."""
     backups = {host: facts.backup for host, facts in cluster.facts_of(cluster.control_planes) if facts.backup}
-    for host, one in backups.items():
-        if one["wrong"]:
-            yield Fault(f"the backup {one['path']} is corrupt", (host,), WARNING, one["wrong"], fix="run backup.yml")
+    for host, backup in backups.items():
+        if backup["wrong"]:
+            yield Fault(
+                f"the backup {backup['path']} is corrupt", (host,), WARNING, backup["wrong"], fix="run backup.yml"
+            )
     snapshots = [facts.snapshots for facts in cluster.facts.values() if facts.snapshots]
     # `last` is 0 until a new timer has taken its first snapshot.
-    times = [one["last"] for one in (*backups.values(), *snapshots) if one["last"] and not one["wrong"]]
+    times = [backup["last"] for backup in (*backups.values(), *snapshots) if backup["last"] and not backup["wrong"]]
     created = cluster.objects.created or cluster.now
     age = cluster.now - max(times or [created])
     if age > MAX_BACKUP_AGE_DAYS * DAY:
@@ -158,13 +158,11 @@ def is_api_down(cluster: Cluster) -> bool:
 
 
 def api_down(cluster: Cluster) -> Iterator[Fault]:
-    """A fault if no API server is ready."""
     if is_api_down(cluster) and cluster.knows_state_of(cluster.control_planes):
         yield Fault("the API is down: no API server is ready", suspects=cluster.control_planes, cluster_wide=True)
 
 
 def unready_api_servers(cluster: Cluster) -> Iterator[Fault]:
-    """Individual API servers that are not ready."""
     for host, view in cluster.views.items():
         if view.api_error:
             yield Fault("the API server is not ready", (host,), detail=view.api_error)
@@ -172,7 +170,7 @@ def unready_api_servers(cluster: Cluster) -> Iterator[Fault]:
 
 def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that cannot reach the API endpoint in their kubelet.conf."""
-    # Load balancers send some clients to an API server that has just failed, or whose certificate is invalid.
+    # A control plane can be the cause too: a load balancer may forward to a failed API server or a bad certificate.
     suspects = (*cluster.load_balancers, *cluster.control_planes)
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.endpoint_error and facts.kubeadm:
@@ -181,21 +179,21 @@ def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
 
 
 def misplaced_vip(cluster: Cluster) -> Iterator[Fault]:
-    """A fault if the virtual IP is on no load balancer, on several, or on another host."""
+    """Report a fault unless exactly one load balancer, and no other host, holds the virtual IP."""
     if not cluster.vip:
         return
-    holders = tuple(host for host, facts in cluster.facts_of(cluster.hosts) if cluster.vip in (facts.addresses or ()))
+    vip_hosts = tuple(host for host, facts in cluster.facts_of(cluster.hosts) if cluster.vip in (facts.addresses or ()))
     errors = _endpoint_errors(cluster)
     # A load balancer that Ansible cannot reach may still hold the VIP, unless no node reaches the API either.
-    is_certain = cluster.errors.keys().isdisjoint(cluster.load_balancers) or (errors and all(errors))
-    if unexpected := tuple(host for host in holders if host not in cluster.load_balancers):
+    is_conclusive = cluster.errors.keys().isdisjoint(cluster.load_balancers) or (errors and all(errors))
+    if other_hosts := tuple(host for host in vip_hosts if host not in cluster.load_balancers):
         fix = "remove the address from this host (ip address del), and find out what added it"
-        yield Fault(f"the virtual IP {cluster.vip} is on a host that is not a load balancer", unexpected, fix=fix)
-    elif not holders and is_certain and cluster.knows_state_of(cluster.load_balancers):
+        yield Fault(f"the virtual IP {cluster.vip} is on a host that is not a load balancer", other_hosts, fix=fix)
+    elif not vip_hosts and is_conclusive and cluster.knows_state_of(cluster.load_balancers):
         message = f"no load balancer holds the virtual IP {cluster.vip}"
         yield Fault(message, suspects=cluster.load_balancers, cluster_wide=True)
-    elif len(holders) > 1:
-        yield Fault(f"several load balancers hold the virtual IP {cluster.vip}", holders)
+    elif len(vip_hosts) > 1:
+        yield Fault(f"several load balancers hold the virtual IP {cluster.vip}", vip_hosts)
 
 
 def unused_api_servers(cluster: Cluster) -> Iterator[Fault]:
@@ -238,14 +236,14 @@ CONDITIONS = (
     ),
     Condition(
         "AddressIsHeld",
-        "Nodes and administrators reach the API at this virtual IP.",
+        "Nodes and administrators cannot reach the API reliably unless exactly one load balancer holds the virtual IP.",
         "check keepalived on the load balancers (journalctl -u keepalived), and the network between them",
         misplaced_vip,
         ("HostsAnswer", "KeepalivedRuns", "HaproxyRuns", "ApiAnswers"),
     ),
     Condition(
         "EndpointAnswers",
-        "The kubelet reports to this endpoint. Without it the node becomes NotReady, and its pods are evicted later.",
+        "A node whose kubelet cannot reach the API becomes NotReady, and its pods are later evicted.",
         "check that the address is correct, which host holds it, and whether a firewall blocks it",
         unreachable_endpoint,
         (

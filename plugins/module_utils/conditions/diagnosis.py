@@ -82,7 +82,6 @@ class Problem:
 
     @property
     def fix(self) -> str:
-        """The most specific fix."""
         return self.fault.fix or self.condition.fix
 
     @property

@@ -28,10 +28,10 @@ _ROTATE_CA = "follow 'Manual Rotation of CA Certificates' on kubernetes.io; no p
 #: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
 _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
-    "etcd's ": "run cluster.yml, which renews it",
+    "etcd's ": "run cluster.yml, which renews the certificates of external etcd",
     "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
-    "kubelet-client": "find out why the kubelet has not rotated it (journalctl -u kubelet); if it has expired, run"
-    " remove_node.yml and then cluster.yml",
+    "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet); if it has"
+    " expired, run remove_node.yml and then cluster.yml",
 }
 
 
@@ -72,11 +72,11 @@ def _is_below(percent: int, free: int, total: int) -> bool:
     return 100 * free < percent * total
 
 
-def unmounted(cluster: Cluster) -> Iterator[Fault]:
+def unmounted_file_systems(cluster: Cluster) -> Iterator[Fault]:
     """File systems in /etc/fstab or in a mount unit that are not mounted."""
     for host, facts in cluster.facts_of(cluster.hosts):
         if facts.unmounted:
-            yield Fault(f"the file system for {', '.join(facts.unmounted)} is not mounted", (host,))
+            yield Fault(f"the file system of {', '.join(facts.unmounted)} is not mounted", (host,))
 
 
 def clock_skew(cluster: Cluster) -> Iterator[Fault]:
@@ -90,23 +90,22 @@ def clock_skew(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} other hosts", (host,))
 
 
-def swap(cluster: Cluster) -> Iterator[Fault]:
+def enabled_swap(cluster: Cluster) -> Iterator[Fault]:
     """Nodes with swap enabled whose kubelet does not allow it."""
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.machine and predicates.swap_blocks_kubelet(devices := facts.machine["swap"], facts.swap_allowed):
             yield Fault(f"swap is on ({', '.join(devices)}), which prevents the kubelet from starting", (host,))
 
 
-def forwarding(cluster: Cluster) -> Iterator[Fault]:
+def disabled_forwarding(cluster: Cluster) -> Iterator[Fault]:
     """Nodes whose kernel does not forward pod traffic."""
     for host, facts in cluster.facts_of(cluster.nodes):
         disabled = [f"net.{name.replace('/', '.')}" for name, value in (facts.forwarding or {}).items() if value == "0"]
         if disabled:
-            yield Fault(f"the kernel does not forward pod traffic: {' and '.join(disabled)} is 0", (host,))
+            yield Fault(f"forwarding of pod traffic is disabled ({', '.join(disabled)})", (host,))
 
 
 def low_memory(cluster: Cluster) -> Iterator[Fault]:
-    """Hosts that are almost out of memory."""
     for host, facts in cluster.facts_of(cluster.hosts):
         if (memory := facts.memory) and _is_below(MIN_MEMORY_PERCENT, memory.available_mib, memory.total_mib):
             yield Fault(f"only {memory.available_mib} of {memory.total_mib} MiB of memory are available", (host,))
@@ -134,13 +133,13 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
             expiring = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
             if expired:
                 age = duration(-min(remaining.values()))
-                yield Fault(f"{_certificates(expired)} expired {age} ago", (host,), fix=fix)
+                yield Fault(f"{_describe_certificates(expired)} expired {age} ago", (host,), fix=fix)
             if expiring:
-                message = f"{_certificates(list(expiring))} will expire in {duration(min(expiring.values()))}"
+                message = f"{_describe_certificates(list(expiring))} will expire in {duration(min(expiring.values()))}"
                 yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
-def _certificates(names: list[str]) -> str:
+def _describe_certificates(names: list[str]) -> str:
     return f"the certificate{'s' if len(names) > 1 else ''} {', '.join(names)}"
 
 
@@ -155,7 +154,7 @@ def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
 
 def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
     """Hosts on which a required or enabled systemd service is missing, stopped or unhealthy."""
-    required_on = {
+    required_hosts = {
         "containerd": cluster.nodes,
         "kubelet": cluster.nodes,
         "haproxy": cluster.load_balancers,
@@ -168,15 +167,15 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
         unit = facts.services.get(name)
         error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("wrong")}.get(name)
         if unit is None:
-            if host in required_on:
+            if host in required_hosts:
                 yield Fault(f"{name} is not installed", (host,))
-        elif not unit.ready and (host in required_on or unit.enabled):
+        elif not unit.ready and (host in required_hosts or unit.enabled):
             when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
             detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
             yield Fault(f"{name} is not running", (host,), detail=detail)
         elif error:
             yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error))
-        elif host in required_on and not unit.enabled:
+        elif host in required_hosts and not unit.enabled:
             fix = f"run systemctl enable {name}"
             yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
 
@@ -190,9 +189,9 @@ def duration(seconds: float) -> str:
 
 
 #: Conditions whose failure breaks almost everything on a host.
-BROKEN_MACHINE = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
+MACHINE_CAUSES = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
 #: Conditions whose failure breaks almost every Kubernetes component on a host.
-BROKEN_NODE = (*BROKEN_MACHINE, "CertificatesAreValid")
+NODE_CAUSES = (*MACHINE_CAUSES, "CertificatesAreValid")
 #: The conditions of the services that start pods and keep them running.
 NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
 
@@ -213,7 +212,7 @@ CONDITIONS = (
         "DisksMounted",
         "Data is written to the wrong disk, and the existing data appears to be lost.",
         "mount the file system (mount -a), and find out why it was not mounted at boot",
-        unmounted,
+        unmounted_file_systems,
     ),
     Condition(
         "ClocksAgree",
@@ -237,13 +236,13 @@ CONDITIONS = (
         "SwapIsOff",
         "With swap on, the kubelet exits at its next start, at the latest after a reboot.",
         "run cluster.yml with kube_swap_off: true, or run swapoff -a and remove swap from /etc/fstab",
-        swap,
+        enabled_swap,
     ),
     Condition(
         "KernelForwards",
         "Pods on this node cannot reach other pods or Services.",
         "run cluster.yml to set the sysctl, and check what overrides it at boot (sysctl --system)",
-        forwarding,
+        disabled_forwarding,
     ),
     Condition(
         "CertificatesAreValid",
@@ -257,27 +256,27 @@ CONDITIONS = (
         "No container starts or restarts on this host.",
         "run systemctl start containerd, and check journalctl -u containerd",
         partial(stopped_service, "containerd"),
-        BROKEN_MACHINE,
+        MACHINE_CAUSES,
     ),
     Condition(
         "KubeletRuns",
         "No pod starts or restarts on this node. It becomes NotReady within a minute, and its pods are evicted later.",
         "run systemctl start kubelet, and check journalctl -u kubelet",
         partial(stopped_service, "kubelet"),
-        (*BROKEN_MACHINE, "SwapIsOff", "CertificatesAreValid", "HostsAreNodes", "ContainerdRuns"),
+        (*MACHINE_CAUSES, "SwapIsOff", "CertificatesAreValid", "HostsAreNodes", "ContainerdRuns"),
     ),
     Condition(
         "HaproxyRuns",
         "Clients cannot reach the API through this host. Without a second load balancer, the API is down.",
         "run systemctl start haproxy, and check journalctl -u haproxy",
         partial(stopped_service, "haproxy"),
-        BROKEN_MACHINE,
+        MACHINE_CAUSES,
     ),
     Condition(
         "KeepalivedRuns",
         "This host cannot take over the virtual IP when another load balancer fails.",
         "run systemctl start keepalived, and check journalctl -u keepalived",
         partial(stopped_service, "keepalived"),
-        BROKEN_MACHINE,
+        MACHINE_CAUSES,
     ),
 )

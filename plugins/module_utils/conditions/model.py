@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The types of a health check: the observed cluster, a condition, and a fault, which violates a condition."""
+"""The types of a health check: the observed cluster, a condition, and a fault (a violation of a condition)."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ WARNING = "warning"
 
 
 class CheckInfo(TypedDict, total=False):
-    """The result of check_info: the facts (`host`), or else an error (`silent`) and whether it timed out (`late`)."""
+    """The result of check_info. `host` has the facts. On failure, `silent` is the error and `late` marks a timeout."""
 
     host: Mapping[str, object]
     silent: str
@@ -88,9 +88,9 @@ class Fault:
     state: str = ERROR
     detail: str = ""  # the error or log line of the component
     suspects: tuple[str, ...] = ()  # other hosts whose faults may cause this one
-    cluster_wide: bool = False  # it may cause faults on any host
+    cluster_wide: bool = False  # this fault may cause other faults on any host
     fix: str = ""  # replaces the condition's fix
-    harmless: bool = False  # it has broken nothing yet, so it explains no other fault
+    harmless: bool = False  # nothing is broken yet, so this fault is never the cause of another
 
 
 @dataclass(frozen=True)

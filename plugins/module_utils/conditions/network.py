@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ..api.service_path import Diagnosis
 from ..facts.health_model import Overlay
 from ..kubeadm.cluster_objects import COREDNS
-from .machines import BROKEN_NODE, NODE_SERVICES
+from .machines import NODE_CAUSES, NODE_SERVICES
 from .model import WARNING, Cluster, Condition, Fault, common_hosts
 
 
@@ -22,24 +22,24 @@ def _overlays(cluster: Cluster) -> tuple[dict[str, Overlay], dict[str, str]]:
 
 def missing_routes(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that cannot route to other nodes' pods, because an interface is down or a route is missing."""
-    overlays, owners = _overlays(cluster)
+    overlays, peers = _overlays(cluster)
     for host, overlay in overlays.items():
-        unrouted = [peer for address, peer in owners.items() if address not in (overlay["own"], *overlay["routes"])]
+        unrouted = [peer for address, peer in peers.items() if address not in (overlay["own"], *overlay["routes"])]
         if overlay["down"]:
             yield Fault(f"the pod network interface {', '.join(overlay['down'])} is down", (host,))
-        elif owners and not overlay["own"]:
+        elif peers and not overlay["own"]:
             yield Fault("the pod network interface is missing on this node", (host,))
         elif unrouted:
             yield Fault(f"there is no route to the pods of {', '.join(unrouted)}", (host,))
 
 
 def broken_overlay(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes that cannot exchange pod traffic. Peers without facts are down or no longer in the inventory."""
-    overlays, owners = _overlays(cluster)
-    if links := [{host, owners[ip]} for host, one in overlays.items() for ip in one["unreached"] if ip in owners]:
+    """Nodes that cannot exchange pod traffic. Peers without facts (down, or not in the inventory) are skipped."""
+    overlays, peers = _overlays(cluster)
+    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["unreached"] if ip in peers]:
         detail = "no packets get through flannel.1"
         yield Fault("pods cannot reach pods on other nodes", common_hosts(cluster, links), detail=detail)
-    if links := [{host, owners[ip]} for host, one in overlays.items() for ip in one["only_small"] if ip in owners]:
+    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["only_small"] if ip in peers]:
         detail = "the MTU of flannel.1 is too large for the underlying network"
         yield Fault("large packets between pods are lost", common_hosts(cluster, links), detail=detail)
 
@@ -111,35 +111,35 @@ CONDITIONS = (
         "Pods on this node cannot communicate with pods on other nodes.",
         "restart the flannel pod on this node (kubectl -n kube-flannel delete pod), which recreates the routes",
         missing_routes,
-        (*BROKEN_NODE, "SystemPodsRun"),
+        (*NODE_CAUSES, "SystemPodsRun"),
     ),
     Condition(
         "PodNetworkConnects",
         "Services work only for some pods, and DNS lookups fail intermittently.",
         "check what blocks UDP port 8472 between these nodes, and the flannel logs (kubectl -n kube-flannel logs)",
         broken_overlay,
-        (*BROKEN_NODE, "SystemPodsRun", "KernelForwards", "PodRoutesExist", "EtcdMembersConnect"),
+        (*NODE_CAUSES, "SystemPodsRun", "KernelForwards", "PodRoutesExist", "EtcdMembersConnect"),
     ),
     Condition(
         "PodsReachOthers",
         "Applications on this node fail, although the node itself appears healthy.",
         "check what drops forwarded packets (iptables -S FORWARD, nft list ruleset)",
         isolated_pods,
-        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE),
+        (*NODE_CAUSES, *NODE_SERVICES, *_DATA_PLANE),
     ),
     Condition(
         "DnsAnswers",
         "Pods cannot resolve Service names, so most applications fail.",
         "check the CoreDNS pods (kubectl -n kube-system get pods -l k8s-app=kube-dns) and kube-proxy",
         failing_dns,
-        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
+        (*NODE_CAUSES, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "ApiAnswers", "NodesAreReady", "PodsStart"),
     ),
     Condition(
         "NameServersAnswer",
         "Pods cannot resolve external names, and image pulls may fail.",
         "correct the name servers in the host's /etc/resolv.conf or in the forward plugin of CoreDNS's Corefile",
         failing_name_servers,
-        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "DnsAnswers"),
+        (*NODE_CAUSES, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "DnsAnswers"),
     ),
     Condition(
         "PoliciesHold",
@@ -152,6 +152,6 @@ CONDITIONS = (
         "Clients cannot reach the Service in kube_check_service.",
         "check the Service's DNS name, selector, endpoints and pods",
         broken_service,
-        (*BROKEN_NODE, *NODE_SERVICES, *_DATA_PLANE, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
+        (*NODE_CAUSES, *NODE_SERVICES, *_DATA_PLANE, "ApiAnswers", "ControllersWork", "DnsAnswers", "NodesAreReady"),
     ),
 )

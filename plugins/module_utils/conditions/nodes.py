@@ -12,7 +12,7 @@ from ..core import versions
 from ..core.paths import KUBEADM_MANIFESTS
 from ..facts import predicates
 from ..kubeadm.host_state import NONE, PARTIAL
-from .machines import BROKEN_NODE, NODE_SERVICES
+from .machines import NODE_CAUSES, NODE_SERVICES
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 COMPONENT_NAMES = tuple(name.partition(".")[0] for name in KUBEADM_MANIFESTS)
@@ -40,10 +40,10 @@ def mixed_versions(cluster: Cluster) -> Iterator[Fault]:
     for node in cluster.objects.nodes:
         by_version[node["version"]] = by_version.get(node["version"], ()) + cluster.host_of(node["name"])
     parsed = {version: versions.parse(version) or versions.Version(0, 0, 0) for version in by_version}
-    control_plane = [
+    control_plane_versions = [
         version for version, hosts in by_version.items() if not set(hosts).isdisjoint(cluster.control_planes)
     ]
-    newest = max(control_plane or by_version, key=lambda version: parsed[version], default="")
+    newest = max(control_plane_versions or by_version, key=lambda version: parsed[version], default="")
     for version, hosts in by_version.items():
         if parsed[version] > parsed[newest]:
             fix = f"reinstall kubelet {newest}, find out what upgraded it, and pin it (apt-mark hold kubelet)"
@@ -68,7 +68,7 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
             yield Fault(message, (host,), fix="move the copy out of /etc/kubernetes/manifests")
         if unmanaged := [name for name in kubeadm.unknown_manifests if name not in copies]:
             message = f"the kubelet runs the manifest {', '.join(unmanaged)}, which kubeadm does not manage"
-            fix = "remove it from /etc/kubernetes/manifests unless it is intended"
+            fix = "remove the file from /etc/kubernetes/manifests if you do not need this static pod"
             yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
@@ -81,7 +81,7 @@ def duplicate_machine_ids(cluster: Cluster) -> Iterator[Fault]:
     for hosts in hosts_by_id.values():
         if len(hosts) > 1:
             fix = "remove /etc/machine-id and run systemd-machine-id-setup on all but one of these hosts"
-            message = "the hosts have the same machine ID, and may be assigned the same addresses"
+            message = "the hosts have the same machine ID, so they may be assigned the same addresses"
             yield Fault(message, tuple(hosts), WARNING, fix=fix, harmless=True)
 
 
@@ -93,7 +93,6 @@ def removed_apis(cluster: Cluster) -> Iterator[Fault]:
 
 
 def cordoned_nodes(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes that are marked unschedulable."""
     for node in cluster.objects.nodes:
         if node["unschedulable"]:
             hosts = cluster.host_of(node["name"])
@@ -101,7 +100,7 @@ def cordoned_nodes(cluster: Cluster) -> Iterator[Fault]:
 
 
 def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
-    """Pods that do not start or do not become ready. Only system pods are errors."""
+    """Pods that do not start or do not become ready. System pods are errors, and others warnings."""
     views = cluster.views.values()
     problems = next((view.pod_problems for view in views if view.pod_problems), ())
     for pod in problems if any(view.objects for view in views) else ():
@@ -111,7 +110,9 @@ def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
         state = ERROR if name.startswith("kube-") else WARNING
         yield Fault(message, hosts, state, pod["said"], () if hosts else cluster.nodes, cluster_wide=name in ESSENTIAL)
     for message in cluster.objects.scaled_to_zero:
-        yield Fault(message, cluster_wide=True, fix="correct it with kubectl -n kube-system edit, or run cluster.yml")
+        yield Fault(
+            message, cluster_wide=True, fix="fix its replicas or nodeSelector with kubectl edit, or run cluster.yml"
+        )
 
 
 # If one of these conditions fails, object statuses are no longer updated.
@@ -120,7 +121,7 @@ _STATUS_CAUSES = ("EtcdMembersWork", "WebhooksAnswer", "ControllersWork")
 CONDITIONS = (
     Condition(
         "HostsAreNodes",
-        "The missing components do not work, or do not come back after a reboot.",
+        "Components of a partly configured node may not run, or may not start again after a reboot.",
         "run cluster.yml, which completes an interrupted setup",
         lambda cluster: chain(incomplete_nodes(cluster), duplicate_machine_ids(cluster)),
         ("DisksHaveRoom", "DisksMounted"),
@@ -149,7 +150,7 @@ CONDITIONS = (
         "check the pod's events with kubectl describe pod",
         stuck_pods,
         (
-            *BROKEN_NODE,
+            *NODE_CAUSES,
             *NODE_SERVICES,
             *_STATUS_CAUSES,
             "ComponentsRun",
@@ -165,7 +166,7 @@ CONDITIONS = (
         "check kubectl describe node, and journalctl -u kubelet on the host",
         unhealthy_nodes,
         (
-            *BROKEN_NODE,
+            *NODE_CAUSES,
             *NODE_SERVICES,
             *_STATUS_CAUSES,
             "ApiServersAreReady",

@@ -49,7 +49,7 @@ def state(problems: Sequence[Problem]) -> str:
 
 
 def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]]:
-    """The terminal report as pairs of state, which selects the color, and text."""
+    """The terminal report as (state, text) pairs. The state selects the color."""
     service = service_diagnosis(cluster)
     output = [("ok", f"{service['name']} is reachable: {service['way']}.")] if service.get("way") else []
     if not problems:
@@ -106,7 +106,7 @@ def document(cluster: Cluster, problems: Sequence[Problem], accepted: Collection
     """The JSON report: the state of each condition, and the problems in order of severity."""
     states = {one.name: "accepted" if one.name in accepted else "ok" for one in CONDITIONS}
     failing: dict[str, str] = {}
-    for one in (found for problem in problems for found in (problem, *problem.effects)):
+    for one in (member for problem in problems for member in (problem, *problem.effects)):
         failing[one.condition.name] = min(one.fault.state, failing.get(one.condition.name, one.fault.state))
     return {
         "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(cluster.now)),

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions that the cluster matches the inventory: nodes, version, settings and CNI plugin."""
+"""Health conditions that compare the cluster with the inventory: nodes, version, settings and CNI plugin."""
 
 from __future__ import annotations
 
@@ -18,30 +18,30 @@ from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
 MAX_MESSAGE_LENGTH = 1000
-_KEEP_MANUAL_CHANGES = "run cluster.yml --check, which prints the inventory settings that preserve these changes"
+_FIX_MANUAL_CHANGES = "run cluster.yml --check, which prints the inventory settings that preserve these changes"
 
 
 def desired_config(inventory: Inventory, stored: Configuration) -> Configuration:
     """The configuration that the inventory specifies, with the cluster's current endpoint and certificate SANs."""
     if inventory.invalid & {f"kube_{name}" for name in documents.SETTINGS}:
         return stored  # the inventory check has printed the error, and cluster.yml would apply nothing
-    external = (stored.cluster.get("etcd") or {}).get("external") or {}
+    external_etcd = (stored.cluster.get("etcd") or {}).get("external") or {}
     endpoint, sans = str(stored.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(stored.cluster)
-    shared = documents.settings(inventory, endpoint, sans, external.get("endpoints") or ())
-    return drift.of_documents(documents.of_existing_cluster(shared))
+    settings = documents.settings(inventory, endpoint, sans, external_etcd.get("endpoints") or ())
+    return drift.of_documents(documents.of_existing_cluster(settings))
 
 
 def differences(cluster: Cluster) -> Iterator[Fault]:
     """All differences between the inventory and the cluster."""
-    yield from _nodes(cluster)
-    yield from _containerd(cluster)
+    yield from _node_faults(cluster)
+    yield from _containerd_faults(cluster)
     if cluster.stored_config.cluster and cluster.stored_config.kubelet:
         for host, facts in cluster.facts_of(cluster.nodes):
-            yield from _manifests(cluster, host, facts.configuration) if facts.configuration else ()
-        yield from _settings(cluster)
+            yield from _manifest_faults(cluster, host, facts.configuration) if facts.configuration else ()
+        yield from _setting_faults(cluster)
 
 
-def _nodes(cluster: Cluster) -> Iterator[Fault]:
+def _node_faults(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that are not in the inventory, and a kube_version that is older than all nodes."""
     nodes, inventory_names = cluster.objects.nodes, {*cluster.hosts, *cluster.node_names.values()}
     for name in predicates.unknown_nodes((node["name"] for node in nodes), inventory_names):
@@ -54,7 +54,7 @@ def _nodes(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(f"the inventory specifies Kubernetes {desired}, but {oldest} is running", state=WARNING, fix=fix)
 
 
-def _settings(cluster: Cluster) -> Iterator[Fault]:
+def _setting_faults(cluster: Cluster) -> Iterator[Fault]:
     """Settings that differ in the stored configuration, or else in the static pods of a control plane."""
     stored, desired = cluster.stored_config, cluster.desired_config
     if changes := drift.stored_changes(stored, desired):
@@ -69,28 +69,28 @@ def _settings(cluster: Cluster) -> Iterator[Fault]:
             yield Fault(message, (host,), WARNING, _summary(changes))
 
 
-def _containerd(cluster: Cluster) -> Iterator[Fault]:
+def _containerd_faults(cluster: Cluster) -> Iterator[Fault]:
     """Runtimes and imports that were added to containerd's configuration manually and are not in the inventory."""
     for host, facts in cluster.facts_of(cluster.nodes):
         config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
         if names := containerd_edits.names(containerd_edits.lost_settings(facts.containerd_edits or {}, config)):
             message = f"containerd's configuration has manual changes: {log_lines.sanitized(', '.join(names))}"
-            yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
+            yield Fault(message, (host,), WARNING, fix=_FIX_MANUAL_CHANGES, harmless=True)
 
 
-def _manifests(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]:
+def _manifest_faults(cluster: Cluster, host: str, running: Running) -> Iterator[Fault]:
     """Interrupted and manual changes on a control plane."""
     if running.unverified:
-        message = f"a change of {', '.join(running.unverified)} was interrupted before it was verified"
-        yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies it or rolls it back", harmless=True)
+        message = f"a configuration change to {', '.join(running.unverified)} was interrupted before it was verified"
+        yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies or reverts it", harmless=True)
     if moved := manual_changes.moved_data(running, cluster.stored_config):
         message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm would use {moved.generated}"
-        yield Fault(log_lines.sanitized(message), (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
+        yield Fault(log_lines.sanitized(message), (host,), WARNING, fix=_FIX_MANUAL_CHANGES, harmless=True)
     for name, settings in manual_changes.find(running, cluster.stored_config, cluster.desired_config).items():
         message = (
             f"the {name} manifest has manual changes: {log_lines.sanitized(', '.join(settings), MAX_MESSAGE_LENGTH)}"
         )
-        yield Fault(message, (host,), WARNING, fix=_KEEP_MANUAL_CHANGES, harmless=True)
+        yield Fault(message, (host,), WARNING, fix=_FIX_MANUAL_CHANGES, harmless=True)
 
 
 def _summary(changes: Mapping[str, Sequence[str]]) -> str:
@@ -118,7 +118,7 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
 CONDITIONS = (
     Condition(
         "InventoryAgrees",
-        "Settings that are not in the inventory are lost when a host is rebuilt, and the next run reverts differences.",
+        "Settings that are not in the inventory are lost when a host is rebuilt, or may be reverted by cluster.yml.",
         "run cluster.yml, first with --check --diff, or correct the inventory",
         differences,
         ("HostsAnswer", "HostsAreNodes", "ManifestsAreRead", "VersionsAgree"),
@@ -126,7 +126,7 @@ CONDITIONS = (
     Condition(
         "CniIsManaged",
         "cluster.yml takes over an unmanaged CNI plugin, and stops if that would change its settings.",
-        "run cluster.yml to take it over, or set kube_network_plugin: none to keep managing it yourself",
+        "run cluster.yml to take over the plugin, or set kube_network_plugin: none to keep managing it yourself",
         unmanaged_cni,
     ),
 )

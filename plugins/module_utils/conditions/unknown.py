@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterator
 from ..facts.health_model import ClusterHealth
 from ..facts.records import Unknown
 from ..kubeadm import cluster_objects
-from .machines import BROKEN_NODE
+from .machines import NODE_CAUSES
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-#: The API queries of a control plane by probe name, each with its subject and its result.
+#: The API queries of a control plane by probe name: what is queried, and a getter for the result.
 QUERIES: dict[str, tuple[str, Callable[[ClusterHealth], object]]] = {
     "objects": ("nodes and system workloads", lambda view: view.objects),
     "missing": ("kubeadm's objects", lambda view: view.missing),
@@ -66,10 +66,10 @@ CONDITIONS = (
     Condition(
         "ProbesSucceed",
         "A component that could not be inspected may be broken without any other condition reporting it.",
-        "fix the cause, and run this check again",
+        "fix the reported error, and run check.yml again",
         failed_probes,
         (
-            *BROKEN_NODE,
+            *NODE_CAUSES,
             "HostsAreNodes",
             "ContainerdRuns",
             "KubeletRuns",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Read configuration on a host that a run could overwrite. Passwords in these files are never returned."""
+"""Read a host's existing configuration, which a playbook could overwrite. Passwords are never returned."""
 
 from __future__ import annotations
 
@@ -32,16 +32,15 @@ _VIRTUAL_IPS = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
 
 
 def read(disk: Disk) -> ExistingSetup:
-    """The existing configuration of this host."""
     containerd_config = disk.read(CONTAINERD.config)
     return ExistingSetup(
         managed=apt.HEADER in disk.read(apt.sources_path("kubernetes")).splitlines(),
         distribution=distribution(disk),
         # The container runtime reads only files with these extensions, and uses the first.
         networks=[name for name in disk.names(CNI_DIRECTORY) if name.endswith((".conf", ".conflist", ".json"))],
-        haproxy=haproxy(disk.read(HAPROXY)),
-        keepalived=keepalived(disk.read(KEEPALIVED)),
-        containerd=containerd(containerd_config),
+        haproxy=parse_haproxy(disk.read(HAPROXY)),
+        keepalived=parse_keepalived(disk.read(KEEPALIVED)),
+        containerd=parse_containerd(containerd_config),
         containerd_edits=containerd_edits.manual_settings(containerd_config),
     )
 
@@ -53,13 +52,13 @@ def distribution(disk: Disk) -> str:
     return next(installed, "")
 
 
-def containerd(text: str) -> list[str]:
+def parse_containerd(text: str) -> list[str]:
     """Runtimes other than runc, and registries with their own settings, in containerd's configuration."""
     tables = (re.sub("[\"']", "", table) for table in _TABLE.findall(text))
     return [table for table in dict.fromkeys(tables) if table != "runtimes.runc"]
 
 
-def haproxy(text: str) -> dict[str, HaproxySection]:
+def parse_haproxy(text: str) -> dict[str, HaproxySection]:
     """The frontend, backend and listen sections of an HAProxy configuration, by their first line."""
     sections: dict[str, HaproxySection] = {}
     section = None
@@ -78,7 +77,7 @@ def haproxy(text: str) -> dict[str, HaproxySection]:
     return sections
 
 
-def keepalived(text: str) -> dict[str, list[str]]:
+def parse_keepalived(text: str) -> dict[str, list[str]]:
     """The virtual IPs of each instance in keepalived's configuration. A virtual server has none."""
     without_comments = re.sub(r"[!#].*", "", text)
     parts = _KEEPALIVED_INSTANCE.split(without_comments)[1:]

@@ -78,7 +78,7 @@ class Probes:
         return Unknown(self.failed[name]) if name in self.failed else cast("T", self._results[name])
 
     def run(self, build: Callable[[], T], timeout: float) -> T:
-        """Call `build` to queue its probes, run them, and call it again to get its value with their results."""
+        """Call `build` twice: first to queue its probes, and again, after they have run, to build the result."""
         build()
         results, failed, timed_out = parallel(self._pending, timeout)
         self._pending = {}
@@ -128,7 +128,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
-        state = probe("kubernetes", lambda: kubernetes(runner, disk, options))
+        state = probe("kubernetes", lambda: kubernetes_facts(runner, disk, options))
         return facts if isinstance(state, Unknown) else replace(facts, cluster=state[1], **vars(state[0]))
 
     facts = probe.run(build, COMMAND_SECONDS + options["api_timeout"])
@@ -155,7 +155,7 @@ def _load_balancer(disk: Disk) -> LoadBalancer:
     return {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(haproxy.SOCKET))}
 
 
-def kubernetes(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:
+def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:
     """The state of kubeadm on this host and, on a control plane, the facts of the cluster."""
     on_disk = disk_facts.read(disk)
     current = host_state.classify(on_disk.observed)
@@ -163,7 +163,7 @@ def kubernetes(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmSta
     if on_disk.api and paths.ADMIN_CONF in on_disk.observed.files:
         may_be_starting = current.state == host_state.COMPLETE and kubelet_runs(runner)
         cluster = query_cluster(runner, disk, on_disk.api, options["api_timeout"] if may_be_starting else 0)
-        current = host_state.classify(with_cluster(on_disk, cluster, options["node_name"]))
+        current = host_state.classify(observed_with_cluster(on_disk, cluster, options["node_name"]))
     return kubeadm_state(on_disk, current, options["node_name"]), cluster
 
 
@@ -180,7 +180,7 @@ def current_state(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> hos
     if current.state != host_state.COMPLETE and not current.leftovers:
         return current
     if on_disk.api:
-        return host_state.classify(with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
+        return host_state.classify(observed_with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
     exists = cluster_facts.local_node_exists(runner, on_disk.node_name or node)
     return host_state.classify(replace(on_disk.observed, node_exists=exists))
 
@@ -212,8 +212,8 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
         return ClusterFacts(
             api_ready=is_ready(),
             failed=probe.failed,
-            etcd=probe("etcd", lambda: cluster_facts.etcd(manifest)),
-            uid=probe("uid", lambda: cluster_facts.uid(manifest)),
+            etcd=probe("etcd", lambda: cluster_facts.etcd_status(manifest)),
+            uid=probe("uid", lambda: cluster_facts.cluster_uid(manifest)),
             admin=kubeconfigs.identity(disk.read(paths.ADMIN_CONF)),
         )
 
@@ -242,20 +242,19 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
 
 
 def kubelet_runs(runner: Runner) -> bool:
-    """Whether kubelet.service is active."""
     return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
 
 
-def with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Observed:
-    """The findings from the disk, completed by what the cluster reports about this host."""
+def observed_with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Observed:
+    """Combine the observations from disk with what the API server and etcd report about this host."""
     name = on_disk.node_name or node
-    names = {summary["name"] for summary in cluster.nodes or ()}
+    node_names = {summary["name"] for summary in cluster.nodes or ()}
     address = on_disk.api[0] if on_disk.api else ""
-    loss = on_disk.observed.data_loss
+    data_loss = on_disk.observed.data_loss
     return replace(
         on_disk.observed,
-        # etcd returns the UID only if this member agrees with the others, which means that its data is current again.
-        data_loss="" if loss == data_guard.STALE_DATA and cluster.uid else loss,
-        node_exists=name in names if names and name else None,
+        # etcd returns the UID only once this member has caught up with the others, so its data is no longer stale.
+        data_loss="" if data_loss == data_guard.STALE_DATA and cluster.uid else data_loss,
+        node_exists=name in node_names if node_names and name else None,
         member=cluster_facts.local_membership(cluster.etcd_members, name, address),
     )

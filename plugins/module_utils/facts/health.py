@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Gather the health facts of a host and of its cluster. A component that does not respond is a fact, not an error."""
+"""Gather the health facts of a host and of its cluster. An unresponsive component is recorded and raises no error."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ FORWARDING = ("ipv4/ip_forward", "bridge/bridge-nf-call-iptables")
 FORWARDING_IPV6 = "ipv6/conf/all/forwarding"
 EXTERNAL_NAME = "registry.k8s.io"
 #: Any of these results shows that a name server works, including NXDOMAIN.
-DNS_RESPONSES = ("", dns.RESPONSE_CODES[3], dns.NO_ADDRESS)
+DNS_OK_RESULTS = ("", dns.RESPONSE_CODES[3], dns.NO_ADDRESS)
 
 _MANIFEST_ERROR = re.compile(r'"Could not process manifest file" err="(.*)" path=')
 _Fact = TypeVar("_Fact")
@@ -102,11 +102,11 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     config = kubelet_config.parse(config_text)
     addresses = lru_cache(partial(host_addresses, runner))
     is_node = disk.has_content(paths.KUBELET_CONFIG)
-    on_node, on_control_plane = _only_if(is_node, probe), _only_if(on_disk.api, probe)
-    on_etcd = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
-    in_pod = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
+    node_probe, control_plane_probe = _only_if(is_node, probe), _only_if(on_disk.api, probe)
+    etcd_probe = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
+    in_pod_probe = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
-    via_endpoint = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
+    endpoint_probe = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
     cluster = cluster_probes(probe, runner, disk, on_disk.api, options) if on_disk.api else None
 
     def build() -> HealthFacts:
@@ -117,7 +117,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             timed_out=probe.timed_out,
             kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.observed), ""),
             swap_allowed=not config.fail_swap_on,
-            disk_limits=disk_limits.configured(config_text),
+            disk_limits=disk_limits.configured_thresholds(config_text),
             machine=probe("machine", lambda: system.machine(disk)),
             memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
             addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
@@ -127,29 +127,31 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
             snapshots=probe("saved", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("balancer", lambda: haproxy_servers(disk)),
-            slow_writes=on_etcd("slow_writes", monitoring.slow_fsyncs),
-            containers=on_node("containers", lambda: containers(runner, disk)),
-            forwarding=on_node("forwarding", lambda: forwarding(disk)),
-            apparmor=on_node("apparmor", lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))),
-            containerd_edits=on_node(
+            slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),
+            containers=node_probe("containers", lambda: containers(runner, disk)),
+            forwarding=node_probe("forwarding", lambda: forwarding(disk)),
+            apparmor=node_probe(
+                "apparmor", lambda: apparmor.exposure(disk, lambda: system.version(runner, "containerd"))
+            ),
+            containerd_edits=node_probe(
                 "containerd_edits", lambda: containerd_edits.manual_settings(disk.read(CONTAINERD.config))
             ),
-            kubelet_error=on_node("kubelet", lambda: kubelet.unhealthy(disk)),
-            manifest_errors=on_node(
+            kubelet_error=node_probe("kubelet", lambda: kubelet.unhealthy(disk)),
+            manifest_errors=node_probe(
                 "manifests", lambda: manifest_errors(runner) if disk.names(paths.MANIFESTS) else []
             ),
-            conntrack=on_node("connections", lambda: conntrack(disk)),
-            overlay=on_node("overlay", lambda: probe_overlay(runner, overlay.state(addresses(), disk))),
-            dns_error=on_node("dns", lambda: cluster_dns_error(config)),
-            external_dns=on_node(
+            conntrack=node_probe("connections", lambda: conntrack(disk)),
+            overlay=node_probe("overlay", lambda: probe_overlay(runner, overlay.state(addresses(), disk))),
+            dns_error=node_probe("dns", lambda: cluster_dns_error(config)),
+            external_dns=node_probe(
                 "outside", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.pull_host(disk))
             ),
-            pod=in_pod("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
-            endpoint_error=via_endpoint("endpoint", lambda: endpoint_error(on_disk.server, disk)),
+            pod=in_pod_probe("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
+            endpoint_error=endpoint_probe("endpoint", lambda: endpoint_error(on_disk.server, disk)),
             cluster=cluster() if cluster else NOT_REPORTED,
-            configuration=on_control_plane("configuration", lambda: gather.configuration(runner, disk)),
-            signer=on_control_plane("signer", lambda: signing_key_digest(disk)),
-            backup=on_control_plane("backup", lambda: monitoring.newest_backup(disk, options.backups)),
+            configuration=control_plane_probe("configuration", lambda: gather.configuration(runner, disk)),
+            signer=control_plane_probe("signer", lambda: signing_key_digest(disk)),
+            backup=control_plane_probe("backup", lambda: monitoring.newest_backup(disk, options.backups)),
         )
 
     return probe.run(build, seconds_left())
@@ -158,12 +160,12 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
 def cluster_probes(
     probe: Probes, runner: Runner, disk: Disk, api: tuple[str, str], options: Options
 ) -> Callable[[], ClusterHealth]:
-    """The builder (see `Probes.run`) for the facts from this control plane's API server, etcd and kubelet."""
+    """Return a builder (see `Probes.run`) that probes this control plane's API server, etcd and kubelet."""
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
-    client = partial(cluster_facts.local_kubectl, runner, api)
-    kubectl, admission = client(), client(health_api.ADMISSION_SECONDS)
-    cluster_wide = _only_if(not has_delegate(options.speaker, api, disk), probe)
-    with_flannel, on_request = _only_if(disk.exists(overlay.LEASE), cluster_wide), _only_if(options.service, probe)
+    new_kubectl = partial(cluster_facts.local_kubectl, runner, api)
+    kubectl, admission_kubectl = new_kubectl(), new_kubectl(health_api.ADMISSION_SECONDS)
+    cluster_probe = _only_if(not has_delegate(options.speaker, api, disk), probe)
+    flannel_probe, service_probe = _only_if(disk.exists(overlay.LEASE), cluster_probe), _only_if(options.service, probe)
     name_server = cluster_dns(kubelet_config.read(disk))
 
     def when_ready(query: Callable[[], _Fact]) -> Callable[[], _Fact]:
@@ -176,25 +178,27 @@ def cluster_probes(
 
     return lambda: ClusterHealth(
         api_error=probe("api", readyz),
-        etcd=probe("etcd", lambda: cluster_facts.etcd(disk.read(paths.API_SERVER_MANIFEST))),
+        etcd=probe("etcd", lambda: cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST))),
         static_pods=probe("static", lambda: static_pods(disk)),
         objects=probe("objects", when_ready(lambda: health_api.objects(kubectl, options.version))),
-        missing=probe("missing", when_ready(lambda: cluster_objects.missing(client(kind=DirectKubectl)))),
-        pod_problems=cluster_wide("waiting", when_ready(lambda: health_api.pod_problems(kubectl))),
-        blocking_webhook=cluster_wide("refused", when_ready(lambda: health_api.blocking_webhook(admission))),
-        unmanaged_cni=cluster_wide("unmanaged_cni", when_ready(lambda: pod_network.unmanaged(kubectl))),
-        unenforced_policy=with_flannel("unenforced", when_ready(lambda: pod_network.unenforced(kubectl))),
-        service=on_request("service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))),
+        missing=probe("missing", when_ready(lambda: cluster_objects.missing(new_kubectl(kind=DirectKubectl)))),
+        pod_problems=cluster_probe("waiting", when_ready(lambda: health_api.pod_problems(kubectl))),
+        blocking_webhook=cluster_probe("refused", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))),
+        unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged(kubectl))),
+        unenforced_policy=flannel_probe("unenforced", when_ready(lambda: pod_network.unenforced_policy(kubectl))),
+        service=service_probe(
+            "service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))
+        ),
     )
 
 
 def _only_if(applies: object, probe: Probes) -> Probes:
-    """`probe`, or else an instance that is never run, so that its facts stay NOT_REPORTED."""
+    """Return `probe` if `applies`. Otherwise return a Probes that is never run, so its facts stay NOT_REPORTED."""
     return probe if applies else Probes()
 
 
 def has_delegate(delegate: str, api: tuple[str, str], disk: Disk) -> bool:
-    """Whether another control plane runs the cluster-wide queries. Repeating them on each would slow down all."""
+    """Whether another control plane runs the cluster-wide queries. Only one does, to limit the load on the API."""
     try:
         is_other = str(ipaddress.ip_address(delegate)) != api[0]
     except ValueError:  # resolving a name could take too long
@@ -210,7 +214,7 @@ def seconds_left() -> float:
 
 
 def host_addresses(runner: Runner) -> list[network.Address]:
-    """The addresses of this host. An empty list is an error, or it would be mistaken for a missing VIP."""
+    """The IP addresses of this host. Raises QuorumError if there are none, which would look like a missing VIP."""
     addresses = network.addresses(runner)
     if not addresses:
         raise QuorumError(PROBE_FAILED, "ip address show failed, or listed no address")
@@ -218,7 +222,6 @@ def host_addresses(runner: Runner) -> list[network.Address]:
 
 
 def conntrack(disk: Disk) -> Conntrack:
-    """The usage of the conntrack table."""
     return Conntrack(
         *(int(disk.read(f"/proc/sys/net/netfilter/nf_conntrack_{name}") or 0) for name in ("count", "max"))
     )
@@ -303,10 +306,10 @@ def cluster_dns_error(config: KubeletConfig) -> str:
 
 
 def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> ExternalDns:
-    """Resolve an external name. If the host needs none (`name` is ""), no name server is reported as failing."""
+    """Resolve an external name. If `name` is "", the host needs no external DNS, so no server counts as failing."""
     server, _domain = cluster_dns(config)
     probes = {one: partial(dns.lookup_error, one, name or EXTERNAL_NAME) for one in (server, *resolvers) if one}
-    errors = {one: result for one, result in probe_peers(probes).items() if result not in DNS_RESPONSES}
+    errors = {one: result for one, result in probe_peers(probes).items() if result not in DNS_OK_RESULTS}
     cluster_error = errors.pop(server, "")
     return ExternalDns(cluster_error, sorted(errors) if name else [], len(resolvers) - len(errors))
 

@@ -45,7 +45,7 @@ STALE_LEASE_SECONDS = 45
 #: Deleting a large namespace can take minutes.
 TERMINATING_SECONDS = 600
 #: Cluster DNS and Services depend on these workloads.
-ESSENTIAL = (health.COREDNS, "kube-proxy")
+ESSENTIAL_WORKLOADS = (health.COREDNS, "kube-proxy")
 
 _DEPRECATED = re.compile(r"^apiserver_requested_deprecated_apis\{(.*)\} [1-9]", re.MULTILINE)
 _LABEL = re.compile(r'(\w+)="([^"]*)"')
@@ -81,12 +81,12 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
         stuck_namespaces=stuck_namespaces(of_kind(items, ObjectWithConditions, "Namespace"), now),
         unavailable_apis=unavailable_apis(of_kind(items, ObjectWithConditions, "APIService")),
         unreachable_kubelets=unreachable_kubelets(all_nodes),
-        stored_yaml=config_facts.texts(of_kind(items, ConfigMap)),
+        stored_yaml=config_facts.yaml_texts(of_kind(items, ConfigMap)),
     )
 
 
 def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
-    """Pods that should be running and ready by now."""
+    """Pods that are stuck in Pending, could not be created, or are not ready."""
     now = time.time()
     pending = kubectl.pods(fields="status.phase=Pending")
     warnings = kubectl.events(fields="type=Warning")
@@ -101,8 +101,8 @@ def removed_apis(metrics: str, desired: versions.Version) -> list[str]:
     """APIs that clients have requested since the API server started, and that the desired version no longer serves."""
     apis = set()
     for labels in (dict(_LABEL.findall(text)) for text in _DEPRECATED.findall(metrics)):
-        removed = tuple(int(part) for part in labels.get("removed_release", "").split(".") if part.isdigit())
-        if len(removed) == 2 and removed <= (desired.major, desired.minor):
+        removed_in = tuple(int(part) for part in labels.get("removed_release", "").split(".") if part.isdigit())
+        if len(removed_in) == 2 and removed_in <= (desired.major, desired.minor):
             apis.add("/".join(filter(None, map(labels.get, ("group", "version", "resource")))))
     return sorted(apis)
 
@@ -112,7 +112,7 @@ def scaled_to_zero(workloads: Sequence[Workload]) -> list[str]:
     return [
         f"{one['kind']} {one['metadata']['name']} has 0 desired pods"
         for one in workloads
-        if one["metadata"]["name"] in ESSENTIAL
+        if one["metadata"]["name"] in ESSENTIAL_WORKLOADS
         and (one.get("spec") or {}).get("replicas", (one.get("status") or {}).get("desiredNumberScheduled")) == 0
     ]
 
@@ -171,7 +171,7 @@ def blocking_webhook(kubectl: Kubectl) -> FailingObject | None:
     arguments = ["create", "--raw", _DRY_RUN, "-f", "-"]
     result = kubectl.run_once(arguments, stdin=json.dumps(_POD))
     match = _WEBHOOK.search(result.stderr)
-    # A denial by a quota or policy shows that admission works. A request that never reached admission shows nothing.
+    # A denial by a quota or policy means that admission works. A connection or authentication error is inconclusive.
     if not match and (is_connection_error(result) or "(Unauthorized)" in result.stderr):
         raise kubectl_error(arguments, result)
     return FailingObject(match[1], log_lines.sanitized(match[2])) if match else None
@@ -189,7 +189,7 @@ def unreachable_kubelets(all_nodes: Sequence[Node]) -> list[str]:
 
 
 def probe_peers(probes: Mapping[str, Callable[[], str]], on_timeout: str = "timed out") -> dict[str, str]:
-    """Probe several peers in parallel. An exception says nothing about the peer, so it fails the whole probe."""
+    """Probe several peers in parallel. An exception is a local failure, not the peer's, and raises QuorumError."""
     results, failed, timed_out = parallel(probes, PEER_SECONDS)
     for name, reason in failed.items():
         if name not in timed_out:

@@ -61,7 +61,7 @@ class Certificate(TypedDict, total=False):
 
 
 class Overlay(overlay.State):
-    """This node's part of the flannel network, and the sampled peers that receive no packets or only small ones."""
+    """This node's flannel state, and the probed peers that get no packets (`unreached`) or only small ones."""
 
     unreached: list[str]
     only_small: list[str]
@@ -157,7 +157,7 @@ class HealthFacts:
 
     started: float = 0.0  # the host's clock when the module started
     epoch: float = 0.0  # the host's clock when the module finished
-    sent: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("asked"))  # the controller's clock
+    sent: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("asked"))  # controller time at the start
     received: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("answered"))
     failed: Mapping[str, str] = field(default_factory=dict)  # errors by probe, including the probes of `cluster`
     timed_out: Sequence[str] = field(default=(), metadata=json_format("late"))
@@ -202,10 +202,10 @@ class HealthFacts:
 
     def to_json(self) -> dict[str, object]:
         """The return value `host` of check_info."""
-        return _reported(self) | ({"cluster": _reported(self.cluster)} if self.cluster else {})
+        return _reported_json(self) | ({"cluster": _reported_json(self.cluster)} if self.cluster else {})
 
 
-def _reported(record: HealthFacts | ClusterHealth) -> dict[str, object]:
+def _reported_json(record: HealthFacts | ClusterHealth) -> dict[str, object]:
     """The record as JSON, with null for failed probes and without the probes that do not apply."""
     return {
         key: None if isinstance(value, Unknown) else encoded

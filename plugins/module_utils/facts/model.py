@@ -49,7 +49,7 @@ def _parse_ip(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None
 
 
 class LoadBalancer(Listeners):
-    """Where this host serves the API, and the API servers that are `drained` in HAProxy."""
+    """The addresses on which this load balancer listens, and the API servers that are `drained` in HAProxy."""
 
     drained: list[str]
 
@@ -65,7 +65,7 @@ class HaproxySection:
 
 @dataclass(frozen=True)
 class ExistingSetup:
-    """Configuration on a host that a run could overwrite or conflict with."""
+    """Existing configuration on a host, which a playbook could overwrite or conflict with."""
 
     managed: bool = False  # this collection has prepared the host before
     distribution: str = ""  # a Kubernetes distribution that does not use kubeadm, such as k3s
@@ -145,7 +145,7 @@ class ClusterFacts:
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
     #: The UID of the namespace kube-system, "" if etcd does not return it.
     uid: str | Unknown = field(default=NOT_REPORTED, metadata=json_format(empty=""))
-    #: Identifies the credentials in admin.conf.
+    #: A fingerprint of the credentials in admin.conf.
     admin: str = ""
 
     @property
@@ -245,7 +245,6 @@ class HostFacts(KubeadmState):
 
     @property
     def cluster_nodes(self) -> Sequence[NodeSummary]:
-        """The nodes of the cluster."""
         return (self.cluster or _NO_CLUSTER).nodes or ()
 
     @property
@@ -255,7 +254,6 @@ class HostFacts(KubeadmState):
 
     @property
     def pod_network(self) -> PodNetwork:
-        """The cluster's pod network."""
         return (self.cluster or _NO_CLUSTER).network or PodNetwork()
 
     @property
@@ -285,7 +283,7 @@ class HostFacts(KubeadmState):
     def endpoints(self) -> dict[str, str]:
         """The API endpoint (host:port) in each kubeconfig of this host and in each ConfigMap.
 
-        If ClusterConfiguration has no endpoint, or one without a port, that of cluster-info is used.
+        If controlPlaneEndpoint is unset or has no port, the endpoint in cluster-info is reported for kubeadm-config.
         """
         servers = {**self.running_config.servers, **self.stored_config.servers}
         by_source = {name: url.partition("://")[2] for name, url in servers.items()}

@@ -61,7 +61,7 @@ CILIUM_VALUES: dict[str, tuple[str, object]] = {
     "cluster-id": ("cluster.id", 0),
 }
 _CALICO_KEYS = ("veth_mtu", "calico_backend", "typha_service_name")
-#: Settings that the role writes, that other checks compare, or that have flannel's default value.
+#: These flannel settings are ignored: the network role writes them, another check compares them, or they are defaults.
 _FLANNEL_IGNORED = re.compile(
     r"(Network|IPv6Network|EnableIPv[46]|Backend\.Type)=.*|.*=false|Backend\.(VNI=1|Port=8472)|SubnetLen=.*"
 )
@@ -81,23 +81,23 @@ def read(kubectl: Kubectl) -> PodNetwork:
         calico=namespace,
         vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
         autodetection=next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
-        unenforced=unenforced(kubectl, list(daemon_sets)),
+        unenforced=unenforced_policy(kubectl, list(daemon_sets)),
         unmanaged=unmanaged(kubectl, list(daemon_sets.values())),
     )
 
 
 def flannel(kubectl: Kubectl) -> Flannel | None:
     """The cluster's flannel, None if it is not installed."""
-    # Until release 0.19.2 its manifest used the namespace kube-system.
+    # Until release 0.19.2, flannel's manifest used the namespace kube-system.
     daemon_set = kubectl.workload("daemonset", "kube-flannel-ds", "kube-flannel") or next(
         iter(kubectl.workloads("daemonsets", "kube-system", "app=flannel")), None
     )
     if daemon_set is None:
         return None
     namespace = daemon_set["metadata"]["namespace"]
-    settings = kubectl.config_map("kube-flannel-cfg", namespace) or {}
+    config_map = kubectl.config_map("kube-flannel-cfg", namespace) or {}
     try:
-        backend = json.loads(settings["data"]["net-conf.json"])["Backend"]["Type"]
+        backend = json.loads(config_map["data"]["net-conf.json"])["Backend"]["Type"]
     except (KeyError, TypeError, ValueError):
         backend = ""
     selector = daemon_set["spec"]["selector"].get("matchLabels") or {}
@@ -129,8 +129,8 @@ def _container(daemon_set: Workload) -> Container:
 
 def _compared_settings(data: Mapping[str, str]) -> dict[str, str]:
     """The keys of Cilium's or Calico's ConfigMap that a takeover compares. Other keys may hold credentials."""
-    encrypted = [kind for kind in ("ipsec", "wireguard") if data.get(f"enable-{kind}") == "true"]
-    derived = {"encryption": "true", "encryption-type": encrypted[0]} if encrypted else {}
+    encryption_types = [kind for kind in ("ipsec", "wireguard") if data.get(f"enable-{kind}") == "true"]
+    derived = {"encryption": "true", "encryption-type": encryption_types[0]} if encryption_types else {}
     return {key: value for key, value in {**data, **derived}.items() if key in CILIUM_VALUES or key in _CALICO_KEYS}
 
 
@@ -141,7 +141,7 @@ def _flannel_settings(data: Mapping[str, str], container: Container) -> dict[str
     except ValueError:  # flannel cannot read it either
         config = {}
     backend = config.pop("Backend", None) or {}
-    # Other backends have keys such as PSK, and the preflight checks reject those backends.
+    # Only vxlan's keys are read. Other backends may hold secrets (PSK), and the preflight checks reject them anyway.
     config |= {f"Backend.{key}": value for key, value in backend.items() if backend.get("Type") == "vxlan"}
     texts = {key: json.dumps(value).strip('"') for key, value in config.items()}
     settings = {key: value for key, value in texts.items() if not _FLANNEL_IGNORED.fullmatch(f"{key}={value}")}
@@ -153,7 +153,7 @@ def _flannel_settings(data: Mapping[str, str], container: Container) -> dict[str
     return settings
 
 
-def unenforced(kubectl: Kubectl, names: Sequence[str] | None = None) -> str:
+def unenforced_policy(kubectl: Kubectl, names: Sequence[str] | None = None) -> str:
     """The namespace/name of a NetworkPolicy if none of the DaemonSets (`names`) enforces policies, else ""."""
     policies = _items(kubectl, "/apis/networking.k8s.io/v1/networkpolicies?limit=1")
     if not policies:

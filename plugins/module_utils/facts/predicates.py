@@ -20,7 +20,7 @@ class ClockOffset(NamedTuple):
     upper: float = 0.0
 
     def lead(self, other: ClockOffset) -> float:
-        """The seconds by which this clock is certainly ahead of the other, or 0."""
+        """The minimum number of seconds by which this clock is ahead of the other; 0 if it may not be ahead."""
         return max(self.lower - other.upper, 0.0)
 
 
@@ -51,7 +51,7 @@ def swap_blocks_kubelet(devices: Collection[str], swap_allowed: bool) -> bool:
 
 
 def missing_mounts(directory: str, unmounted: Iterable[str]) -> list[str]:
-    """The `unmounted` mount points that should contain `directory`."""
+    """The `unmounted` mount points that are `directory` or one of its parents."""
     return [path for path in unmounted if f"{directory}/".startswith(f"{path.rstrip('/')}/")]
 
 
@@ -61,7 +61,7 @@ def unknown_nodes(registered: Iterable[str], inventory_names: Collection[str]) -
 
 
 def unregistered_hosts(node_names: Mapping[str, str], registered: Collection[str]) -> list[str]:
-    """Hosts (the keys of `node_names`) without a Node object. An empty node list means unknown, so none is returned."""
+    """Hosts (the keys of `node_names`) without a Node object. Returns [] if `registered` is empty, i.e. unknown."""
     return [host for host, name in node_names.items() if registered and name not in registered]
 
 

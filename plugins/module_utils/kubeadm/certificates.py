@@ -28,7 +28,7 @@ KUBELET = "kubelet"
 # In stop order: each component stops before its dependencies.
 COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd")
 
-# Name, path, and the component that must restart to use a new certificate ("" if none must).
+# Name, path, and who uses it: the component to restart after a renewal ("" if none), AUTHORITY (a CA) or KUBELET.
 _FILES = (
     ("apiserver", f"{paths.PKI}/apiserver.crt", "kube-apiserver"),
     ("apiserver-kubelet-client", f"{paths.PKI}/apiserver-kubelet-client.crt", "kube-apiserver"),
@@ -51,7 +51,7 @@ _FILES = (
 
 @dataclass(frozen=True)
 class Certificate:
-    """One certificate. `holder` is the component that uses it, or AUTHORITY or KUBELET. Times are epoch seconds."""
+    """One certificate. `holder` is the component that uses it, or AUTHORITY or KUBELET. `written` is its mtime."""
 
     name: str
     path: str
@@ -76,20 +76,20 @@ class Certificate:
 def read(disk: Disk) -> list[Certificate]:
     """Every certificate of this host. A missing file is skipped; a corrupt one raises QuorumError."""
     certificates = []
-    for name, path, holder in _FILES:
+    for name, path, component in _FILES:
         text = disk.read(path)
         if not text:
             continue
         try:
-            not_after = x509.not_after(_pem(text) if path.endswith(".conf") else text)
+            not_after = x509.not_after(_client_certificate(text) if path.endswith(".conf") else text)
         except QuorumError as error:
             fix = "restore the file from a backup, or regenerate it with kubeadm"
             raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
-        certificates.append(Certificate(name, path, holder, not_after, disk.modified(path)))
+        certificates.append(Certificate(name, path, component, not_after, disk.modified(path)))
     return certificates
 
 
-def _pem(kubeconfig: str) -> str:
+def _client_certificate(kubeconfig: str) -> str:
     """The client certificate inside a kubeconfig."""
     try:
         return base64.b64decode(kubeconfigs.certificate_data(kubeconfig), validate=True).decode()
@@ -103,34 +103,33 @@ def to_renew(certificates: Iterable[Certificate], days: int, now: float) -> list
 
 
 def expired(certificates: Iterable[Certificate], now: float) -> list[str]:
-    """Names of the certificates that have expired."""
     return [one.name for one in certificates if one.not_after <= now]
 
 
 def to_restart(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:
     """Static pods that started before their certificate was written, in the order in which to stop them.
 
-    `started`: when the running container of each component was created, in epoch seconds. A component that does not run
-    needs no restart: the kubelet starts it anyway.
+    `started`: when the container of each running component was created, in epoch seconds. A stopped component needs no
+    restart, because it reads the new certificate when the kubelet starts it.
     """
-    newest: dict[str, float] = {}
-    for one in certificates:
-        newest[one.holder] = max(newest.get(one.holder, 0.0), one.written)
-    return [name for name in COMPONENTS if name in started and newest.get(name, 0.0) > started[name]]
+    last_written: dict[str, float] = {}
+    for cert in certificates:
+        last_written[cert.holder] = max(last_written.get(cert.holder, 0.0), cert.written)
+    return [name for name in COMPONENTS if name in started and last_written.get(name, 0.0) > started[name]]
 
 
 def missing_components(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:
-    """Components that have certificates on this host but do not run."""
-    holders = {one.holder for one in certificates}
-    return [name for name in COMPONENTS if name in holders and name not in started]
+    """Components that have certificates on this host but are not running."""
+    components = {one.holder for one in certificates}
+    return [name for name in COMPONENTS if name in components and name not in started]
 
 
 def lines(certificates: Sequence[Certificate], now: float) -> list[str]:
     """Format the report as aligned lines, sorted by expiry."""
     width = max((len(one.name) for one in certificates), default=0)
     ordered = sorted(certificates, key=lambda one: one.not_after)
-    return [f"{one.name:<{width}}  {_validity(one.days_left(now))}  {one.path}" for one in ordered]
+    return [f"{one.name:<{width}}  {_format_days_left(one.days_left(now))}  {one.path}" for one in ordered]
 
 
-def _validity(days: int) -> str:
+def _format_days_left(days: int) -> str:
     return "expired        " if days < 0 else f"{days:>5} days left"

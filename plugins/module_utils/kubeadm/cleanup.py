@@ -50,7 +50,7 @@ DIRECTORIES = (
     "/var/log/containers",
     "/root/.kube/cache",  # created when the playbooks run kubectl
 )
-# Listed one by one, because their directories may hold unmanaged files, such as a cloud provider's cloud.conf.
+# These files are listed individually, because their directories may hold unmanaged files, such as cloud.conf.
 FILES = (
     *core_paths.CONTROL_PLANE_CONFS,
     core_paths.SUPER_ADMIN_CONF,
@@ -87,7 +87,7 @@ class _Link(TypedDict, total=False):
 
 @dataclass(frozen=True)
 class Leftovers:
-    """Everything to remove. `firewall` has input for iptables-restore and ip6tables-restore; `kernel` has commands."""
+    """Everything to remove. `firewall` is input for ip(6)tables-restore; `kernel` has CNI cleanup commands."""
 
     etcd: tuple[str, ...] = ()
     directories: tuple[str, ...] = ()
@@ -119,27 +119,29 @@ class Leftovers:
 
 def find(runner: Runner, disk: Disk) -> Leftovers:
     """List what Kubernetes has left on this host."""
-    interfaces, foreign = _interfaces(runner), _other_networks(disk)
-    saved = {program: runner.run([f"{program}-save"], timeout=30).stdout for program in ("iptables", "ip6tables")}
+    interfaces, other_networks = _interfaces(runner), _other_networks(disk)
+    rulesets = {program: runner.run([f"{program}-save"], timeout=30).stdout for program in ("iptables", "ip6tables")}
     ipvs: list[list[str]] = []
     if IPVS_INTERFACE in interfaces:
         services = runner.run(["ipvsadm", "--save", "--numeric"], timeout=30).stdout
         ipvs = host_firewall_leftovers.kube_ipvs_services(services, _addresses(runner, IPVS_INTERFACE))
     return Leftovers(
-        etcd=tuple(_etcd(disk)),
-        directories=tuple(path for path in DIRECTORIES if disk.names(path) and not (foreign and path == CNI_STATE)),
-        files=(*_files(disk), *(_cni_state(disk, foreign) if foreign else [])),
+        etcd=tuple(_etcd_data_paths(disk)),
+        directories=tuple(
+            path for path in DIRECTORIES if disk.names(path) and not (other_networks and path == CNI_STATE)
+        ),
+        files=(*_leftover_files(disk), *(_cni_state(disk, other_networks) if other_networks else [])),
         mounts=tuple(_mounts(disk)),
         cgroups=tuple(_cgroups(disk)),
         interfaces=tuple(interfaces),
         chains=tuple(
             f"{program} {chain}"
-            for program, text in saved.items()
+            for program, text in rulesets.items()
             for chain in host_firewall_leftovers.kube_chains(text)
         ),
         firewall=tuple(
             (program, host_firewall_leftovers.removal(text))
-            for program, text in saved.items()
+            for program, text in rulesets.items()
             if host_firewall_leftovers.removal(text)
         ),
         nft_tables=tuple(
@@ -179,10 +181,10 @@ def find_for_rejoin(runner: Runner, disk: Disk) -> Leftovers:
 def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, timeout: float) -> str:
     """Reset a host before it rejoins. Its etcd data may be the newest copy, so it is renamed instead of deleted.
 
-    Returns the new path of that data, or "" if there was none. The data is handled first, as in `reset`.
+    Returns the new path of that data, or "" if there was none. As in `reset`, etcd is stopped first.
     """
     saved_data = ""
-    if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd(disk):
+    if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd_data_paths(disk):
         runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
         _stop_etcd(runner, disk, timeout)
         saved_data = data_directory.set_aside(disk, core_paths.ETCD_DATA)
@@ -265,7 +267,7 @@ def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
 
 
 def _remove_networked_pods(runner: Runner) -> None:
-    """Remove the pods that do not use the host network while the CNI pods still run and can clean up after them.
+    """Remove the pods on the pod network first, while the CNI pods are still running and can clean up after them.
 
     The CNI plugin may hang on an API server that is gone. Anything it leaves behind is removed at the end of the reset.
     """
@@ -278,17 +280,17 @@ def _remove_networked_pods(runner: Runner) -> None:
 
 
 def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:
-    """Remove the pods that kubeadm only warned about, and raise QuorumError if one still listens on a port.
+    """Remove the pods that kubeadm reset failed to remove. Raises QuorumError if one still listens on a port.
 
-    systemd stops the processes that containerd cannot stop.
+    Stopping the systemd slice kills any process that containerd could not stop.
     """
     runner.run([*CRICTL, "rmp", "--all", "--force"], timeout=timeout)
     runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
     listening = network.parse_listening(runner.run(["ss", "-Hltnp"], timeout=10).stdout)
     remaining = [
-        f"{owner['process']} on port {port}"
-        for port, owner in listening.items()
-        if POD_GROUP in disk.read(f"/proc/{owner['pid']}/cgroup")
+        f"{listener['process']} on port {port}"
+        for port, listener in listening.items()
+        if POD_GROUP in disk.read(f"/proc/{listener['pid']}/cgroup")
     ]
     if remaining:
         fix = f"check systemctl status {CONTAINERD.service} and crictl pods, stop these processes, and run again"
@@ -297,8 +299,8 @@ def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:
 
 def command() -> list[str]:
     """``kubeadm reset`` without its calls to the API and to etcd."""
-    offline = ["--skip-phases=remove-etcd-member", "--kubeconfig=/nonexistent"]
-    return ["kubeadm", "reset", "--force", f"--cri-socket={CONTAINERD.cri_socket}", *offline, "--cleanup-tmp-dir"]
+    offline_flags = ["--skip-phases=remove-etcd-member", "--kubeconfig=/nonexistent"]
+    return ["kubeadm", "reset", "--force", f"--cri-socket={CONTAINERD.cri_socket}", *offline_flags, "--cleanup-tmp-dir"]
 
 
 def _remove_cgroups(paths: Sequence[str]) -> None:
@@ -324,13 +326,13 @@ def _remove_network(runner: Runner, leftovers: Leftovers) -> None:
             run_checked(runner, ["ip", "link", "delete", name], "E2119")
 
 
-def _etcd(disk: Disk) -> list[str]:
+def _etcd_data_paths(disk: Disk) -> list[str]:
     """The data of the stacked etcd member. Data of an etcd that runs as a systemd unit is not included."""
     names = [] if any(map(disk.exists, disk_facts.ETCD_UNITS)) else disk.names(core_paths.ETCD_DATA)
     return [f"{core_paths.ETCD_DATA}/{name}" for name in data_directory.managed_entries(names)]
 
 
-def _files(disk: Disk) -> list[str]:
+def _leftover_files(disk: Disk) -> list[str]:
     cni = [f"{CNI_DIRECTORY}/{name}" for name in disk.names(CNI_DIRECTORY) if _is_pod_network(name)]
     return [*(path for path in FILES if disk.exists(path)), *cni_leftovers.paths(disk), *cni]
 
@@ -352,15 +354,17 @@ def _other_networks(disk: Disk) -> list[str]:
     return [match.group(1) for match in map(_NETWORK_NAME.search, texts) if match]
 
 
-def _cni_state(disk: Disk, foreign: Sequence[str]) -> list[str]:
-    """The CNI state files, except those of the `foreign` networks, whose containers still run."""
+def _cni_state(disk: Disk, other_networks: Sequence[str]) -> list[str]:
+    """The CNI state files, except those of the `other_networks`, whose containers are still running."""
     state_files = [
         f"{CNI_STATE}/{directory}/{name}"
         for directory in disk.names(CNI_STATE)
         for name in disk.names(f"{CNI_STATE}/{directory}")
     ]
     return [
-        path for path in state_files if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in foreign)
+        path
+        for path in state_files
+        if not any(f"{os.path.basename(path)}-".startswith(f"{name}-") for name in other_networks)
     ]
 
 
@@ -371,12 +375,12 @@ def _cgroups(disk: Disk) -> list[str]:
 
 
 def _interfaces(runner: Runner) -> list[str]:
-    """The interfaces of pod networks, and the ports of the pods' bridge."""
+    """The interfaces of pod networks, and the interfaces attached to the cni0 bridge."""
     links = _parse_links(runner.run(["ip", "-json", "link", "show"], timeout=10).stdout)
-    ports = [link["ifname"] for link in links if link.get("master") == BRIDGE]
+    bridge_ports = [link["ifname"] for link in links if link.get("master") == BRIDGE]
     names = [str(link.get("ifname")) for link in links]
     pod_interfaces = {BRIDGE, IPVS_INTERFACE, *cni_leftovers.matching(names, "interfaces")}
-    return ports + [name for name in names if name in pod_interfaces]
+    return bridge_ports + [name for name in names if name in pod_interfaces]
 
 
 def _addresses(runner: Runner, interface: str) -> list[str]:

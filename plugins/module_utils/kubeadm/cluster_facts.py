@@ -95,13 +95,13 @@ def local_kubectl(
     return kind(runner, server=server_url(*api), request_timeout=timeout, retry_seconds=REQUEST_SECONDS)
 
 
-def etcd(manifest: str) -> ClusterStatus | None:
-    """The status of the etcd cluster that this kube-apiserver manifest names, None if it names none; never raises."""
+def etcd_status(manifest: str) -> ClusterStatus | None:
+    """The status of the etcd cluster in this kube-apiserver manifest, or None if it has no --etcd-servers."""
     connection = etcd_client.api_server_connection(manifest)
     return etcd_client.describe(*connection, timeout=3.0) if connection else None
 
 
-def uid(manifest: str) -> str:
+def cluster_uid(manifest: str) -> str:
     """The cluster's UID from the etcd in this kube-apiserver manifest, "" if etcd is unreachable; never raises."""
     endpoints, credentials = etcd_client.api_server_connection(manifest) or ([], etcd_client.Credentials())
     gateway = etcd_client.HttpGateway(credentials, timeout=3.0)

@@ -19,7 +19,7 @@ COREDNS, KUBE_PROXY = "addon coredns", "addon kube-proxy"
 #: The key of each add-on in ClusterConfiguration.
 ADDONS = {COREDNS: "dns", KUBE_PROXY: "proxy"}
 
-#: Both the group of admin.conf and the ClusterRoleBinding that authorizes it.
+#: The name of admin.conf's group, and also of the ClusterRoleBinding that authorizes that group.
 ADMINS = "kubeadm:cluster-admins"
 SYSTEM, PUBLIC = "kube-system", "kube-public"
 _RBAC = "rbac.authorization.k8s.io/v1"
@@ -29,7 +29,7 @@ _MANAGED_BY = "app.kubernetes.io/managed-by"
 
 
 class ClusterObject(NamedTuple):
-    """One API object. An `optional` one is needed only for joins, and kubeadm documents deleting it for hardening."""
+    """One API object. An `optional` one is needed only for joins, and may have been deleted to harden the cluster."""
 
     phase: str
     kind: str
@@ -42,7 +42,7 @@ class ClusterObject(NamedTuple):
 
     @property
     def is_workload(self) -> bool:
-        """Whether it runs the pods of an add-on."""
+        """Whether this is the Deployment or DaemonSet of an add-on."""
         return self.kind in _WORKLOADS
 
     @property
@@ -58,7 +58,7 @@ KUBEADM_CONFIG_MAP = ClusterObject(KUBEADM_CONFIG, "ConfigMap", KUBEADM_MAP, SYS
 KUBELET_CONFIG_MAP = ClusterObject(KUBELET_CONFIG, "ConfigMap", KUBELET_MAP, SYSTEM)
 CLUSTER_INFO = ClusterObject(BOOTSTRAP_TOKEN, "ConfigMap", "cluster-info", PUBLIC)
 _PROXY_MAP = ClusterObject(KUBE_PROXY, "ConfigMap", "kube-proxy", SYSTEM)
-_PROXY_PODS = ClusterObject(KUBE_PROXY, "DaemonSet", "kube-proxy", SYSTEM)
+_PROXY_DAEMON_SET = ClusterObject(KUBE_PROXY, "DaemonSet", "kube-proxy", SYSTEM)
 
 #: In creation order: each workload follows the objects that its pods need.
 OBJECTS = (
@@ -81,7 +81,7 @@ OBJECTS = (
     ClusterObject(KUBE_PROXY, "Role", "kube-proxy", SYSTEM),
     ClusterObject(KUBE_PROXY, "RoleBinding", "kube-proxy", SYSTEM),
     _PROXY_MAP,
-    _PROXY_PODS,
+    _PROXY_DAEMON_SET,
     ClusterObject(COREDNS, "ServiceAccount", "coredns", SYSTEM),
     ClusterObject(COREDNS, "ClusterRole", "system:coredns"),
     ClusterObject(COREDNS, "ClusterRoleBinding", "system:coredns"),
@@ -94,12 +94,12 @@ OBJECTS = (
 def missing(kubectl: Kubectl) -> list[str]:
     """The objects that do not exist; QuorumError if the query fails.
 
-    If another tool such as Helm manages an add-on's workload, the add-on has different objects, and none is reported.
+    If another tool such as Helm manages an add-on's workload, that add-on is skipped: its objects have other names.
     """
     items = kubectl.get_all([one.reference for one in OBJECTS])
-    listed = {(item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"]): item for item in items}
-    present = {one: listed.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
-    unmanaged = {
+    by_key = {(item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"]): item for item in items}
+    present = {one: by_key.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
+    unmanaged_phases = {
         one.phase
         for one, item in present.items()
         if one.is_workload and item and _MANAGED_BY in (item["metadata"].get("labels") or {})
@@ -107,7 +107,7 @@ def missing(kubectl: Kubectl) -> list[str]:
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
         if not ((present[one] or {}).get("data") or {}).get(CONFIG_MAP_KEYS[one.name]):
             present[one] = None
-    return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged]
+    return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged_phases]
 
 
 def disabled(configuration: Mapping[str, object]) -> list[str]:
@@ -124,9 +124,9 @@ def to_restore(
     Deleting both the DaemonSet and the ConfigMap is the usual way to remove kube-proxy for a CNI that replaces it. With
     an unmanaged CNI, kube-proxy is therefore not restored in that case.
     """
-    removed = unmanaged_network and str(_PROXY_PODS) in absent and str(_PROXY_MAP) in absent
-    skipped = {*disabled_phases, *([KUBE_PROXY] if removed else [])}
-    candidates = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped]
+    proxy_removed = unmanaged_network and str(_PROXY_DAEMON_SET) in absent and str(_PROXY_MAP) in absent
+    skipped_phases = {*disabled_phases, *([KUBE_PROXY] if proxy_removed else [])}
+    candidates = [one for one in OBJECTS if str(one) in absent and one.phase not in skipped_phases]
     # A phase creates all of its objects, including the optional ones.
     phases = {one.phase for one in candidates if joins or not one.optional}
     return [one for one in candidates if one.phase in phases]

@@ -36,10 +36,10 @@ def common_options(timeout: int) -> dict[str, object]:
     }
 
 
-def run_module(module: AnsibleModule, work: Callable[[_Params, bool, Runner, Disk, LongCommand], Result]) -> None:
-    """Run `work` on this host and exit the module with its result."""
+def run_module(module: AnsibleModule, action: Callable[[_Params, bool, Runner, Disk, LongCommand], Result]) -> None:
+    """Run `action` on this host and exit the module with its result."""
     runner = SubprocessRunner()
-    finish(module, lambda: work(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
+    finish(module, lambda: action(module.params, module.check_mode, runner, Disk(), LongCommand(runner)))
 
 
 def ignore_flag(checks: Sequence[str]) -> list[str]:

@@ -47,28 +47,32 @@ _COMMENT = re.compile(r"(?:^|\s)#.*")
 
 def stored(kubectl: Kubectl) -> Configuration:
     """The configuration in the cluster's ConfigMaps; QuorumError if the query fails."""
-    maps = cast("dict[str, ConfigMap]", kubectl.get_each("configmap", [*CONFIG_MAP_KEYS, addons.RECORD], "kube-system"))
+    config_maps = cast(
+        "dict[str, ConfigMap]", kubectl.get_each("configmap", [*CONFIG_MAP_KEYS, addons.RECORD], "kube-system")
+    )
     texts = {
-        name: maps[name]["data"][key]
+        name: config_maps[name]["data"][key]
         for name, key in CONFIG_MAP_KEYS.items()
-        if (maps.get(name, {}).get("data") or {}).get(key)
+        if (config_maps.get(name, {}).get("data") or {}).get(key)
     }
     parsed = dict(zip(texts, kubectl.yaml_to_json(list(texts.values()))))
-    info = kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}
+    cluster_info = kubectl.config_map(kubeconfigs.CLUSTER_INFO, "kube-public") or {}
     servers = {
-        kubeconfigs.CLUSTER_INFO: kubeconfigs.server((info.get("data") or {}).get("kubeconfig") or ""),
-        PROXY_MAP: kubeconfigs.server(((maps.get(PROXY_MAP) or {}).get("data") or {}).get(PROXY_KUBECONFIG) or ""),
+        kubeconfigs.CLUSTER_INFO: kubeconfigs.server((cluster_info.get("data") or {}).get("kubeconfig") or ""),
+        PROXY_MAP: kubeconfigs.server(
+            ((config_maps.get(PROXY_MAP) or {}).get("data") or {}).get(PROXY_KUBECONFIG) or ""
+        ),
     }
     return Configuration(
         parsed.get(KUBEADM_MAP, {}),
         parsed.get(KUBELET_MAP, {}),
         parsed.get(PROXY_MAP, {}),
         servers={name: url for name, url in servers.items() if url},
-        addons=sorted(addons.read(maps.get(addons.RECORD))),
+        addons=sorted(addons.read(config_maps.get(addons.RECORD))),
     )
 
 
-def texts(maps: Sequence[ConfigMap]) -> dict[str, str]:
+def yaml_texts(maps: Sequence[ConfigMap]) -> dict[str, str]:
     """The YAML text of each of kubeadm's ConfigMaps, by name."""
     data = {one["metadata"]["name"]: one.get("data") or {} for one in maps}
     return {name: data.get(name, {}).get(key, "") for name, key in CONFIG_MAP_KEYS.items()}
@@ -87,9 +91,9 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
         x509.alternative_names(certificate) if certificate else [],
         parsed[-1],
         kubelet_flags(disk.read(paths.KUBELET_FLAGS)),
-        _servers(disk),
+        _server_urls(disk),
         journal.applied(),
-        {name: _patched(disk, name, settings) for name, settings in components.items()},
+        {name: _patched_settings(disk, name, settings) for name, settings in components.items()},
         journal.unverified(),
         shutdown_limit(disk),
     )
@@ -97,28 +101,28 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
 
 def shutdown_limit(disk: Disk) -> dict[str, int]:
     """The systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, with its value in seconds."""
-    # The last name wins. If several directories have a file with that name, the last directory wins.
+    # systemd applies drop-ins in name order. A file in a later directory replaces one with the same name.
     files = {name: f"{directory}/{name}" for directory in _LOGIND_DIRECTORIES for name in disk.names(directory)}
     overriding = [files[name] for name in sorted(files) if name > KUBELET_LOGIND_FILE and name.endswith(".conf")]
     delays = [(path, delay) for path in overriding for delay in _INHIBIT_DELAY.findall(disk.read(path))]
     return {path: int(delay) for path, delay in delays[-1:] if delay.isdigit()}
 
 
-def _patched(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
+def _patched_settings(disk: Disk, component: str, settings: Sequence[str]) -> list[str]:
     """The settings that occur in a patch for this component. kubeadm applies its patches to every new manifest."""
     names = [one for one in disk.names(data_guard.PATCHES) if one.startswith(component) and one.endswith(_PATCH_TYPES)]
     text = _COMMENT.sub("", "\n".join(disk.read(f"{data_guard.PATCHES}/{name}") for name in names))
 
     def is_in_patch(setting: str) -> bool:
         mount = parse_mount(setting)
-        needle = (mount.host_path or mount.path) if mount else setting
-        key = r"\bpath[\"']?:\s*[\"']?|\bvalue[\"']?:\s*[\"']?" if mount and mount.host_path else r"[\s\"'\[,]"
-        return bool(re.search(rf"(?:{key}){re.escape(needle)}/?(?:[\s\"'\]}}]|,\s|$)", text))
+        search_text = (mount.host_path or mount.path) if mount else setting
+        prefix = r"\bpath[\"']?:\s*[\"']?|\bvalue[\"']?:\s*[\"']?" if mount and mount.host_path else r"[\s\"'\[,]"
+        return bool(re.search(rf"(?:{prefix}){re.escape(search_text)}/?(?:[\s\"'\]}}]|,\s|$)", text))
 
     return list(filter(is_in_patch, settings)) if text else []
 
 
-def _servers(disk: Disk) -> dict[str, str]:
+def _server_urls(disk: Disk) -> dict[str, str]:
     """The server URL in each kubeconfig of this host, except kubelet.conf if it points to the local API server."""
     servers = {name: kubeconfigs.server(disk.read(path)) for name, path in kubeconfigs.FILES.items()}
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
@@ -130,14 +134,14 @@ def _servers(disk: Disk) -> dict[str, str]:
 def missing_sans(api: tuple[str, str], desired: Configuration) -> list[str]:
     """The desired SANs that the certificate of this API server lacks; all of them if it is unreachable."""
     try:
-        served = x509.alternative_names(_served_certificate(*api))
+        served_sans = x509.alternative_names(_served_certificate(*api))
     except (OSError, ValueError, QuorumError):
-        served = []
-    return [name for name in certificate_names(desired.cluster) if name not in served]
+        served_sans = []
+    return [name for name in certificate_names(desired.cluster) if name not in served_sans]
 
 
 def _served_certificate(host: str, port: str) -> str:
-    """The certificate of a server. It is only read, so it need not be trusted."""
+    """Fetch a server's certificate. TLS verification is off, because nothing is sent over the connection."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

@@ -20,14 +20,14 @@ from .static_pods import CriContainer
 # containers exit once or twice until the API server is up.
 CRASH_LOOP_RESTARTS = 4
 JUST_STARTED_SECONDS = 60.0
-# The kubelet's restart back-off is at most five minutes. A container that stays down for longer is a completed job.
+# The kubelet's restart back-off is at most five minutes. A container that is down for longer has completed.
 MAX_BACKOFF_SECONDS = 360.0
 MAX_INSPECTED = 12
 SYSTEM = "kube-system"
 
 
 class Exited(TypedDict):
-    """A container instance that has exited. `again` is true in a crash loop."""
+    """A container instance that has exited. `again` is true if the container is in a crash loop."""
 
     id: str
     name: str
@@ -38,7 +38,7 @@ class Exited(TypedDict):
 
 
 class Crash(Exited):
-    """A container that failed or is in a crash loop. `said` is the relevant end of its log."""
+    """A container that failed or is in a crash loop. `said` holds its last relevant log lines."""
 
     exit_code: int
     said: str
@@ -62,9 +62,11 @@ class _Status(TypedDict, total=False):
 def read(runner: Runner, disk: Disk, now: float) -> Containers:
     """Inspect the containers of this host. Raises QuorumError if the container runtime does not respond."""
     argv = [*static_pods.CRICTL, "ps", "--all", "--output", "json"]
-    listed = static_pods.parse(run_checked(runner, argv, "E2541", static_pods.FIX, timeout=10).stdout)
-    running = [one for one in listed if one.get("state") == "CONTAINER_RUNNING" and _pod(one, "namespace") == SYSTEM]
-    exited = list(last_exits(listed, now))[:MAX_INSPECTED]
+    containers = static_pods.parse(run_checked(runner, argv, "E2541", static_pods.FIX, timeout=10).stdout)
+    running = [
+        one for one in containers if one.get("state") == "CONTAINER_RUNNING" and _pod_label(one, "namespace") == SYSTEM
+    ]
+    exited = list(last_exits(containers, now))[:MAX_INSPECTED]
     statuses = {status["id"]: status for status in _inspect(runner, [one["id"] for one in exited])}
     return {
         "running": sorted(set(map(_name, running))),
@@ -76,12 +78,12 @@ def read(runner: Runner, disk: Disk, now: float) -> Containers:
     }
 
 
-def last_exits(listed: Sequence[CriContainer], now: float) -> Iterator[Exited]:
+def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exited]:
     """The last exited instance of each container that is down or in a crash loop, system pods first."""
     instances: dict[tuple[str, str], list[CriContainer]] = {}
-    for one in sorted(listed, key=lambda one: int(one.get("createdAt") or 0), reverse=True):
-        instances.setdefault((_pod(one, "uid"), _name(one)), []).append(one)
-    for newest, *older in sorted(instances.values(), key=lambda group: _pod(group[0], "namespace") != SYSTEM):
+    for one in sorted(containers, key=lambda one: int(one.get("createdAt") or 0), reverse=True):
+        instances.setdefault((_pod_label(one, "uid"), _name(one)), []).append(one)
+    for newest, *older in sorted(instances.values(), key=lambda group: _pod_label(group[0], "namespace") != SYSTEM):
         attempt = (newest.get("metadata") or {}).get("attempt") or 0
         age = now - int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS
         is_looping = attempt >= CRASH_LOOP_RESTARTS and age < MAX_BACKOFF_SECONDS
@@ -94,8 +96,8 @@ def last_exits(listed: Sequence[CriContainer], now: float) -> Iterator[Exited]:
         yield Exited(
             id=str(exited.get("id")),
             name=_name(exited),
-            pod=_pod(exited, "name"),
-            namespace=_pod(exited, "namespace"),
+            pod=_pod_label(exited, "name"),
+            namespace=_pod_label(exited, "namespace"),
             restarts=attempt,
             again=is_looping,
         )
@@ -105,7 +107,7 @@ def _name(container: CriContainer) -> str:
     return (container.get("metadata") or {}).get("name", "")
 
 
-def _pod(container: CriContainer, label: str) -> str:
+def _pod_label(container: CriContainer, label: str) -> str:
     return (container.get("labels") or {}).get(f"io.kubernetes.pod.{label}", "")
 
 

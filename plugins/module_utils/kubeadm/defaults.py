@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Defaults of kubeadm, the kubelet and kube-proxy, and how to preserve those that a user's setting would replace."""
+"""Defaults of kubeadm, the kubelet and kube-proxy, and helpers that merge them with the user's settings."""
 
 from __future__ import annotations
 
@@ -62,19 +62,19 @@ def omitted_items(args: Sequence[object], name: str) -> list[str]:
     """kubeadm's default items that a list flag neither names nor disables. An empty flag disables them all."""
     items = list_items(args, name)
     explicit = {item.removeprefix("-") for item in items} | set(list_items(args, "disable-admission-plugins"))
-    if "deployment" in items:  # only a list that enumerates all controllers names this one
+    if "deployment" in items:  # the user has listed all controllers by name, so "*" must not be added
         explicit.add("*")
     return [item for item in LIST_FLAGS[name] if item not in explicit] if items else []
 
 
 def with_default_items(args: Sequence[Mapping[str, object]]) -> list[Mapping[str, object]]:
     """Prepend the omitted default items to each list flag in extraArgs."""
-    completed = list(args)
+    merged_args = list(args)
     for name in LIST_FLAGS:
         if omitted := omitted_items(args, name):
             index = next(index for index, arg in enumerate(args) if list_items([arg], name))
-            completed[index] = {**args[index], "value": ",".join([*omitted, str(args[index]["value"])])}
-    return completed
+            merged_args[index] = {**args[index], "value": ",".join([*omitted, str(args[index]["value"])])}
+    return merged_args
 
 
 def omitted_thresholds(config: Mapping[str, object]) -> dict[str, str]:
@@ -92,11 +92,11 @@ def with_default_thresholds(config: Json) -> dict[str, object]:
 
 
 def value_of(settings: Mapping[str, object], path: str) -> object:
-    """The value of a setting. A missing one is True if that is its default, and otherwise None."""
+    """The value of a setting. If it is unset: True for settings that default to true, otherwise None."""
     return settings.get(path, True if path in _TRUE_BY_DEFAULT.split() else None)
 
 
-def kubelet(network: Mapping[str, str]) -> dict[str, object]:
+def kubelet_defaults(network: Mapping[str, str]) -> dict[str, object]:
     """kubeadm's defaults for the kubelet (componentconfigs/kubelet.go). `network` is the networking section."""
     service_cidr = ipaddress.ip_network(network["serviceSubnet"].split(",")[0].strip())
     return {
@@ -115,7 +115,7 @@ def kubelet(network: Mapping[str, str]) -> dict[str, object]:
     }
 
 
-def proxy(network: Mapping[str, str]) -> dict[str, object]:
+def proxy_defaults(network: Mapping[str, str]) -> dict[str, object]:
     """kubeadm's defaults for kube-proxy (componentconfigs/kubeproxy.go)."""
     return {
         "bindAddressHardFail": False,

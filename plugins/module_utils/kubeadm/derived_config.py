@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Derive the ClusterConfiguration settings that cluster.yml never changes from the files of a control plane.
+"""Reconstruct the immutable ClusterConfiguration settings from the files on a control plane.
 
-They are used when the ConfigMap kubeadm-config is missing or cannot be read.
+This is the fallback when the ConfigMap kubeadm-config is missing or cannot be read.
 """
 
 from __future__ import annotations

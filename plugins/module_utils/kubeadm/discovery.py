@@ -18,7 +18,7 @@ def with_endpoint_advice(error: QuorumError, log: str) -> QuorumError:
     if match is None:
         return error
     fix = (
-        f"the API endpoint {match[1]} is unreachable from this host: check the load balancer, routes and firewalls. "
-        f"kube_api_vip relies on ARP, which most clouds do not support; use kube_api_endpoint there. Then {error.fix}"
+        f"the API endpoint {match[1]} is unreachable from this host: check the load balancer, routes and firewalls "
+        f"(in a cloud, use kube_api_endpoint, because kube_api_vip relies on ARP); then {error.fix}"
     )
     return QuorumError(error.code, error.problem, fix)

@@ -40,8 +40,8 @@ class OnDisk:
 def read(disk: Disk) -> OnDisk:
     """Read this host's files; never raises."""
     kubelet_conf = disk.read(paths.KUBELET_CONF)
-    api_server = disk.read(paths.API_SERVER_MANIFEST)
-    etcd = disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}")
+    api_manifest = disk.read(paths.API_SERVER_MANIFEST)
+    etcd_manifest = disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}")
     # The path of the rotated client certificate depends on the kubelet's --cert-dir.
     certificate = kubeconfigs.certificate_path(kubelet_conf) or paths.KUBELET_CERTIFICATE
     files = {path for path in paths.ALL_FILES if disk.has_content(path)}
@@ -53,10 +53,11 @@ def read(disk: Disk) -> OnDisk:
         manifests=tuple(disk.names(paths.MANIFESTS)),
         kubelet_conf_embedded=bool(kubeconfigs.certificate_data(kubelet_conf)),
         rotates_certificates=kubelet_config.read(disk).rotate_certificates,
-        local_etcd=bool(_LOCAL_ETCD.search(api_server)) if "--etcd-servers=" in api_server else True,
-        # If etcd runs as a systemd unit, the data is that unit's, unless kubeadm runs a member here too.
-        etcd_data=data_guard.has_data(disk, etcd) and (bool(etcd) or not any(map(disk.exists, ETCD_UNITS))),
-        data_loss=data_guard.data_problem(disk, etcd) if etcd else "",
+        local_etcd=bool(_LOCAL_ETCD.search(api_manifest)) if "--etcd-servers=" in api_manifest else True,
+        # Without an etcd manifest, data on a host with etcd.service belongs to external etcd and is ignored.
+        etcd_data=data_guard.has_data(disk, etcd_manifest)
+        and (bool(etcd_manifest) or not any(map(disk.exists, ETCD_UNITS))),
+        data_loss=data_guard.data_problem(disk, etcd_manifest) if etcd_manifest else "",
     )
     return OnDisk(
         observed=observed,
@@ -64,7 +65,7 @@ def read(disk: Disk) -> OnDisk:
         node_name=node_name(kubelet_conf, disk.read(certificate)),
         server=kubeconfigs.server(kubelet_conf),
         cri_socket=cri_socket(disk),
-        api=pod_manifest.api_address(api_server),
+        api=pod_manifest.api_address(api_manifest),
     )
 
 
@@ -86,7 +87,7 @@ def node_name(kubelet_conf: str, certificate: str) -> str:
 
 
 def cri_socket(disk: Disk) -> str:
-    """The socket of the kubelet's container runtime. Which file has it depends on kubeadm's version."""
+    """The socket of the kubelet's container runtime. The file that sets it depends on the kubeadm version."""
     flag = _RUNTIME_FLAG.search(disk.read(paths.KUBELET_FLAGS))
     instance, shared = kubelet_config.read(disk, paths.KUBELET_INSTANCE_CONFIG), kubelet_config.read(disk)
     return flag[1] if flag else instance.runtime_endpoint or shared.runtime_endpoint

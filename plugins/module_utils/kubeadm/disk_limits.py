@@ -18,12 +18,16 @@ SIGNALS = {"/var/lib/kubelet": "nodefs.available", CONTAINERD.data_directory: "i
 DEFAULTS = {"nodefs.available": "10%", "imagefs.available": "15%"}
 
 
-def configured(configuration: str) -> dict[str, str]:
+def configured_thresholds(configuration: str) -> dict[str, str]:
     """The thresholds in a kubelet configuration file. Setting any threshold disables the defaults of the others."""
     if not configuration:  # a host without a kubelet
         return {}
-    hard = kubelet_config.parse(configuration).eviction_hard
-    return dict(DEFAULTS) if hard is None else {signal: hard[signal] for signal in hard if signal in DEFAULTS}
+    thresholds = kubelet_config.parse(configuration).eviction_hard
+    return (
+        dict(DEFAULTS)
+        if thresholds is None
+        else {signal: thresholds[signal] for signal in thresholds if signal in DEFAULTS}
+    )
 
 
 def threshold_mib(limits: Mapping[str, object], path: str, total_mib: float) -> float:

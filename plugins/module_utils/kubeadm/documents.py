@@ -81,7 +81,7 @@ class Settings(NamedTuple):
     scheduler_extra_args: Sequence[ExtraArg] = ()
     leader_election: Mapping[str, str] | None = None
     kubelet_config: object = None
-    proxy_mode: str = "iptables"  # always set: kube-proxy 1.37 warns without it, and 1.40 changes it (KEP-5343)
+    proxy_mode: str = "iptables"  # always explicit, because the default changes in 1.40 (KEP-5343)
     proxy_config: object = None
     cluster_configuration: object = None
     timeouts: Mapping[str, object] | None = None
@@ -92,7 +92,7 @@ class Settings(NamedTuple):
 
 
 def _parse(values: Json) -> Settings:
-    """Empty values select the default, and unknown keys are ignored."""
+    """Build Settings from a dict. An empty value selects the default, and unknown keys are ignored."""
     return Settings(**{name: values[name] for name in Settings._fields if values.get(name)})
 
 
@@ -117,7 +117,7 @@ def merge(base: object, override: object) -> Any:
 
 
 def _copy(value: object) -> object:
-    """Copy into plain dicts and lists. copy.deepcopy would also copy the engine behind Ansible's lazy containers."""
+    """Copy into plain dicts and lists. copy.deepcopy would also copy the templar in Ansible's lazy containers."""
     if isinstance(value, dict):
         return {key: _copy(item) for key, item in value.items()}
     if isinstance(value, list):
@@ -126,7 +126,7 @@ def _copy(value: object) -> object:
 
 
 def kubeadm_documents(values: Json, kind: str) -> list[Document]:
-    """The four documents of ``kubeadm init``, or the one of ``kubeadm join``.
+    """The configuration documents for ``kubeadm init`` or ``kubeadm join``.
 
     `values` has the fields of `Settings`, and `NodeSettings` under `node`. Only `version` and `node` are required.
     """
@@ -154,7 +154,7 @@ def cluster_documents(values: Mapping[str, object]) -> list[Document]:
     kubelet = _document("KubeletConfiguration", "kubelet.config.k8s.io/v1beta1", cgroupDriver="systemd")
     proxy = _document("KubeProxyConfiguration", "kubeproxy.config.k8s.io/v1alpha1", mode=settings.proxy_mode)
     return [
-        _cluster(settings),
+        _cluster_configuration(settings),
         defaults.with_default_thresholds(merge(kubelet, settings.kubelet_config)),
         merge(proxy, settings.proxy_config),
     ]
@@ -174,7 +174,7 @@ def of_node(name: str, api: tuple[str, str] | None) -> Document:
 
 
 def short_lived_tokens(purpose: str) -> list[Document]:
-    """A value for bootstrapTokens. The token is never used, but by default kubeadm creates one for 24 hours."""
+    """A bootstrapTokens value with a 1 minute TTL. Otherwise kubeadm creates an unused token that lasts 24 hours."""
     return [{"ttl": "1m0s", "description": f"{TOKEN_DESCRIPTION} {purpose}"}]
 
 
@@ -213,8 +213,8 @@ def _document(kind: str, api_version: str = API_VERSION, **fields: object) -> Do
     return {"apiVersion": api_version, "kind": kind, **fields}
 
 
-def _unless_overridden(generated: Sequence[ExtraArg], user: Sequence[ExtraArg]) -> list[ExtraArg]:
-    names = {argument.get("name") for argument in user}
+def _unless_overridden(generated: Sequence[ExtraArg], user_args: Sequence[ExtraArg]) -> list[ExtraArg]:
+    names = {argument.get("name") for argument in user_args}
     return [argument for argument in generated if argument["name"] not in names]
 
 
@@ -235,7 +235,7 @@ def _local_api_endpoint(address: str, port: int | str) -> Document:
     return {"advertiseAddress": address, "bindPort": int(port)}
 
 
-def _cluster(settings: Settings) -> Document:
+def _cluster_configuration(settings: Settings) -> Document:
     document = _document(
         "ClusterConfiguration",
         clusterName=settings.cluster_name,
@@ -257,7 +257,7 @@ def _cluster(settings: Settings) -> Document:
     merged: Json = merge(document, settings.cluster_configuration)
     for section in (merged["apiServer"], merged["controllerManager"]):
         section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
-    # The generated SANs stay first: `sans.of_endpoints` relies on the order.
+    # The generated SANs stay first: `sans.endpoint_sans` relies on the order.
     merged["apiServer"]["certSANs"] = list(dict.fromkeys([*settings.api_server_sans, *merged["apiServer"]["certSANs"]]))
     return merged
 

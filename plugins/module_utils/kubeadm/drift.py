@@ -10,9 +10,9 @@ Three configurations are compared:
 - running: each host's static pod manifests, API server certificate and kubelet files
 
 A host changes if its running configuration differs from the desired one, so an interrupted change can be resumed. The
-stored configuration is updated last. Until then, it and each host's journal show which flags and SANs were set earlier
-and must be removed. The kubelet and kube-proxy need no such record: any of their settings that is neither desired nor a
-kubeadm default must be removed.
+stored configuration is updated last. Until then, the stored configuration and each host's journal record the previous
+flags and SANs, so that obsolete ones can be removed. The kubelet and kube-proxy need no such record: any setting of
+theirs that is neither desired nor a kubeadm default is removed.
 """
 
 from __future__ import annotations
@@ -64,8 +64,8 @@ JOIN_FLAGS = (
 )
 _FLAGS_VARIABLE = "KUBELET_KUBEADM_ARGS"
 
-# Flags that this collection always writes, with the component's default value.
-_DEFAULTS = ("--node-cidr-mask-size=24", "--node-cidr-mask-size-ipv4=24", "--node-cidr-mask-size-ipv6=64")
+# Flags at their default value. A manifest that omits one of them has not drifted.
+_DEFAULT_FLAGS = ("--node-cidr-mask-size=24", "--node-cidr-mask-size-ipv4=24", "--node-cidr-mask-size-ipv6=64")
 # List flags whose order does not matter.
 _UNORDERED_FLAGS = ("feature-gates", "admission-plugins", "runtime-config", "cipher-suites", "--controllers")
 
@@ -128,8 +128,8 @@ def of_documents(documents: Sequence[Document]) -> Configuration:
     network = (cluster or {}).get("networking") or {}
     return Configuration(
         cluster or {},
-        merge(merge(defaults.kubelet(network), kubelet), _KUBELET_FORCED) if kubelet else {},
-        merge(defaults.proxy(network), proxy) if proxy else {},
+        merge(merge(defaults.kubelet_defaults(network), kubelet), _KUBELET_FORCED) if kubelet else {},
+        merge(defaults.proxy_defaults(network), proxy) if proxy else {},
     )
 
 
@@ -138,39 +138,44 @@ def host_changes(running: Running, stored: Configuration, desired: Configuration
     changes: dict[str, list[str]] = {}
     for name in COMPONENTS:
         if name in running.components:
-            before, after = (component_settings(one.cluster, name) for one in (stored, desired))
-            before = list(dict.fromkeys([*before, *running.applied.get(name, ())]))
+            previous, target = (component_settings(one.cluster, name) for one in (stored, desired))
+            previous = list(dict.fromkeys([*previous, *running.applied.get(name, ())]))
             if name == ETCD:
-                before, after = _etcd_settings(before, after, running.components[name])
-            changes[name] = _differences(running.components[name], before, after)
+                previous, target = _etcd_settings(previous, target, running.components[name])
+            changes[name] = _differences(running.components[name], previous, target)
     if API_SERVER in running.components:
-        before, after = certificate_names(stored.cluster), certificate_names(desired.cluster)
-        changes[CERTIFICATE] = _differences(running.sans, before, after)
+        previous, target = certificate_names(stored.cluster), certificate_names(desired.cluster)
+        changes[CERTIFICATE] = _differences(running.sans, previous, target)
     if running.kubelet:
         changes[KUBELET] = _field_differences(running.kubelet, desired.kubelet)
-        current, target = changeable_flags(running.kubelet_flags), changeable_flags(flag_lines(desired.kubelet_args))
-        changes[KUBELET_FLAGS] = _differences(current, current, target)
-    if API_SERVER not in running.components:  # control planes switch later, once all have the new endpoint as a SAN
+        current_flags, target_flags = (
+            changeable_flags(running.kubelet_flags),
+            changeable_flags(flag_lines(desired.kubelet_args)),
+        )
+        changes[KUBELET_FLAGS] = _differences(current_flags, current_flags, target_flags)
+    if API_SERVER not in running.components:  # control planes switch endpoints later, once all have the new SAN
         changes.update(kubeconfigs.differences(running.servers, desired.cluster))
     return {name: lines for name, lines in changes.items() if lines}
 
 
-def _etcd_settings(before: list[str], after: list[str], running: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Adjust an etcd member's settings: add the mount that prevents a start without data, if it is missing.
+def _etcd_settings(previous: list[str], target: list[str], running: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Adjust an etcd member's previous and target settings: add the mount that stops etcd from starting without data.
 
     --initial-cluster-state is ignored. It only matters at the first start, so it never justifies a restart.
     """
-    before, after = ([one for one in each if not one.startswith(data_guard.STATE)] for each in (before, after))
-    return before, after if data_guard.is_protected(running) else [*after, data_guard.MOUNT]
+    previous, target = (
+        [one for one in settings if not one.startswith(data_guard.STATE)] for settings in (previous, target)
+    )
+    return previous, target if data_guard.is_protected(running) else [*target, data_guard.MOUNT]
 
 
 def stored_changes(stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
     """The settings to add and to remove in each ConfigMap; empty if the stored configuration is unknown."""
     if not (stored.cluster and stored.kubelet):
         return {}
-    before, after = _cluster_lines(stored.cluster), _cluster_lines(desired.cluster)
+    previous, target = _cluster_lines(stored.cluster), _cluster_lines(desired.cluster)
     changes = {
-        KUBEADM_MAP: _differences(before, before, after),
+        KUBEADM_MAP: _differences(previous, previous, target),
         KUBELET_MAP: _field_differences(stored.kubelet, desired.kubelet),
     }
     if stored.proxy:
@@ -184,7 +189,7 @@ def stored_changes(stored: Configuration, desired: Configuration) -> dict[str, l
 def to_store(stored: Configuration, desired: Configuration) -> Configuration:
     """The stored configuration with the desired values of all changeable settings."""
     cluster = copy.deepcopy(stored.cluster)
-    for path, setting in _changeable():
+    for path, setting in _changeable_fields():
         value = at(desired.cluster, (*path, setting))
         if value:
             section = cluster
@@ -205,7 +210,7 @@ def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
         mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly"))
         for one in records(cluster, (*path, VOLUMES))
     )
-    servers = [str(url) for url in _list(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
+    servers = [str(url) for url in _list_at(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
     flags = list(flag_lines(records(cluster, (*path, ARGUMENTS))))
     etcd_flag = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
     return [*flags, *volumes, *etcd_flag]
@@ -213,7 +218,7 @@ def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
 
 def certificate_names(cluster: Mapping[str, object]) -> list[str]:
     """The SANs of the API server certificate, without those that kubeadm adds."""
-    return [canonical(str(name)) for name in _list(cluster, (*COMPONENTS[API_SERVER], SANS))]
+    return [canonical(str(name)) for name in _list_at(cluster, (*COMPONENTS[API_SERVER], SANS))]
 
 
 def pod_settings(pod: Pod) -> list[str]:
@@ -279,7 +284,7 @@ def changeable_flags(flags: Iterable[str]) -> list[str]:
     return [one for one in flags if one.partition("=")[0].lstrip("-") not in JOIN_FLAGS]
 
 
-def _changeable() -> Iterator[tuple[tuple[str, ...], str]]:
+def _changeable_fields() -> Iterator[tuple[tuple[str, ...], str]]:
     """The path and name of each ClusterConfiguration field that can change in a running cluster."""
     for path in COMPONENTS.values():
         yield path, ARGUMENTS
@@ -293,13 +298,16 @@ def _cluster_lines(cluster: Mapping[str, object]) -> list[str]:
     return [*lines, *(f"{CERTIFICATE} {name}" for name in certificate_names(cluster))]
 
 
-def _differences(settings: Iterable[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
-    """Diff lines: remove the settings of `before` that are still present, and add the missing ones of `after`."""
-    present, desired = ({normalized(one): one for one in each} for each in (settings, after))
-    names = {one.partition("=")[0] for one in present.values()}
-    removed = [f"- {one}" for one in before if normalized(one) in present and normalized(one) not in desired]
+def _differences(settings: Iterable[str], previous: Sequence[str], target: Sequence[str]) -> list[str]:
+    """Diff lines: remove `previous` settings that are present but not in `target`, and add missing `target` ones."""
+    present, desired = ({normalized(one): one for one in group} for group in (settings, target))
+    present_names = {one.partition("=")[0] for one in present.values()}
+    removed = [f"- {one}" for one in previous if normalized(one) in present and normalized(one) not in desired]
     added = [one for key, one in desired.items() if key not in present]
-    return [*removed, *(f"+ {one}" for one in added if one.partition("=")[0] in names or not one.endswith(_DEFAULTS))]
+    return [
+        *removed,
+        *(f"+ {one}" for one in added if one.partition("=")[0] in present_names or not one.endswith(_DEFAULT_FLAGS)),
+    ]
 
 
 def normalized(setting: str) -> str:
@@ -353,10 +361,10 @@ def equivalent(actual: object, desired: object) -> bool:
 
 
 def records(data: object, path: Sequence[str]) -> list[Mapping[str, object]]:
-    return [one for one in _list(data, path) if isinstance(one, Mapping)]
+    return [one for one in _list_at(data, path) if isinstance(one, Mapping)]
 
 
-def _list(data: object, path: Sequence[str]) -> list[object]:
+def _list_at(data: object, path: Sequence[str]) -> list[object]:
     value = at(data, path)
     return value if isinstance(value, list) else []
 

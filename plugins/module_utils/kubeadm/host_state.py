@@ -47,7 +47,7 @@ class Observed:
     - `rotates_certificates`: the kubelet's rotateCertificates
     - `local_etcd`: the API server uses stacked etcd, which is also assumed if it has no manifest
     - `etcd_data`: the host has etcd member data
-    - `data_loss`: the problem with the local member's data, if any
+    - `data_loss`: what is wrong with the local etcd member's data, if anything
     - `node_exists`: whether the host has a Node object; None if the API did not respond
     - `member`: the host's status in the etcd member list, one of MEMBER_*
     """
@@ -83,13 +83,17 @@ def classify(observed: Observed) -> State:
     if not (observed.files or observed.etcd_data or known_manifests(observed.manifests)):
         return State(NONE)
     role = _role(observed)
-    unfinished = [*_missing(observed, role), *_unfinished(observed)]
-    loss = observed.data_loss if observed.local_etcd else ""
-    reasons = [*unfinished, *([f"its etcd member {loss}"] if loss else []), *_not_in_cluster(observed, role)]
+    unfinished = [*_missing_file_reasons(observed, role), *_unfinished_init_reasons(observed)]
+    data_loss = observed.data_loss if observed.local_etcd else ""
+    reasons = [
+        *unfinished,
+        *([f"its etcd member {data_loss}"] if data_loss else []),
+        *_membership_reasons(observed, role),
+    ]
     leftovers = (paths.BOOTSTRAP_CONF,) if paths.BOOTSTRAP_CONF in observed.files and not reasons else ()
     if leftovers:
         reasons.append(f"{paths.BOOTSTRAP_CONF} still exists: kubeadm join did not finish")
-    return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else loss)
+    return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else data_loss)
 
 
 def refuse_interrupted(current: State, clean: bool) -> None:
@@ -113,19 +117,19 @@ def unknown_manifests(manifests: Iterable[str]) -> tuple[str, ...]:
 
 
 def _role(observed: Observed) -> str | None:
-    control_plane = {
+    control_plane_files = {
         *paths.CONTROL_PLANE_CONFS,
         f"{paths.PKI}/ca.key",
         f"{paths.PKI}/apiserver.crt",
         f"{paths.PKI}/sa.key",
     }
-    if known_manifests(observed.manifests) or observed.files & control_plane or observed.etcd_data:
+    if known_manifests(observed.manifests) or observed.files & control_plane_files or observed.etcd_data:
         return CONTROL_PLANE
-    worker = {paths.KUBELET_CONF, paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE}
-    return WORKER if observed.files & worker else None
+    worker_files = {paths.KUBELET_CONF, paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE}
+    return WORKER if observed.files & worker_files else None
 
 
-def _missing(observed: Observed, role: str | None) -> list[str]:
+def _missing_file_reasons(observed: Observed, role: str | None) -> list[str]:
     required = list(paths.CONTROL_PLANE_FILES if role == CONTROL_PLANE else paths.WORKER_FILES)
     manifests = list(paths.COMPONENT_MANIFESTS if role == CONTROL_PLANE else ())
     if role == CONTROL_PLANE and observed.local_etcd:
@@ -143,14 +147,14 @@ def _missing(observed: Observed, role: str | None) -> list[str]:
     return [f"missing: {listed}{more}"]
 
 
-def _unfinished(observed: Observed) -> list[str]:
-    """The last phase of kubeadm init (see kubeadm_init) replaces the embedded certificate with a path."""
+def _unfinished_init_reasons(observed: Observed) -> list[str]:
+    """Detect an unfinished kubeadm init, whose last phase replaces the embedded kubelet certificate with a path."""
     if observed.kubelet_conf_embedded and observed.rotates_certificates:
         return [f"{paths.KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
     return []
 
 
-def _not_in_cluster(observed: Observed, role: str | None) -> list[str]:
+def _membership_reasons(observed: Observed, role: str | None) -> list[str]:
     reasons = []
     if observed.node_exists is False:
         reasons.append("the cluster has no Node object for this host")

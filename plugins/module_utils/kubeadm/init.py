@@ -27,7 +27,7 @@ from .host_state import Observed, State
 LAST_PHASE = "kubelet-finalize"
 SKIPPED_PHASES = (LAST_PHASE, "show-join-command")
 
-# This phase is repeated before the last one, because joins and upgrades must not read etcd's bootstrap settings.
+# This phase runs again before LAST_PHASE, to store a configuration without etcd's bootstrap-only settings.
 UPLOAD_PHASE = "upload-config"
 
 # The kernel truncates process names to 15 characters.
@@ -55,7 +55,7 @@ def plan(observed: Observed, current: State, ports: Mapping[str, Listener], loca
     """
     if current.state == host_state.COMPLETE:
         return InitPlan(run=False)
-    # The data directory is created in advance (see lost_data), which this preflight check would reject.
+    # etcd's data directory is created in advance (see data_guard), so this preflight check would fail.
     data_check = (data_guard.PREFLIGHT_CHECK,) if local_etcd else ()
     if current.state == host_state.NONE:
         return InitPlan(run=True, ignore=data_check)
@@ -87,9 +87,9 @@ def _ca_key_pairs(local_etcd: bool) -> list[tuple[str, str]]:
 
 
 def _derived_files(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
-    """The files that kubeadm regenerates from its CAs, and incomplete CAs, on which no data depends yet."""
-    leaves = [*paths.LEAF_CERTIFICATES, *(paths.LOCAL_ETCD_LEAF_CERTIFICATES if local_etcd else ())]
-    derived = [f"{paths.PKI}/{name}{suffix}" for name in leaves for suffix in (".crt", ".key")]
+    """The files to delete before resuming: everything that kubeadm regenerates from its CAs, and incomplete CAs."""
+    leaf_certificates = [*paths.LEAF_CERTIFICATES, *(paths.LOCAL_ETCD_LEAF_CERTIFICATES if local_etcd else ())]
+    derived = [f"{paths.PKI}/{name}{suffix}" for name in leaf_certificates for suffix in (".crt", ".key")]
     derived += [*paths.CONTROL_PLANE_CONFS, paths.SUPER_ADMIN_CONF, paths.KUBELET_CONF, paths.BOOTSTRAP_CONF]
     for pair in _ca_key_pairs(local_etcd):
         # A certificate without its key may be an external CA. Keep it, and let kubeadm decide whether to accept it.
@@ -102,21 +102,23 @@ def _derived_files(local_etcd: bool, missing: Sequence[str]) -> tuple[str, ...]:
 
 def _checks_to_ignore(observed: Observed, ports: Mapping[str, Listener]) -> tuple[str, ...]:
     """The preflight checks that would fail on the remains of the interrupted init."""
-    manifests = [
+    manifest_checks = [
         f"FileAvailable--etc-kubernetes-manifests-{name}" for name in host_state.known_manifests(observed.manifests)
     ]
-    in_use = [f"Port-{port}" for port, owner in sorted(ports.items()) if owner.get("process") in KUBERNETES_PROCESSES]
-    return (*manifests, *in_use)
+    port_checks = [
+        f"Port-{port}" for port, listener in sorted(ports.items()) if listener.get("process") in KUBERNETES_PROCESSES
+    ]
+    return (*manifest_checks, *port_checks)
 
 
 def command(config_path: str, ignore: Sequence[str]) -> list[str]:
-    """kubeadm init without its last phase, and without tokens or keys in its output."""
+    """The kubeadm init command. It skips the last phase, and prints no tokens or keys."""
     argv = ["kubeadm", "init", f"--config={config_path}", "--skip-token-print", "--skip-certificate-key-print"]
     return [*argv, f"--skip-phases={','.join(SKIPPED_PHASES)}", *ignore_flag(ignore)]
 
 
 def last_command(config_path: str) -> list[str]:
-    """Store the configuration for joins and upgrades, then run the last phase."""
+    """The command that stores the configuration for joins and upgrades, and then runs the last phase."""
     phases = ([UPLOAD_PHASE, "kubeadm"], [LAST_PHASE, "all"])
     steps = [shlex.join(["kubeadm", "init", "phase", *phase, f"--config={config_path}"]) for phase in phases]
     return ["/bin/sh", "-c", " && ".join(steps)]

@@ -4,8 +4,8 @@
 """Make control planes that join in parallel add their etcd members one at a time.
 
 etcd accepts one learner at a time, and kubeadm would retry until it is accepted. But each rejected request stays in the
-raft log. If etcd 3.7 restarts before its next snapshot, it treats each as a peer and dials it forever (applyConfChange
-in etcdserver/server.go). That costs two members half a CPU each.
+Raft log. If etcd 3.7 restarts before its next snapshot, it treats each rejected learner as a peer and dials it forever
+(applyConfChange in etcdserver/server.go). This uses half a CPU on each of the two members involved.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ def wait_for(
 ) -> None:
     """Wait until the members at these addresses are voting members. Raises QuorumError on a timeout.
 
-    The first address is queried, because a new member often responds only 7 s after its promotion. kubeadm works during
-    that time, and its phase check-etcd waits for the response before it adds the next member.
+    Only the first address is queried, because a new member often takes 7 s to respond after its promotion. There is no
+    need to wait for that here: kubeadm's check-etcd phase does so before it adds the next member.
     """
     for address in addresses:
         deadline = clock() + WAIT_SECONDS
@@ -44,9 +44,9 @@ def wait_for(
             sleep(POLL_SECONDS)
 
 
-def _is_voting_member(gateway: etcd_client.Gateway, queried: str, address: str) -> bool:
+def _is_voting_member(gateway: etcd_client.Gateway, query_address: str, address: str) -> bool:
     try:
-        members = etcd_client.read_members(gateway, etcd_client_url(queried))
+        members = etcd_client.read_members(gateway, etcd_client_url(query_address))
     except QuorumError:
         return False
     return any(etcd_peer_url(address) in one.peer_urls and not one.learner for one in members)

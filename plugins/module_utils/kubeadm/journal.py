@@ -20,7 +20,7 @@ APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
 
 
 class Journal:
-    """The previous content of each part whose change is not verified yet, and the settings that were applied."""
+    """Stores the applied settings, and a backup of each part (such as a manifest) until its change is verified."""
 
     def __init__(self, disk: Disk) -> None:
         self._disk = disk
@@ -43,7 +43,7 @@ class Journal:
         self._write(path, self.previous(part))
 
     def end(self, part: str) -> None:
-        """Discard the saved content."""
+        """Delete the backup of a part."""
         self._disk.remove(f"{PREVIOUS}/{part}")
         self._disk.remove_if_empty(PREVIOUS)
 
@@ -56,7 +56,7 @@ class Journal:
         return settings if isinstance(settings, dict) else {}
 
     def record(self, component: str, settings: Sequence[str]) -> None:
-        """Set what `applied` returns for a component."""
+        """Record the settings that were written into a component's manifest."""
         self._write(APPLIED, json.dumps({**self.applied(), component: list(dict.fromkeys(settings))}))
 
     def _write(self, path: str, text: str) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Rolls a new configuration out to kube-proxy, a worker first, and rolls it back if a pod does not work with it."""
+"""Roll out a new kube-proxy configuration, starting with a canary pod on a worker. Roll back if a pod fails."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 
 
 class Previous(TypedDict, total=False):
-    """What the journal stores of the ConfigMap and the DaemonSet."""
+    """The state of the ConfigMap and the DaemonSet before a change, as stored in the journal."""
 
     data: dict[str, str]
     restarted_at: str | None
@@ -31,7 +31,7 @@ class Previous(TypedDict, total=False):
 
 
 class KubeProxy:
-    """The ConfigMap and the DaemonSet. The journal has their previous state until a rollout is verified."""
+    """Updates kube-proxy's ConfigMap and DaemonSet. The journal keeps their old state until the rollout is verified."""
 
     def __init__(
         self,
@@ -48,10 +48,10 @@ class KubeProxy:
         self._clock = clock
 
     def change(self, data: Mapping[str, str]) -> None:
-        """Give the ConfigMap this data and restart the pods. After a failure both are as before."""
+        """Write `data` to the ConfigMap and restart the pods. On failure, roll back and raise QuorumError."""
         config_map = self._kubectl.config_map(NAME, NAMESPACE)
         daemon_set = self._kubectl.workload("daemonset", NAME, NAMESPACE)
-        if daemon_set is None:  # no pod reads it
+        if daemon_set is None:  # there are no pods to restart
             self._set_data(data)
             return
         spec = daemon_set["spec"]
@@ -65,16 +65,22 @@ class KubeProxy:
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         try:
             if not rollout.is_on_delete(daemon_set):
-                first = canary.Canary(self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep)
-                first.run(lambda: self._write(data, now, {**canary.HOLD, "minReadySeconds": self._min_ready()}))
+                canary_rollout = canary.Canary(
+                    self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep
+                )
+                canary_rollout.run(
+                    lambda: self._write(data, now, {**canary.HOLD, "minReadySeconds": self._min_ready()})
+                )
             self._roll_out(data, now)
         except QuorumError as error:
             try:
                 self.roll_back()
-            except QuorumError as second:
-                message = f"{error.problem}; the rollback failed too: {second.problem}"
+            except QuorumError as rollback_error:
+                message = f"{error.problem}; the rollback failed too: {rollback_error.problem}"
                 raise QuorumError("E2579", message, "run cluster.yml again, which repeats the rollback") from error
-            fix = "the previous configuration was restored and kube-proxy runs again; correct the setting and run again"
+            fix = (
+                "correct the setting and run again (the previous configuration was restored, and kube-proxy is running)"
+            )
             raise QuorumError(error.code, error.problem, fix) from error
         self._finish()
 
@@ -89,10 +95,10 @@ class KubeProxy:
 
     def _roll_out(self, data: Mapping[str, str], restarted_at: str | None) -> None:
         previous = self._previous()
-        pace: WorkloadSpec = {"minReadySeconds": self._min_ready()}
+        rollout_spec: WorkloadSpec = {"minReadySeconds": self._min_ready()}
         if strategy := previous.get("strategy"):
-            pace["updateStrategy"] = strategy
-        self._write(data, restarted_at, pace)
+            rollout_spec["updateStrategy"] = strategy
+        self._write(data, restarted_at, rollout_spec)
         rollout.await_rollout(
             self._kubectl, rollout.DAEMON_SET, NAMESPACE, NAME, self._timeout, clock=self._clock, sleep=self._sleep
         )
@@ -101,9 +107,9 @@ class KubeProxy:
         """kube-proxy has no readiness probe, so without minReadySeconds a pod that crashes counts as available."""
         return max(self._previous()["min_ready"] or 0, canary.MIN_READY_SECONDS)
 
-    def _write(self, data: Mapping[str, str], restarted_at: str | None, pace: WorkloadSpec) -> None:
+    def _write(self, data: Mapping[str, str], restarted_at: str | None, rollout_spec: WorkloadSpec) -> None:
         self._set_data(data)
-        self._patch({**pace, "template": {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}})
+        self._patch({**rollout_spec, "template": {"metadata": {"annotations": {RESTARTED_AT: restarted_at}}}})
 
     def _finish(self) -> None:
         self._patch({"minReadySeconds": self._previous()["min_ready"]})

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 
 from ..core import paths
 
-#: The kubeconfigs that point to the endpoint. kubeadm's other ones point to the local API server.
+#: The kubeconfigs that point to the control plane endpoint. The others point to the local API server.
 FILES = {
     "admin.conf": paths.ADMIN_CONF,
     "super-admin.conf": paths.SUPER_ADMIN_CONF,
@@ -79,5 +79,5 @@ def differences(servers: Mapping[str, str], cluster: Mapping[str, object]) -> di
 
 
 def changes_server(lines: Iterable[str]) -> bool:
-    """Whether these diff lines change a server."""
+    """Whether these diff lines change the API server URL."""
     return any(line.startswith(_NEW_SERVER) for line in lines)

@@ -27,7 +27,7 @@ from ..core.disk import Disk
 from ..core.runner import Runner
 from . import cluster_facts, drift, kubelet_config, pod_manifest, static_pods
 
-CLIENT = f"{paths.PKI}/apiserver-kubelet-client"
+CLIENT_CREDENTIALS = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
 
 
@@ -40,14 +40,14 @@ def _insecure_context() -> ssl.SSLContext:
 
 
 def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
-    """Where this host reaches the API of its kubelet."""
+    """The address and port of the local kubelet's API."""
     return "127.0.0.1" if ipaddress.ip_address(config.address).is_unspecified else config.address, config.port
 
 
 def pods(disk: Disk) -> list[Pod]:
     """The pods of this host's kubelet. Raises OSError, ValueError or HTTPException with the reason."""
     context = _insecure_context()
-    context.load_cert_chain(disk.path(f"{CLIENT}.crt"), disk.path(f"{CLIENT}.key"))
+    context.load_cert_chain(disk.path(f"{CLIENT_CREDENTIALS}.crt"), disk.path(f"{CLIENT_CREDENTIALS}.key"))
     host, port = address(kubelet_config.read(disk))
     with contextlib.closing(
         http.client.HTTPSConnection(host, port, timeout=REQUEST_SECONDS, context=context)
@@ -85,7 +85,7 @@ def restart(runner: Runner) -> None:
 
 
 class FirstStart:
-    """The kubelet of a new control plane, which starts before the API server that signs its certificate."""
+    """Restarts a new control plane's kubelet once, so that it does not back off while waiting for its API server."""
 
     def __init__(self, runner: Runner, disk: Disk) -> None:
         self.restarted = False
@@ -99,14 +99,14 @@ class FirstStart:
             self.restart_once()
 
     def restart_once(self) -> None:
-        """Restart the kubelet, unless it was restarted after its API server became ready."""
+        """Restart the kubelet, unless this object has already done so."""
         if not self.restarted:
             restart(self._runner)
         self.restarted = True
 
 
-def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:
-    """Why the static pod of a component does not run with these settings (see `pod_settings`) yet.
+def not_ready_reasons(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:
+    """Why a component's static pod is not yet ready with these settings (see `drift.pod_settings`); empty if it is.
 
     The restart count in a pod's status is not used, because a restored manifest keeps its old count.
     """
@@ -120,11 +120,13 @@ def not_serving(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str])
 
 
 def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float = REQUEST_SECONDS) -> bool:
-    """Whether a container passes its own probe. The kubelet may run it only 10 to 20 s later."""
+    """Run a container's readiness or liveness probe now, instead of waiting 10 to 20 s for the kubelet to run it."""
     container = next((one for one in pod["spec"]["containers"] if one.get("name") == name), Container())
     probe = (container.get("readinessProbe") or container.get("livenessProbe") or {}).get("httpGet") or {}
-    named = (one.get("containerPort") for one in container.get("ports") or [] if one.get("name") == probe.get("port"))
-    host, port = probe.get("host") or address, probe.get("port") and next(named, probe.get("port"))
+    named_ports = (
+        one.get("containerPort") for one in container.get("ports") or [] if one.get("name") == probe.get("port")
+    )
+    host, port = probe.get("host") or address, probe.get("port") and next(named_ports, probe.get("port"))
     if not port:
         return False
     connection = http.client.HTTPConnection(host, int(port), timeout=timeout)
@@ -147,17 +149,19 @@ def unsettled(
     host. A kubelet that has just started may not have read them yet.
     """
     running = {(_label(one, "uid"), _name(one)) for one in containers}
-    static = [(pod["metadata"].get("uid"), name) for pod in kubelet_pods if is_static(pod) for name in _containers(pod)]
-    known = {name for _uid, name in static}
-    pending = [f"the kubelet has not read the manifest of {name} yet" for name in manifests if name not in known]
-    pending += [f"the kubelet is restarting {name}" for uid, name in static if (uid, name) not in running]
+    expected = [
+        (pod["metadata"].get("uid"), name) for pod in kubelet_pods if is_static(pod) for name in _containers(pod)
+    ]
+    loaded_names = {name for _uid, name in expected}
+    pending = [f"the kubelet has not read the manifest of {name} yet" for name in manifests if name not in loaded_names]
+    pending += [f"the kubelet is restarting {name}" for uid, name in expected if (uid, name) not in running]
     return pending or [f"the old {_name(one)} is still running" for one in replaced(kubelet_pods, containers)]
 
 
 def replaced(
     kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]
 ) -> list[static_pods.CriContainer]:
-    """The running containers whose static pod now has a different UID. Arguments as for `unsettled`."""
+    """The running containers whose static pod now has a different UID. Arguments as for `pending_restarts`."""
     pods = {
         (pod["metadata"].get("namespace"), pod["metadata"].get("name")): pod for pod in kubelet_pods if is_static(pod)
     }
@@ -166,16 +170,16 @@ def replaced(
 
 
 def in_backoff(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
-    """The UIDs of the pods in CrashLoopBackOff although their API server is ready again.
+    """The UIDs of scheduler and controller manager pods still in CrashLoopBackOff after the API server is back.
 
-    A leading scheduler or controller manager exits when the local API server is down for ten seconds. From the second
-    exit on, the kubelet's back-off grows to minutes. Arguments as for `unsettled`.
+    The elected leader of each component exits when the local API server is down for ten seconds. From the second
+    exit on, the kubelet's back-off grows to minutes. Arguments as for `pending_restarts`.
     """
     pods = {
         name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod) if name in paths.COMPONENTS
     }
     api_server = pods.pop(paths.API_SERVER, None)
-    running = {_label(one, "uid") for one in containers}  # newer than the kubelet's status
+    running = {_label(one, "uid") for one in containers}  # crictl is more current than the kubelet's status
     exited = [pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)]
     waiting = [uid for uid in exited if uid not in running]
     return waiting if waiting and api_server and passes_probe(api_server, paths.API_SERVER) else []
@@ -201,7 +205,6 @@ def _name(container: static_pods.CriContainer) -> str | None:
 
 
 def is_static(pod: Pod) -> bool:
-    """Whether a pod is static."""
     return (pod["metadata"].get("annotations") or {}).get("kubernetes.io/config.source") == "file"
 
 

@@ -39,7 +39,7 @@ class KubeletConfig(NamedTuple):
 
 
 def parse(text: str) -> KubeletConfig:
-    """Parse the text of the file. A missing or malformed field has its default; never raises."""
+    """Parse the text of the file. A missing or malformed field gets its default value; never raises."""
     fields = dict(_SCALAR.findall(text))
     dns, eviction = _CLUSTER_DNS.search(text), _EVICTION_HARD.search(text)
 

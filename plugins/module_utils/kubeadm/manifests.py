@@ -35,13 +35,13 @@ _LEFTOVER_LINE = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
 _METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
 
 
-def stand_in_of(manifest: str, number: int) -> str:
+def stand_in_manifest(manifest: str, unique_id: int) -> str:
     """An equivalent manifest that the kubelet treats as a new pod. Unchanged if it lacks kubeadm's layout."""
-    return _METADATA.sub(lambda match: f"{match[0]}{match[1]}{_STAND_IN_LINE.format(number)}\n", manifest, count=1)
+    return _METADATA.sub(lambda match: f"{match[0]}{match[1]}{_STAND_IN_LINE.format(unique_id)}\n", manifest, count=1)
 
 
 class Manifests:
-    """The static pod manifests of this host. A failure in this class only makes a change slower."""
+    """Replaces static pod manifests. The stand-in is only an optimization, so its errors and timeouts are ignored."""
 
     def __init__(
         self, disk: Disk, containers: Containers, sleep: Callable[[float], None], clock: Callable[[], float]
@@ -68,7 +68,7 @@ class Manifests:
             self._replace(name, write)
 
     def _supports_stand_in(self, name: str) -> bool:
-        """Whether a stand-in can be used. A symlink cannot, because the kubelet does not watch its target."""
+        """Whether a stand-in can be used. Symlinks are excluded, because the kubelet does not watch their targets."""
         path = paths.manifest(name)
         return not os.path.islink(self._disk.path(path)) and bool(_METADATA.search(self._disk.read(path)))
 
@@ -79,7 +79,7 @@ class Manifests:
             write()
 
     def _poll_without_api_server(self, name: str) -> bool:
-        """Whether the component is running. Until then, stop the API server stand-in, which a slow host may start."""
+        """Whether the component is running. If not, stop the API server's stand-in, in case the kubelet started it."""
         if self._containers.is_running(name):
             return True
         self._containers.stop([paths.API_SERVER], 1)
@@ -89,7 +89,7 @@ class Manifests:
     def _stand_in(self, name: str) -> Iterator[None]:
         path = self._disk.path(paths.manifest(name))
         original = _LEFTOVER_LINE.sub("", self._disk.read(paths.manifest(name)))
-        stand_in = stand_in_of(original, time.time_ns())
+        stand_in = stand_in_manifest(original, time.time_ns())
         _rewrite(path, stand_in)
         try:
             if name == paths.API_SERVER:

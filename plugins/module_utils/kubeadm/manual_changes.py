@@ -37,7 +37,7 @@ FLAG_VARIABLES = {
     SCHEDULER: "kube_scheduler_extra_args",
 }
 
-# cmd/kubeadm/app/phases/{controlplane/manifests,etcd/local}.go. A flag without a value here is host-specific.
+# kubeadm's default flags (phases/{controlplane/manifests,etcd/local}.go). A flag without a value is host-specific.
 _KUBECONFIGS = "kubeconfig={kubeconfig} authentication-kubeconfig={kubeconfig} authorization-kubeconfig={kubeconfig}"
 _FLAGS = {
     API_SERVER: """
@@ -76,7 +76,7 @@ _FLAGS = {
         experimental-initial-corrupt-check=true experimental-watch-progress-notify-interval=5s
     """,
 }
-# controlplane/volumes.go. Each path is mounted at the same path, some only if the host has them.
+# kubeadm's default hostPath mounts (phases/controlplane/volumes.go). Some are added only if the path exists.
 _CA_DIRECTORIES = """
     {pki} /etc/ssl/certs /etc/pki /etc/pki/ca-trust /etc/pki/tls/certs /etc/ca-certificates /usr/share/ca-certificates
     /usr/local/share/ca-certificates
@@ -122,7 +122,7 @@ def find(running: Running, stored: Configuration, desired: Configuration | None 
 def host_changes(
     running: Running, stored: Configuration, desired: Configuration, overwrite: bool
 ) -> dict[str, list[str]]:
-    """Like `drift.host_changes`. `overwrite` also removes manual settings, unless that would move etcd's data."""
+    """Like `drift.host_changes`. With `overwrite`, also remove manual settings unless that would move etcd's data."""
     changes = drift.host_changes(running, stored, desired)
     manual = find(running, stored, desired) if overwrite else {}
     if moved_data(running, stored):
@@ -133,7 +133,7 @@ def host_changes(
 
 
 def moved_data(running: Running, stored: Configuration) -> MovedData | None:
-    """Both directories, if a regenerated manifest would start etcd on a different data or WAL directory."""
+    """Detect whether regenerating the manifest would start etcd on a different data or WAL directory."""
     settings, manual = running.components.get(ETCD, ()), find(running, stored).get(ETCD, ())
     if not manual:
         return None
@@ -178,7 +178,7 @@ def describe(manual: Mapping[str, Sequence[str]]) -> str:
 
 def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], list[str]]:
     """The default settings of a component, and the names of the flags that may have any value."""
-    values = _values(name, running, cluster)
+    values = _placeholder_values(name, running, cluster)
     flags = [one.format(**values) for one in _FLAGS[name].split()]
     host_specific = [one for one in flags if "=" not in one]
     arguments = drift.records(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
@@ -191,7 +191,7 @@ def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], li
     return [*(f"--{one}" for one in flags if "=" in one), *mounts, data_guard.MOUNT], host_specific
 
 
-def _values(name: str, running: Running, cluster: Json) -> dict[str, str]:
+def _placeholder_values(name: str, running: Running, cluster: Json) -> dict[str, str]:
     """The values of the placeholders in _FLAGS and _MOUNTS."""
     fallback = Settings()
     pki = cluster.get("certificatesDir") or paths.PKI
@@ -235,22 +235,24 @@ def inventory_lines(
     """One YAML line per inventory variable that preserves these settings, merged with its value in `variables`."""
     values: dict[str, object] = {}
     for name, settings in manual.items():
-        for key, identity, entries in _entries(name, settings, running.components[name]):
+        for key, id_field, entries in _config_entries(name, settings, running.components[name]):
             path = (*drift.COMPONENTS[name], key)
             cluster = values.get(CLUSTER_VARIABLE, variables.get(CLUSTER_VARIABLE)) or {}
-            present = drift.at(cluster, path)
+            current_list = drift.at(cluster, path)
             # A list in kube_cluster_configuration replaces the one from the component's own variable.
-            if key == drift.ARGUMENTS and name in FLAG_VARIABLES and present is None:
-                values[FLAG_VARIABLES[name]] = _replaced(variables.get(FLAG_VARIABLES[name]), entries, identity)
+            if key == drift.ARGUMENTS and name in FLAG_VARIABLES and current_list is None:
+                values[FLAG_VARIABLES[name]] = _merge_entries(variables.get(FLAG_VARIABLES[name]), entries, id_field)
             else:
-                nested: object = _replaced(present, entries, identity)
+                nested: object = _merge_entries(current_list, entries, id_field)
                 for part in reversed(path):
                     nested = {part: nested}
                 values[CLUSTER_VARIABLE] = merge(cluster, nested)
     return [f"{name}: {json.dumps(value)}" for name, value in values.items()]
 
 
-def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Iterator[tuple[str, str, list[Document]]]:
+def _config_entries(
+    name: str, manual: Sequence[str], settings: Sequence[str]
+) -> Iterator[tuple[str, str, list[Document]]]:
     """Yield the name of a ClusterConfiguration list, the key that identifies its entries, and the new entries."""
     # An entry replaces kubeadm's default, so a flag that is repeated needs all of its values.
     names = {drift.flag_name(one) for one in manual} - {""}
@@ -271,13 +273,13 @@ def _entries(name: str, manual: Sequence[str], settings: Sequence[str]) -> Itera
 
 
 def _volume_name(path: str) -> str:
-    """Derive a volume name from a path. To replace one of kubeadm's volumes, it must have the same name."""
+    """Derive a volume name from a path. A volume replaces one of kubeadm's only if it has the same name."""
     kubeadm_volumes = {paths.PKI: "k8s-certs", "/etc/ssl/certs": "ca-certs", _FLEX_VOLUMES: "flexvolume-dir"}
     kubeadm_volumes.update(dict.fromkeys(paths.CONTROL_PLANE_CONFS, "kubeconfig"))
     return kubeadm_volumes.get(path) or re.sub(r"[^a-z0-9]+", "-", path.lower())[-63:].strip("-") or "root"
 
 
-def _replaced(current: object, entries: Sequence[Document], identity: str) -> list[Document]:
-    replaced = {one[identity] for one in entries}
+def _merge_entries(current: object, entries: Sequence[Document], id_field: str) -> list[Document]:
+    new_ids = {one[id_field] for one in entries}
     existing = current if isinstance(current, (list, tuple)) else []
-    return [*(one for one in existing if one.get(identity) not in replaced), *entries]
+    return [*(one for one in existing if one.get(id_field) not in new_ids), *entries]

@@ -30,6 +30,6 @@ def images(manifest: str) -> list[str]:
 
 def api_address(manifest: str) -> tuple[str, str] | None:
     """The advertised address and the port in a kube-apiserver manifest; None if it advertises no address."""
-    first = dict(reversed(_flag_pairs(manifest)))  # a sidecar container may have flags of the same names
-    address = first.get("advertise-address")
-    return (address, first.get("secure-port", DEFAULT_API_PORT)) if address else None
+    first_values = dict(reversed(_flag_pairs(manifest)))  # a sidecar container may have flags of the same names
+    address = first_values.get("advertise-address")
+    return (address, first_values.get("secure-port", DEFAULT_API_PORT)) if address else None

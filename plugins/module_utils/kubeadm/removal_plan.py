@@ -26,7 +26,7 @@ ORDER = (NOTHING, WORKER, DEAD_CONTROL_PLANE, CONTROL_PLANE)
 
 @dataclass(frozen=True)
 class HostToRemove:
-    """A host to remove. `name` and `address` belong to its node, and `installed` refers to Kubernetes."""
+    """A host to remove. `name` and `address` are its node name and IP; `installed` is true if it has Kubernetes."""
 
     host: str
     name: str
@@ -54,7 +54,7 @@ class Removal:
 
 
 def plan(
-    leaving: Sequence[HostToRemove],
+    hosts: Sequence[HostToRemove],
     nodes: Sequence[NodeSummary],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
@@ -64,25 +64,25 @@ def plan(
     Raises QuorumError E1002 for the last control plane, and E1003 if a step would endanger etcd's quorum.
     """
     by_name = {node["name"]: node for node in nodes}
-    removals = [_removal(host, by_name.get(host.name), members) for host in leaving]
+    removals = [_removal(host, by_name.get(host.name), members) for host in hosts]
     removals.sort(key=lambda removal: ORDER.index(removal.kind))
-    _require_control_plane(leaving, removals, nodes, control_planes)
-    _check_quorum({host.host: host for host in leaving}, removals, members, control_planes)
+    _require_control_plane(hosts, removals, nodes, control_planes)
+    _check_quorum({host.host: host for host in hosts}, removals, members, control_planes)
     return removals
 
 
 def _removal(host: HostToRemove, node: NodeSummary | None, members: Sequence[MemberView]) -> Removal:
-    member = _member(host, members) is not None
+    is_member = _member(host, members) is not None
     # The node of a host that was reset a moment ago is still Ready, but it has no kubelet that could stop the pods.
     ready = bool(node and node["ready"]) and (host.installed or not host.reachable)
-    reset = host.reachable and host.installed
-    if not (node or member or reset):
+    needs_reset = host.reachable and host.installed
+    if not (node or is_member or needs_reset):
         kind = NOTHING
-    elif member or host.control_plane or (node is not None and CONTROL_PLANE_ROLE in node["roles"]):
+    elif is_member or host.control_plane or (node is not None and CONTROL_PLANE_ROLE in node["roles"]):
         kind = CONTROL_PLANE if ready and host.reachable else DEAD_CONTROL_PLANE
     else:
         kind = WORKER
-    return Removal(host.host, kind, ready, member, reset, node is not None)
+    return Removal(host.host, kind, ready, is_member, needs_reset, node is not None)
 
 
 def _member(host: HostToRemove, members: Sequence[MemberView]) -> MemberView | None:
@@ -90,12 +90,12 @@ def _member(host: HostToRemove, members: Sequence[MemberView]) -> MemberView | N
 
 
 def _require_control_plane(
-    leaving: Sequence[HostToRemove],
+    hosts: Sequence[HostToRemove],
     removals: Sequence[Removal],
     nodes: Sequence[NodeSummary],
     control_planes: Sequence[ControlPlane],
 ) -> None:
-    names = {host.host: host.name for host in leaving}
+    names = {host.host: host.name for host in hosts}
     removed = [names[removal.host] for removal in removals if removal.kind in (CONTROL_PLANE, DEAD_CONTROL_PLANE)]
     registered = [node["name"] for node in nodes if CONTROL_PLANE_ROLE in node["roles"]]
     remaining = [name for name in registered if name not in removed]
@@ -103,7 +103,7 @@ def _require_control_plane(
         raise QuorumError(
             "E1002",
             f"no healthy control plane would remain after removing {' and '.join(removed)}"
-            + (f" ({', '.join(remaining)} is not healthy)" if remaining else ""),
+            + (f" (unhealthy: {', '.join(remaining)})" if remaining else ""),
             "repair or add a control plane first, or reset the whole cluster with reset.yml",
         )
 

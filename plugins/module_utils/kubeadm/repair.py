@@ -41,7 +41,7 @@ class Repair:
         on_disk = disk_facts.read(disk)
         if on_disk.api is None:
             raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
-        # The next long command removes any run-* file that a killed run has left.
+        # If this process is killed, the next LongCommand deletes its leftover run-* files.
         self._private_file = partial(private_file, disk.path(RUN_DIRECTORY), "run-repair-")
         self._server = server_url(*on_disk.api)
         self._kubectl = cluster_facts.local_kubectl(runner, on_disk.api)
@@ -53,17 +53,22 @@ class Repair:
         return cluster_objects.is_forbidden([self._kubectl.run(["get", "--raw", "/api/v1/nodes?limit=1"]).stderr])
 
     def missing(self) -> list[str]:
-        """The objects that do not exist."""
         return cluster_objects.missing(self._kubectl)
 
     def restore_access(self) -> None:
         """Create the ClusterRoleBinding for admin.conf. Only the host that ran kubeadm init has super-admin.conf."""
-        create = ["create", "clusterrolebinding", ADMINS, "--clusterrole=cluster-admin", f"--group={ADMINS}"]
-        result = Kubectl(self._runner, paths.SUPER_ADMIN_CONF, self._server).run_once(create)
+        create_args = ["create", "clusterrolebinding", ADMINS, "--clusterrole=cluster-admin", f"--group={ADMINS}"]
+        result = Kubectl(self._runner, paths.SUPER_ADMIN_CONF, self._server).run_once(create_args)
         if not result.ok and "already exists" not in result.stderr and self._disk.has_content(f"{paths.PKI}/ca.key"):
-            user = ["kubeconfig", "user", "--client-name=quorum-repair", f"--org={SUPERUSERS}", "--validity-period=10m"]
-            with self._private_file(self._kubeadm(user, [self._running_cluster()])) as kubeconfig:
-                result = Kubectl(self._runner, kubeconfig, self._server).run_once(create)
+            kubeconfig_args = [
+                "kubeconfig",
+                "user",
+                "--client-name=quorum-repair",
+                f"--org={SUPERUSERS}",
+                "--validity-period=10m",
+            ]
+            with self._private_file(self._kubeadm(kubeconfig_args, [self._running_cluster()])) as kubeconfig:
+                result = Kubectl(self._runner, kubeconfig, self._server).run_once(create_args)
         if self.is_locked_out():
             problem = f"admin.conf is not authorized, and {ADMIN_BINDING} could not be restored: {result.reason()}"
             fix = f"use super-admin.conf to bind the ClusterRole cluster-admin to the group {ADMINS}"
@@ -90,7 +95,7 @@ class Repair:
             )
 
     def _configuration(self) -> Configuration:
-        """The stored configuration, or else the running one. Changed settings are rolled out later, host by host."""
+        """The stored configuration, or else the running one. A repair must not apply pending inventory changes."""
         stored = config_facts.stored(self._kubectl)
         kubelet = stored.kubelet
         if not kubelet:
@@ -102,33 +107,33 @@ class Repair:
     def _running_cluster(self) -> Document:
         """The inventory's ClusterConfiguration, with the running values of fields that a repair must not change."""
         running = derived_config.read(self._disk)
-        running.pop("controllerManager", None)  # has only some of the flags
+        running.pop("controllerManager", None)  # the derived section has only the node CIDR mask flags
         merged = documents.merge(self._desired.cluster, running)
         if "external" in running.get("etcd", {}):
             merged["etcd"].pop("local", None)
         return dict(merged)
 
     def _addon(self, phase: str, configuration: Configuration, objects: Sequence[ClusterObject]) -> None:
-        """Create an add-on's missing objects. kubeadm only prints them, since it would overwrite existing ones."""
-        enabled = documents.merge(configuration.cluster, {ADDONS[phase]: {"disabled": False}})
-        printed = self._phase(phase, Configuration(enabled, proxy=configuration.proxy), "--print-manifest")
+        """Create an add-on's missing objects. --print-manifest keeps kubeadm from overwriting existing ones."""
+        cluster_config = documents.merge(configuration.cluster, {ADDONS[phase]: {"disabled": False}})
+        output = self._phase(phase, Configuration(cluster_config, proxy=configuration.proxy), "--print-manifest")
         # kubeadm's log precedes the first document.
-        manifests = self._kubectl.yaml_to_json([text for text in _DOCUMENT_START.split(printed)[1:] if text.strip()])
+        manifests = self._kubectl.yaml_to_json([text for text in _DOCUMENT_START.split(output)[1:] if text.strip()])
         by_name = {(one["kind"], one["metadata"]["name"]): one for one in manifests}
         for one in objects:
             if (one.kind, one.name) in by_name:
                 self._kubectl.checked(["create", "-f", "-"], stdin=json.dumps(by_name[one.kind, one.name]))
         workload = next(one for one in cluster_objects.OBJECTS if one.phase == phase and one.is_workload)
-        # The tokens of running pods are bound to the ServiceAccount that was deleted.
+        # Running pods must restart, because their tokens are bound to the deleted ServiceAccount.
         if workload not in objects and any(one.kind == "ServiceAccount" for one in objects):
             restart = ["rollout", "restart", workload.kind.lower(), workload.name, "-n", workload.namespace]
             self._kubectl.checked(restart)
 
     def _bootstrap(self, configuration: Configuration) -> None:
         """Run the bootstrap-token phase, but preserve an existing cluster-info, which may have a second CA."""
-        before = self._kubectl.config_map(CLUSTER_INFO.name, CLUSTER_INFO.namespace) or {}
+        cluster_info = self._kubectl.config_map(CLUSTER_INFO.name, CLUSTER_INFO.namespace) or {}
         self._phase(BOOTSTRAP_TOKEN, configuration, "--skip-token-print")
-        kubeconfig = (before.get("data") or {}).get("kubeconfig")
+        kubeconfig = (cluster_info.get("data") or {}).get("kubeconfig")
         if kubeconfig:
             patch = {"data": {"kubeconfig": kubeconfig}}
             self._kubectl.patch("configmap", CLUSTER_INFO.name, patch, CLUSTER_INFO.namespace, "merge")

@@ -28,25 +28,25 @@ def api_server_sans(
     vip: str = "",
     load_balancers: Sequence[Host] = (),
     extra: Sequence[str] = (),
-    earlier: Sequence[str] = (),
+    previous_sans: Sequence[str] = (),
 ) -> list[str]:
     """The SANs in a stable order, without duplicates, and with IP addresses in canonical form.
 
-    `endpoint` is ``host:port``, or an IPv6 address with or without brackets. `earlier`
-    has the SANs of previous endpoints (see `of_endpoints`).
+    `endpoint` is ``host:port``, or an IPv6 address with or without brackets. `previous_sans`
+    has the SANs of previous endpoints (see `endpoint_sans`).
     """
     names = [endpoint_host(endpoint), vip]
     for host in [*control_planes, *load_balancers]:
         names += [host.get("name", ""), host.get("address", "")]
-    names += [*earlier, _LOCALHOST, "127.0.0.1", *extra]
+    names += [*previous_sans, _LOCALHOST, "127.0.0.1", *extra]
     return list(dict.fromkeys(canonical(name) for name in names if name))
 
 
 def of_endpoints(stored: Sequence[str]) -> list[str]:
     """The stored certSANs that belong to the current endpoint or to a previous one.
 
-    They are never removed, because a kubeconfig may still use them. They precede localhost, while kube_cert_extra_sans
-    follow it. In a list without localhost, which another tool wrote, the two groups cannot be told apart.
+    They are never removed, because a kubeconfig may still use them. `api_server_sans` puts them before localhost, and
+    kube_cert_extra_sans after it. A list without localhost was written by another tool, so nothing is returned for it.
     """
     return list(stored[: stored.index(_LOCALHOST)]) if _LOCALHOST in stored else []
 

@@ -6,7 +6,7 @@
 A static pod is restarted by stopping its container: the kubelet starts a new one, which rereads its files. Moving the
 manifest away would also work, but an interruption could leave the manifest missing.
 
-Without help, a manifest change takes the API server down for 30 s, and etcd for a minute. A terminating API server
+By default, a manifest change takes the API server down for 30 s, and etcd for a minute. A terminating API server
 waits for open watches until it is killed after 30 s. An API server without etcd blocks requests until they time out,
 including the kubelet's request to replace etcd's mirror pod, which precedes the start of the new etcd. So the old API
 server is stopped explicitly (see genericapiserver.go in k8s.io/apiserver, and SyncPod in the kubelet).
@@ -62,7 +62,6 @@ def parse(text: str) -> list[CriContainer]:
 
 
 def of_component(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
-    """The containers of one control plane component."""
     return [
         one
         for one in containers
@@ -86,12 +85,10 @@ class Containers:
         self._reset_pods: set[str] = set()
 
     def running(self) -> list[CriContainer]:
-        """All running containers."""
         argv = [*CRICTL, "ps", "--output", "json"]
         return parse(run_checked(self._runner, argv, "E2541", FIX, timeout=60).stdout)
 
     def is_running(self, name: str) -> bool:
-        """Whether this component has a running container."""
         return bool(self._ids(name))
 
     def stop(self, names: Sequence[str], grace: int) -> None:
@@ -105,12 +102,14 @@ class Containers:
             self._runner.run([*CRICTL, "stop", "--timeout", str(grace), container_id], timeout=grace + 60.0)
 
     def reset_backoff(self, pod_uids: Sequence[str]) -> None:
-        """Cut CrashLoopBackOff short by removing the sandboxes of these pods, once per pod. Log files remain."""
+        """Reset the CrashLoopBackOff delay by removing the sandboxes of these pods, once per pod. Logs are kept."""
         for uid in set(pod_uids) - self._reset_pods:
             self._reset_pods.add(uid)
-            listed = self._runner.run([*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60)
-            if listed.ok and listed.stdout.split():
-                self._runner.run([*CRICTL, "rmp", "--force", *listed.stdout.split()], timeout=60)
+            sandboxes = self._runner.run(
+                [*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60
+            )
+            if sandboxes.ok and sandboxes.stdout.split():
+                self._runner.run([*CRICTL, "rmp", "--force", *sandboxes.stdout.split()], timeout=60)
 
     def drain_api_server(self) -> None:
         """Stop the API server gracefully while etcd is still up, so that no request on a keep-alive connection fails.
@@ -120,16 +119,16 @@ class Containers:
         with contextlib.suppress(QuorumError):  # best effort: the connections then close when etcd stops
             self.stop([paths.API_SERVER], API_SERVER_SECONDS)
 
-    def stop_api_server_for(self, changed: str) -> None:
-        """Stop the old API server if it would delay the restart of the component whose manifest has `changed`."""
-        if changed in API_SERVER_GRACE:
+    def stop_api_server_for(self, component: str) -> None:
+        """Stop the old API server if it would delay the restart of the component whose manifest has changed."""
+        if component in API_SERVER_GRACE:
             with contextlib.suppress(QuorumError):  # best effort: the kubelet stops it later
-                self.stop([paths.API_SERVER], API_SERVER_GRACE[changed])
-                if changed != paths.API_SERVER:
+                self.stop([paths.API_SERVER], API_SERVER_GRACE[component])
+                if component != paths.API_SERVER:
                     self._force_api_server_backoff()
 
     def _force_api_server_backoff(self) -> None:
-        """Stop the API server again once the kubelet has restarted it, or it would block requests until etcd is back.
+        """Stop the API server again as soon as the kubelet restarts it, so that it cannot block requests without etcd.
 
         After this second exit the kubelet backs off for ten seconds, during which it starts etcd.
         """

@@ -26,8 +26,8 @@ SECRET_TYPE = "bootstrap.kubernetes.io/token"  # noqa: S105 - a type's name
 # kubeadm's RBAC lets members of this group request a node certificate.
 NODE_GROUP = "system:bootstrappers:kubeadm:default-node-token"
 CERTIFICATES_SECRET = "kubeadm-certs"  # noqa: S105 - an object's name
-# kubeadm creates this token only to limit the lifetime of the uploaded certificates to two hours.
-CERTIFICATES_PROXY = "Proxy for managing TTL for the kubeadm-certs secret"
+# The description of the token that kubeadm creates to make the uploaded certificates expire after two hours.
+UPLOAD_CERTS_DESCRIPTION = "Proxy for managing TTL for the kubeadm-certs secret"
 
 ID_LENGTH = 6
 SECRET_LENGTH = 16
@@ -61,7 +61,6 @@ def expiration(now: float, ttl: float) -> str:
 
 
 def token_object(token_id: str, secret: str, expires: str, description: str) -> Document:
-    """The Secret for a bootstrap token."""
     return {
         "apiVersion": "v1",
         "kind": "Secret",
@@ -100,7 +99,7 @@ def managed_ids(kubectl: Kubectl) -> list[str]:
 
 def is_managed(description: str) -> bool:
     """Whether a token with this description was created by a run of this collection."""
-    return description.split(" ")[0] == TOKEN_DESCRIPTION or description == CERTIFICATES_PROXY
+    return description.split(" ")[0] == TOKEN_DESCRIPTION or description == UPLOAD_CERTS_DESCRIPTION
 
 
 def decode(encoded: str) -> str:
@@ -132,5 +131,4 @@ def _has_secret(kubectl: Kubectl, name: str) -> bool:
 
 
 def delete_certificates(kubectl: Kubectl) -> None:
-    """Delete the uploaded certificates."""
     kubectl.delete("secret", [CERTIFICATES_SECRET], NAMESPACE)

@@ -41,7 +41,7 @@ def settings(
     `documents` and `kubelet_args` are the inventory's kubeadm configuration and its kubelet flags for this host.
     """
     by_variable: dict[str, list[str]] = {}
-    for part, setting in _unmanaged(running, stored, documents, kubelet_args):
+    for part, setting in _unmanaged_settings(running, stored, documents, kubelet_args):
         variable = CLUSTER_VARIABLE if setting.startswith("mount ") else VARIABLES[part]
         by_variable.setdefault(variable, []).append(setting)
     return {variable: list(dict.fromkeys(lines)) for variable, lines in by_variable.items()}
@@ -53,7 +53,7 @@ def is_added_flag(setting: str) -> bool:
     return is_flag and not setting.partition("=")[2].startswith(_KUBEADM_DIRECTORIES)
 
 
-def _unmanaged(
+def _unmanaged_settings(
     running: Running, stored: Configuration, documents: Sequence[Document], kubelet_args: Sequence[Mapping[str, object]]
 ) -> Iterator[tuple[str, str]]:
     """Yield each setting that the inventory lacks, as (part, setting)."""
@@ -73,13 +73,13 @@ def _unmanaged(
     desired_sans = drift.certificate_names(desired.cluster)
     yield from ((drift.CERTIFICATE, san) for san in drift.certificate_names(stored.cluster) if san not in desired_sans)
 
-    for part, kind, current, with_defaults in (
+    for part, kind, current, desired_config in (
         (drift.KUBELET, "KubeletConfiguration", stored.kubelet, desired.kubelet),
         (drift.KUBELET, "KubeletConfiguration", running.kubelet, desired.kubelet),
         (drift.PROXY_MAP, "KubeProxyConfiguration", stored.proxy, desired.proxy),
     ):
         in_inventory = dict(drift.leaves(find(documents, kind) or {})).keys() - set(_ALWAYS_GENERATED)
-        defaults = dict(drift.leaves(with_defaults))
+        defaults = dict(drift.leaves(desired_config))
         for path, value in drift.leaves(current):
             ignored = path in in_inventory or path in drift.HOST_SPECIFIC or drift.is_unset(value)
             if not (ignored or drift.equivalent(value, value_of(defaults, path))):

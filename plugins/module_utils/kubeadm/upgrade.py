@@ -20,7 +20,7 @@ from .upgrade_plan import tag
 APPLY = "apply"
 NODE = "node"
 
-# An API server shut down and closed kubeadm's connection, or etcd renamed a file that kubeadm was about to copy.
+# These errors occur if an API server shuts down during a request, or etcd renames a file that kubeadm is copying.
 TRANSIENT_ERRORS = (
     "unexpected eof",
     "connection refused",
@@ -75,8 +75,8 @@ def reasons(versions: Versions, version: str) -> list[str]:
 def command(versions: Versions, version: str, config_path: str) -> list[str]:
     """``upgrade apply`` on the first control plane, which also upgrades the cluster itself; otherwise ``upgrade node``.
 
-    ``apply`` starts by storing the new version in the cluster, so that version does not prove that it has finished. A
-    control plane with a new kubelet does, because the kubelet is upgraded after ``apply``.
+    ``apply`` stores the new version in the cluster before it has finished. It therefore counts as finished only when a
+    control plane also runs the new kubelet, which is installed afterwards.
     """
     if versions.control_plane and not (versions.configured == version and version in versions.control_planes):
         return ["kubeadm", "upgrade", APPLY, "--yes", f"--config={config_path}"]

@@ -34,7 +34,7 @@ class Target:
 
     @classmethod
     def of(cls, version: str, images: Sequence[str]) -> Target:
-        """The target with the tags of a control plane's images."""
+        """Build a Target, taking the etcd and CoreDNS tags from a list of control plane images."""
         tags = {image.split("@")[0].rpartition("/")[2].partition(":")[0]: tag(image) for image in images}
         return cls(version, tags.get(ETCD, ""), tags.get("coredns", ""))
 
@@ -78,8 +78,8 @@ def steps(
 ) -> list[HostStep]:
     """The steps in order: control planes, then workers, each in the order of `hosts` (host to node name).
 
-    `configured` is the version in kubeadm's ClusterConfiguration. If it is not the target, at least the first control
-    plane has something to do.
+    `configured` is the version in kubeadm's ClusterConfiguration. If it differs from the target, the first
+    control plane gets a step even if all of its components are up to date.
     """
     by_name = {node["metadata"]["name"]: node for node in node_objects}
     planned = []
@@ -91,12 +91,14 @@ def steps(
         changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
         if Cordon.of(by_name[name]).purpose == RUN:
             changes += ("uncordon",)  # left cordoned by an interrupted run
-        can_drain = any(nodes.is_schedulable(uncordoned(node)) for other, node in by_name.items() if other != name)
+        can_drain = any(
+            nodes.is_schedulable(uncordoned(node)) for other_name, node in by_name.items() if other_name != name
+        )
         planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
     planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
-    started = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
+    config_covered = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
     return [
-        step if step.changes or (index == 0 and not started) else HostStep(step.host, step.node, DONE, False, ())
+        step if step.changes or (index == 0 and not config_covered) else HostStep(step.host, step.node, DONE, False, ())
         for index, step in enumerate(planned)
     ]
 
@@ -136,11 +138,13 @@ def addons(workloads: Sequence[Workload], target: Target) -> list[str]:
     return changes
 
 
-def minutes(todo: Sequence[HostStep], batch: str) -> int:
+def estimated_minutes(pending: Sequence[HostStep], batch: str) -> int:
     """Estimate the duration of the upgrade if drains are quick, from the figures in docs/measurements.md."""
-    workers = sum(step.kind == WORKER for step in todo)
-    size = int(batch.strip(" %")) * (workers / 100 if "%" in batch else 1)
-    return round((len(todo) - workers) * CONTROL_PLANE_MINUTES + math.ceil(workers / max(1, int(size))) * BATCH_MINUTES)
+    workers = sum(step.kind == WORKER for step in pending)
+    batch_size = int(batch.strip(" %")) * (workers / 100 if "%" in batch else 1)
+    return round(
+        (len(pending) - workers) * CONTROL_PLANE_MINUTES + math.ceil(workers / max(1, int(batch_size))) * BATCH_MINUTES
+    )
 
 
 def lines(
@@ -155,18 +159,18 @@ def lines(
     `pods` has the pods that each drain would evict, and `blockers` those that cannot be evicted now. `batch` is the
     number or percentage of workers that are upgraded at once.
     """
-    todo = [step for step in planned if step.kind != DONE]
+    pending = [step for step in planned if step.kind != DONE]
     done = [step.host for step in planned if step.kind == DONE]
-    width = max((len(step.host) for step in todo), default=0)
-    blocked = [step.host for step in todo if blockers.get(step.host)]
-    output = [f"blocked: cannot drain {', '.join(blocked)}" if blocked else "ready to upgrade"] if todo else []
-    output += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in todo]
-    for step in todo:
+    width = max((len(step.host) for step in pending), default=0)
+    blocked = [step.host for step in pending if blockers.get(step.host)]
+    output = [f"blocked: cannot drain {', '.join(blocked)}" if blocked else "ready to upgrade"] if pending else []
+    output += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in pending]
+    for step in pending:
         if step.drain and pods.get(step.host):
             output.append(f"{step.host:<{width}}  is drained first: {len(pods[step.host])} pods to evict")
         output += [f"{step.host:<{width}}  drain is currently blocked by {one}" for one in blockers.get(step.host, ())]
-    if todo:
-        duration = f"estimated duration: {minutes(todo, batch)} minutes"
+    if pending:
+        duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"
         output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
     if done:
         output.append(f"already upgraded: {', '.join(done)}")

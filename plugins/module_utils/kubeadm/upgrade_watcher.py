@@ -30,9 +30,9 @@ class UpgradeWatcher:
         self._api_is_down = False
 
     def __call__(self) -> None:
-        before, self._manifests = self._manifests, self._read()
+        previous_manifests, self._manifests = self._manifests, self._read()
         for name, text in self._manifests.items():
-            if text and text != before[name]:
+            if text and text != previous_manifests[name]:
                 self._containers.stop_api_server_for(name)
                 self._api_is_down = True
         if self._api_is_down and self._serves_nodes():

@@ -24,7 +24,7 @@ from ..host import probes, services
 from . import crashes, disk_facts, drift, kubelet, static_pods
 
 KUBELET_UNIT = "kubelet.service"
-# A kubelet serves /healthz and renews its lease before it starts its container manager, which rejects some settings.
+# Wait this long first: a kubelet looks healthy until its container manager starts and rejects an invalid setting.
 KUBELET_SETTLE_SECONDS = 5.0
 REQUEST_SECONDS = 5
 FIX = "correct the setting and run again"
@@ -38,13 +38,13 @@ TRANSIENT_RESTARTS = 3
 
 
 def is_crash_loop(restarts: int, exit_code: int, reason: str) -> bool:
-    """Whether a container that has just exited will not come up. The kubelet's first restart has no back-off."""
+    """Whether an exited container is in a crash loop. One restart is allowed, or more after a transient error."""
     transient = exit_code in (0, *_SIGNAL_EXIT_CODES) or bool(_TRANSIENT.search(reason))
     return restarts >= (TRANSIENT_RESTARTS if transient else 1)
 
 
 class Verifier:
-    """Observes this host. Its methods raise E2574 after a crash and E2572 after `timeout` seconds."""
+    """Waits for components on this host. Raises E2574 after a crash and E2572 after `timeout` seconds."""
 
     def __init__(
         self, runner: Runner, disk: Disk, timeout: float, sleep: Callable[[float], None], clock: Callable[[], float]
@@ -57,7 +57,7 @@ class Verifier:
         self._kubectl = Kubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=0)
 
     def static_pod(self, name: str) -> None:
-        """Wait until a component serves with its manifest. Containers that are older than the file do not count."""
+        """Wait until a component is ready with its current manifest. Containers older than the file are ignored."""
         text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
         if not text:
             raise QuorumError("E2572", f"the manifest of {name} is empty", FIX)
@@ -72,14 +72,13 @@ class Verifier:
             raise QuorumError("E2572", f"{error.problem}; the component logged: {last_log}", FIX) from error
 
     def node_is_ready(self) -> bool:
-        """Whether the API reports this node as Ready."""
         with contextlib.suppress(QuorumError):
             node = self._kubectl.node(disk_facts.read(self._disk).node_name)
             return bool(node and nodes.is_ready(node))
         return False
 
     def kubelet(self, ready: bool) -> None:
-        """Wait until the running kubelet is healthy and has renewed the node's Lease; with `ready`, also Ready."""
+        """Wait until the kubelet is healthy and has renewed its Lease, and, if `ready`, until the node is Ready."""
         self._sleep(KUBELET_SETTLE_SECONDS)
         self._wait(lambda: self._kubelet_pending(ready), 1.0)
 
@@ -94,16 +93,16 @@ class Verifier:
             if is_crash_loop(restarts, exit_code, reason):
                 raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}", FIX)
         try:
-            return kubelet.not_serving(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
+            return kubelet.not_ready_reasons(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
         except (OSError, ValueError, http.client.HTTPException) as error:
             # The kubelet needs the API server to authorize the request.
-            serves = state == "CONTAINER_RUNNING" and kubelet.passes_probe(manifest, name)
-            return [] if serves else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
+            is_serving = state == "CONTAINER_RUNNING" and kubelet.passes_probe(manifest, name)
+            return [] if is_serving else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
 
     def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
-        listed = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
-        containers = static_pods.of_component(static_pods.parse(listed.stdout), name) if listed.ok else ()
+        result = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
+        containers = static_pods.of_component(static_pods.parse(result.stdout), name) if result.ok else ()
         newest = max(containers, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 

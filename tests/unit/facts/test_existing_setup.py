@@ -94,7 +94,7 @@ def test_runtimes_and_registries_of_containerd_are_listed_without_their_logins()
   [plugins."io.containerd.grpc.v1.cri".registry.configs."r.example.com:5000".auth]
     password = "secret"
 """
-    assert existing_setup.containerd(text) == ["runtimes.nvidia", "configs.r.example.com:5000"]
+    assert existing_setup.parse_containerd(text) == ["runtimes.nvidia", "configs.r.example.com:5000"]
 
 
 @pytest.mark.parametrize(

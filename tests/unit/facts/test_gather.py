@@ -79,13 +79,13 @@ def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
 def test_a_host_that_cannot_be_judged_is_never_taken_for_a_fresh_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(gather, "kubernetes", lambda *_unused: 1 / 0)
+    monkeypatch.setattr(gather, "kubernetes_facts", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2103 the state of kubeadm on this host could not be determined"):
         gather.host(FakeRunner(), Host(tmp_path).disk, PARAMS)
 
 
 def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> None:
-    state, cluster = gather.kubernetes(FakeRunner(), Host(tmp_path).control_plane().disk, PARAMS)
+    state, cluster = gather.kubernetes_facts(FakeRunner(), Host(tmp_path).control_plane().disk, PARAMS)
     assert cluster is not None
     assert state.state == host_state.COMPLETE
     found = to_json(cluster)
@@ -122,7 +122,7 @@ def test_etcd_is_asked_beside_a_silent_api_server_unless_both_may_be_starting(
         return "timed out"
 
     monkeypatch.setattr(cluster_facts, "readyz", silent)
-    monkeypatch.setattr(cluster_facts, "uid", lambda _manifest: asked.set() or "6f")
+    monkeypatch.setattr(cluster_facts, "cluster_uid", lambda _manifest: asked.set() or "6f")
     disk = Host(tmp_path).control_plane().disk
     found = gather.query_cluster(FakeRunner(), disk, API, patience)
     assert (met, found.api_ready, found.uid) == ([together], False, "6f")
@@ -146,18 +146,18 @@ def test_a_member_that_serves_is_not_outdated_any_more(tmp_path: Path) -> None:
         ("has no data", "6f", "has no data"),
     ):
         observed = replace(on_disk, observed=replace(on_disk.observed, data_loss=loss))
-        assert gather.with_cluster(observed, ClusterFacts(uid=uid), "cp1").data_loss == left
+        assert gather.observed_with_cluster(observed, ClusterFacts(uid=uid), "cp1").data_loss == left
 
 
 def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
     cluster: dict[str, Any] = {"nodes": [{"name": "cp2"}], "etcd": {"members": list(MEMBERS)}}
-    assert host_state.classify(gather.with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).reasons == (
-        "the cluster has no Node object for this host",
-    )
+    assert host_state.classify(
+        gather.observed_with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")
+    ).reasons == ("the cluster has no Node object for this host",)
     cluster["nodes"].append({"name": "cp1"})
     assert (
-        host_state.classify(gather.with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).state
+        host_state.classify(gather.observed_with_cluster(on_disk, from_json(ClusterFacts, cluster), "cp1")).state
         == host_state.COMPLETE
     )
 

@@ -81,7 +81,7 @@ def test_a_host_without_anything_answers_too(tmp_path: Path) -> None:
 def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health_api, "objects", lambda *_unused: 1 / 0)
     monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: "connection refused")
-    monkeypatch.setattr(health.cluster_facts, "etcd", lambda _manifest: None)
+    monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     host = Host(tmp_path).control_plane()
     facts = health.collect(FakeRunner(), host.disk, Options(["/"])).to_json()
     assert facts["cluster"] == {
@@ -112,7 +112,7 @@ def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, speaker: str, said: str, tells: bool
 ) -> None:
     monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: said)
-    monkeypatch.setattr(health.cluster_facts, "etcd", lambda _manifest: None)
+    monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     monkeypatch.setattr(health.kubelet, "pods", lambda _disk: [])
     disk = Host(tmp_path).control_plane().disk
     probe = health.Probes()
@@ -224,7 +224,7 @@ def test_the_kubelet_says_why_it_does_not_start_a_component(monkeypatch: pytest.
 
 def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: "")
-    monkeypatch.setattr(health.cluster_facts, "etcd", lambda _manifest: None)
+    monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     failed = health.collect(runner, Host(tmp_path).control_plane().disk, Options([])).failed
     queries = {"objects", "missing", "waiting", "refused", "unmanaged_cni", "configuration"}

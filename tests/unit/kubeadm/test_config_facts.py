@@ -43,7 +43,7 @@ def test_a_kubelet_may_ask_the_api_server_beside_it_and_an_administrator_the_end
 
 def test_the_texts_of_what_the_cluster_keeps() -> None:
     maps = [{"metadata": {"name": "kubeadm-config"}, "data": {"ClusterConfiguration": "a: 1\n"}}]
-    assert config_facts.texts(maps) == {"kubeadm-config": "a: 1\n", "kubelet-config": "", "kube-proxy": ""}
+    assert config_facts.yaml_texts(maps) == {"kubeadm-config": "a: 1\n", "kubelet-config": "", "kube-proxy": ""}
 
 
 def test_the_drop_in_of_logind_that_wins_over_the_kubelets(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import d
     [("10.96.0.0/12", "10.96.0.10"), ("fd00:96::/112,10.96.0.0/16", "fd00:96::a"), ("192.168.8.0/24", "192.168.8.10")],
 )
 def test_kubelets_are_given_the_tenth_address_of_services_for_dns(services: str, address: str) -> None:
-    assert defaults.kubelet({"serviceSubnet": services, "dnsDomain": "a"})["clusterDNS"] == [address]
+    assert defaults.kubelet_defaults({"serviceSubnet": services, "dnsDomain": "a"})["clusterDNS"] == [address]
 
 
 def test_some_settings_are_on_until_somebody_writes_false() -> None:

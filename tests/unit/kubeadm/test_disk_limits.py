@@ -13,24 +13,24 @@ evictionSoft:
 
 
 def test_limits_of_the_kubelets_file_are_read_and_no_others():
-    assert disk_limits.configured(WRITTEN) == {"imagefs.available": "1Gi", "nodefs.available": "5%"}
+    assert disk_limits.configured_thresholds(WRITTEN) == {"imagefs.available": "1Gi", "nodefs.available": "5%"}
 
 
 def test_without_limits_the_kubelet_has_its_own():
-    assert disk_limits.configured("enableServer: true\n") == disk_limits.DEFAULTS
+    assert disk_limits.configured_thresholds("enableServer: true\n") == disk_limits.DEFAULTS
 
 
 def test_a_host_without_a_kubelet_has_none():
-    assert disk_limits.configured("") == {}
+    assert disk_limits.configured_thresholds("") == {}
 
 
 def test_who_sets_one_limit_has_no_other():
-    limits = disk_limits.configured("evictionHard:\n  memory.available: 100Mi\n")
+    limits = disk_limits.configured_thresholds("evictionHard:\n  memory.available: 100Mi\n")
     assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 0
 
 
 def test_limits_are_shares_or_sizes():
-    limits = disk_limits.configured(WRITTEN)
+    limits = disk_limits.configured_thresholds(WRITTEN)
     assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 500
     assert disk_limits.threshold_mib(limits, CONTAINERD, 10000) == 1024
     assert disk_limits.threshold_mib(limits, "/var/lib/etcd", 10000) == 0

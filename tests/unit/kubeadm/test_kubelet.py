@@ -66,11 +66,11 @@ def test_a_component_works_with_its_settings_when_the_kubelet_knows_them_and_it_
     container = {"name": "etcd", "command": ["etcd", "--v=3"]}
     status = {"containerStatuses": [{"name": "etcd", "ready": False}]}
     one = {**pod("1", "etcd"), "spec": {"containers": [container]}, "status": status}
-    assert kubelet.not_serving([one], "etcd", ["--v=4"]) == ["the kubelet has not read the manifest of etcd yet"]
-    assert kubelet.not_serving([], "etcd", ["--v=3"]) == ["the kubelet has not read the manifest of etcd yet"]
-    assert kubelet.not_serving([one], "etcd", ["--v=3"]) == ["etcd is not ready with its new settings"]
+    assert kubelet.not_ready_reasons([one], "etcd", ["--v=4"]) == ["the kubelet has not read the manifest of etcd yet"]
+    assert kubelet.not_ready_reasons([], "etcd", ["--v=3"]) == ["the kubelet has not read the manifest of etcd yet"]
+    assert kubelet.not_ready_reasons([one], "etcd", ["--v=3"]) == ["etcd is not ready with its new settings"]
     status["containerStatuses"][0]["ready"] = True
-    assert kubelet.not_serving([one], "etcd", ["--v=3"]) == []
+    assert kubelet.not_ready_reasons([one], "etcd", ["--v=3"]) == []
 
 
 class Answer(BaseHTTPRequestHandler):
@@ -100,7 +100,7 @@ def test_a_new_container_is_asked_before_the_kubelet_asks_it(path: str, state: J
         container = {"name": "etcd", "command": ["etcd"], "ports": ports, "readinessProbe": probe}
         status = {"containerStatuses": [{"name": "etcd", "ready": False, "state": state}]}
         one = {**pod("1", "etcd"), "spec": {"containers": [container]}, "status": status}
-        assert kubelet.not_serving([one], "etcd", []) == lacking
+        assert kubelet.not_ready_reasons([one], "etcd", []) == lacking
         server.shutdown()
 
 

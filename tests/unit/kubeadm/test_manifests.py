@@ -132,7 +132,7 @@ def test_after_an_interruption_the_old_settings_run_and_the_next_change_leaves_n
 def test_a_stand_in_differs_in_one_field_or_not_at_all(text, has_one):
     expected = yaml.safe_load(text)
     expected["metadata"].update({"generateName": "quorum-7-"} if has_one else {})
-    assert yaml.safe_load(manifests.stand_in_of(text, 7)) == expected
+    assert yaml.safe_load(manifests.stand_in_manifest(text, 7)) == expected
 
 
 def test_without_a_stand_in_the_manifest_is_written_at_once_and_the_old_api_server_is_ended(tmp_path):

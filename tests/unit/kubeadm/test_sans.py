@@ -59,7 +59,7 @@ def test_addresses_are_compared_by_value() -> None:
 
 def test_names_of_earlier_endpoints_stay_and_those_of_the_inventory_go_with_it() -> None:
     stored = api_server_sans([], endpoint="10.0.0.100:6443", extra=["old.example.com"])
-    moved = api_server_sans([], endpoint="api.example.com:6443", earlier=of_endpoints(stored))
+    moved = api_server_sans([], endpoint="api.example.com:6443", previous_sans=of_endpoints(stored))
     assert moved == ["api.example.com", "10.0.0.100", "localhost", "127.0.0.1"]
-    assert api_server_sans([], endpoint="api.example.com:6443", earlier=of_endpoints(moved)) == moved
+    assert api_server_sans([], endpoint="api.example.com:6443", previous_sans=of_endpoints(moved)) == moved
     assert of_endpoints(["somebody", "else"]) == []

@@ -20,7 +20,7 @@ def test_tokens_are_random_and_of_kubeadms_form() -> None:
     [
         ("quorum.kubernetes init", True),
         (tokens.describe(""), True),
-        (tokens.CERTIFICATES_PROXY, True),
+        (tokens.UPLOAD_CERTS_DESCRIPTION, True),
         ("quorum.kubernetes-2 init", False),
         ("of quorum.kubernetes", False),
         ("", False),

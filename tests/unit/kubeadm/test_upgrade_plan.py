@@ -183,4 +183,4 @@ def test_the_plan_reads_host_by_host() -> None:
 def test_batches_of_workers_save_time(batch: str, minutes: int) -> None:
     hosts = [*(["control_plane"] * 3), *(["worker"] * 4)]
     todo = [upgrade_plan.HostStep(str(number), "", kind, True, ()) for number, kind in enumerate(hosts)]
-    assert upgrade_plan.minutes(todo, batch) == minutes
+    assert upgrade_plan.estimated_minutes(todo, batch) == minutes

@@ -71,5 +71,5 @@ CASES = (
     Case("HostsAreNodes", "w1", "kubeadm has not run", state(state="none")),
     Case("HostsAreNodes", "cp2", "may run kube-scheduler.yaml.bak instead", copy, effects="ComponentsRun"),
     Case("HostsAreNodes", "w1", "the manifest old.yaml", state(unknown_manifests=["old.yaml"]), WARNING),
-    Case("KernelForwards", "w1", "net.ipv4.ip_forward is 0", fact("w1", "forwarding", {"ipv4/ip_forward": "0"})),
+    Case("KernelForwards", "w1", "disabled (net.ipv4.ip_forward)", fact("w1", "forwarding", {"ipv4/ip_forward": "0"})),
 )
