@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import ports
 
 PUBLIC, ROLES, HOSTS = (ROOT / "docs" / f"{name}.md" for name in ("variables", "roles", "hosts"))
-MADE = {PUBLIC.name, ROLES.name, "errors.md", "coming-from.md"}
+MADE = {PUBLIC.name, ROLES.name, "errors.md", "coming-from.md", "modules.md", "filters.md"}
 
 PUBLIC_HEAD = """# Variables
 

@@ -198,7 +198,7 @@ def verify_snapshot(module: AnsibleModule, path: str, info: snapshots.SnapshotIn
     params = module.params
     etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
     etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
-    snapshots.verify(etcdutl, path, snapshots.expected_of(info), etcdutl_version)
+    snapshots.verify(etcdutl, path, snapshots.expected_values(info), etcdutl_version)
     if params["data_directory"]:
         refuse_mounts_below(Disk(), params["data_directory"])
         size = os.path.getsize(path)
@@ -274,12 +274,12 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
                 secrets_of_other_host(params["paths"], params["passphrase"], archive, runner),
                 [],
             )
-        revision = snapshots.expected_of(manifest["snapshot"]).revision
+        revision = snapshots.expected_values(manifest["snapshot"]).revision
         result: Result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
-            "bump_revision": snapshots.bump(revision, time.time()),
+            "bump_revision": snapshots.revision_bump(revision, time.time()),
             "encryption_config": encryption_paths,
             "written": [],
         }

@@ -134,7 +134,7 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
             argv = ["systemctl", "disable", "--now", params["service"]]
             run_checked(runner, argv, "E2336", f"check systemctl status {params['service']}", timeout=120)
         if data_dir:
-            data_directory.refuse_in_use(data_dir)
+            data_directory.require_not_in_use(data_dir)
         for path in paths:
             disk.clear(path)
         for directory in directories:

@@ -168,7 +168,9 @@ def run(params: Params, runner: Runner, check_mode: bool) -> Result:
     """Verify, restore, and return the module's result."""
     etcdutl = EtcdUtl(runner, params["etcdutl"])
     etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
-    status = snapshots.verify(etcdutl, params["snapshot"], snapshots.expected_of(params["expected"]), etcdutl_version)
+    status = snapshots.verify(
+        etcdutl, params["snapshot"], snapshots.expected_values(params["expected"]), etcdutl_version
+    )
     result: Result = {"changed": not params["verify_only"], "snapshot": vars(status), "kept": ""}
     if params["verify_only"]:
         return result
@@ -176,7 +178,7 @@ def run(params: Params, runner: Runner, check_mode: bool) -> Result:
     if os.path.isdir(os.path.join(params["data_directory"], "member")) and not params["replace"]:
         fix = "set replace to true; the old data is then renamed, not deleted"
         raise QuorumError("E2349", f"{params['data_directory']} already contains the data of an etcd member", fix)
-    data_directory.refuse_in_use(params["data_directory"])
+    data_directory.require_not_in_use(params["data_directory"])
     if not check_mode:
         result["kept"] = restore_member(params, etcdutl)
     return result

@@ -136,7 +136,7 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
     if check_mode and not os.path.exists(params["kubeconfig"]):
         return {"changed": True, "diff": {"prepared": f"+ the objects of {params['url']}\n"}}
     with tempfile.TemporaryDirectory() as scratch:
-        cache_dirs = [charts.STORE, *([scratch] if check_mode else [])]
+        cache_dirs = [charts.CACHE_DIR, *([scratch] if check_mode else [])]
         helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), cache_dirs)
         chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), cache_dirs)
         text = charts.render(runner, kubectl, helm, chart, params)

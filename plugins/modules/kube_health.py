@@ -207,10 +207,10 @@ def static_pod_problems(disk: Disk, containers: static_pods.Containers, check_mo
     try:
         desired, running = kubelet.pods(disk), containers.running()
         if not check_mode:
-            replaced = static_pods.of_component(kubelet.replaced(desired, running), paths.API_SERVER)
+            replaced = static_pods.component_containers(kubelet.replaced_containers(desired, running), paths.API_SERVER)
             containers.stop_by_id([str(item.get("id")) for item in replaced], static_pods.API_SERVER_SECONDS)
             containers.reset_backoff(kubelet.in_backoff(desired, running))
-        return kubelet.unsettled(desired, running, manifests)
+        return kubelet.pending_restarts(desired, running, manifests)
     except QuorumError as error:
         return [error.problem]
     except (OSError, ValueError, http.client.HTTPException) as error:

@@ -108,7 +108,7 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     """The plan as the module's result. Raises QuorumError E2551 if the policy forbids a drain."""
     target = upgrade_plan.Target.of(params["version"], params["images"])
     objects = kubectl.list("pods,deployments.apps,daemonsets.apps", NAMESPACE)
-    components = upgrade_plan.running(of_kind(objects, Pod))
+    components = upgrade_plan.running_tags(of_kind(objects, Pod))
     planned = upgrade_plan.steps(params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target)
     policy = Policy(params["empty_dir"], params["unmanaged"])
     drained = [step for step in planned if step.drain]
@@ -129,7 +129,7 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
             planned,
             {host: pods for host, (pods, _forbidden, _blocked) in previews.items()},
             {host: blocked for host, (_pods, _forbidden, blocked) in previews.items()},
-            upgrade_plan.addons(workloads, target),
+            upgrade_plan.addon_changes(workloads, target),
             params["batch"],
         ),
     }

@@ -156,7 +156,7 @@ class Certs:
         if configuration and not self._api_is_reachable():
             on_disk = disk_facts.read(self._disk)
             argv.append("--config=/dev/stdin")
-            text = documents.to_text([documents.of_node(on_disk.node_name, on_disk.api), configuration])
+            text = documents.to_text([documents.node_init_configuration(on_disk.node_name, on_disk.api), configuration])
         result = self._runner.run(argv, stdin=text, timeout=RENEW_TIMEOUT_SECONDS)
         if not result.ok:
             raise QuorumError(
@@ -201,7 +201,7 @@ class Certs:
             return False
 
     def _start_times(self) -> dict[str, float]:
-        return static_pods.started(self._containers.running(), certificates.COMPONENTS)
+        return static_pods.start_times(self._containers.running(), certificates.COMPONENTS)
 
 
 def verify_renewed(before: Status, after: Status) -> None:

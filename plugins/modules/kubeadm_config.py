@@ -399,7 +399,7 @@ class Host:
 
     def _config_text(self, desired: Configuration) -> str:
         on_disk = disk_facts.read(self._disk)
-        init = documents.of_node(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS)
+        init = documents.node_init_configuration(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS)
         configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
         return documents.to_text(data_guard.with_existing_patches(self._disk, configs))
 
@@ -434,7 +434,7 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
     """Apply the settings that differ from the desired configuration, and return the changes by part."""
-    desired = drift.of_documents(params["documents"])
+    desired = drift.desired_configuration(params["documents"])
     desired = replace(desired, kubelet_args=params["kubelet_extra_args"])
     if params["part"] == KUBELET:
         return try_kubelet(desired, check_mode, host)

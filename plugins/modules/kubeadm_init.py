@@ -104,7 +104,7 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
     local_etcd = "external" not in (cluster.get("etcd") or {})
     plan = kubeadm_init.plan(on_disk.observed, host_status, ports, local_etcd, params["clean"])
     if plan.run and local_etcd and host_status.state == host_state.NONE:
-        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"])
+        data_guard.require_no_other_files(disk, params["ignore_preflight_errors"])
     if plan.run and not check_mode:
         run(params, plan, disk, long_command, local_etcd)
     return {

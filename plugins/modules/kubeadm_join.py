@@ -183,7 +183,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     if runs_etcd and host_status.state == host_state.NONE:
         # An interrupted rejoin may have left copies of the old data.
         data_copies = data_directory.managed_entries(disk.names(paths.ETCD_DATA))
-        data_guard.refuse_other_files(disk, params["ignore_preflight_errors"], data_copies)
+        data_guard.require_no_other_files(disk, params["ignore_preflight_errors"], data_copies)
     if host_status.state == host_state.PARTIAL:
         host_state.refuse_interrupted(host_status, params["clean"])
         refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)

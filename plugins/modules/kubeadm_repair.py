@@ -86,13 +86,13 @@ class Params(TypedDict):
 
 def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
     """Restore what is missing and return the module's result."""
-    desired = drift.of_documents(params["documents"])
+    desired = drift.desired_configuration(params["documents"])
     repair = Repair(runner, disk, desired)
     restored = [ADMIN_BINDING] if repair.is_locked_out() else []
     if restored and not check_mode:
         repair.restore_access()
     if not (restored and check_mode):
-        disabled = cluster_objects.disabled(desired.cluster)
+        disabled = cluster_objects.disabled_addon_phases(desired.cluster)
         missing = cluster_objects.to_restore(repair.missing(), disabled, params["unmanaged_network"], params["joins"])
         if missing and not check_mode:
             repair.restore(missing)

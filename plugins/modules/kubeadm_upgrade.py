@@ -179,7 +179,7 @@ def upgrade(
         result["diff"] = {"before": "".join(f"{reason}\n" for reason in reasons), "after": f"{version}\n"}
         if upgrade_plan.ETCD in versions.manifests:
             refuse_moved_data(runner, disk)
-            kubeadm_copies.refuse_full_disk(disk)
+            kubeadm_copies.require_space_for_copy(disk)
         if not check_mode:
             require_kubeadm_version(runner, version)
             run(params, runner, disk, command, versions, connect)

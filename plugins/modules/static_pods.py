@@ -59,7 +59,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.facts.gather import kubelet_runs
+from ..module_utils.facts.gather import is_kubelet_active
 from ..module_utils.kubeadm import static_pods
 
 
@@ -78,15 +78,15 @@ def control_kubelet(runner: Runner, verb: str) -> None:
 
 def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
     """Stop the kubelet first, because it would restart the containers."""
-    steps = ["stop the kubelet"] if kubelet_runs(runner) else []
+    steps = ["stop the kubelet"] if is_kubelet_active(runner) else []
     containers = static_pods.Containers(runner)
-    running = static_pods.started(containers.running(), params["components"])
+    running = static_pods.start_times(containers.running(), params["components"])
     names = [name for name in params["components"] if name in running]
     if not check_mode:
         if steps:
             control_kubelet(runner, "stop")
         containers.stop(names, params["grace"])
-        remaining = static_pods.started(containers.running(), params["components"])
+        remaining = static_pods.start_times(containers.running(), params["components"])
         if remaining:
             raise QuorumError("E2361", f"could not stop {', '.join(sorted(remaining))}", static_pods.FIX)
     return steps + [f"stop {name}" for name in names]
@@ -94,7 +94,7 @@ def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
 
 def start(runner: Runner, check_mode: bool) -> list[str]:
     """Start the kubelet."""
-    if kubelet_runs(runner):
+    if is_kubelet_active(runner):
         return []
     if not check_mode:
         control_kubelet(runner, "start")

@@ -12,7 +12,7 @@ import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 
-from ..module_utils.inventory.model import UNLESS_CLUSTER_EXISTS, Unread
+from ..module_utils.inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
 from . import inventory_parser
 from .ansible_types import TaskVars
 
@@ -20,7 +20,7 @@ _SPACE = r"[\s\u200b-\u200d\u2060\ufeff]"
 _INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
 
 
-def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
+def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
     """The variable files that Ansible would fail to load."""
     for path, name in _variable_files(task_vars, loader):
         try:
@@ -29,13 +29,13 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
             if isinstance(error.__cause__, (yaml.YAMLError, UnicodeError)):
                 yield inventory_parser.describe(name, error)
             else:
-                yield Unread(name, 0, "cannot be opened", "make it readable, or provide the vault password")
+                yield SkippedSource(name, 0, "cannot be opened", "make it readable, or provide the vault password")
         else:
             if content and not isinstance(content, Mapping):
-                yield Unread(name, 0, "is not a dictionary of variables", "use NAME: VALUE lines without a dash")
+                yield SkippedSource(name, 0, "is not a dictionary of variables", "use NAME: VALUE lines without a dash")
 
 
-def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Unread]:
+def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
     """Lines on which a Unicode space, used in place of an ASCII one, has become part of a variable's name."""
     for path, name in _variable_files(task_vars, loader):
         try:
@@ -48,7 +48,7 @@ def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Un
             start = _INDENT_AND_KEY.match(line)
             if unexpected := [char for char in (start[0] if start else "") if not (char.isascii() or char.isalnum())]:
                 message = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
-                yield Unread(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
+                yield SkippedSource(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def _variable_files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:

@@ -10,7 +10,7 @@ import shlex
 import warnings
 from collections.abc import Iterator
 
-from ..module_utils.inventory.model import UNLESS_CLUSTER_EXISTS, Unread
+from ..module_utils.inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
 
 _PREFIXES = ("ansible_", "kube_")
 
@@ -22,16 +22,16 @@ class HostValues:
         self._path = path
         self._first: dict[tuple[str, str], tuple[str, int]] = {}
 
-    def conflict(self, host: str, name: str, value: str, line: int) -> Iterator[Unread]:
+    def conflict(self, host: str, name: str, value: str, line: int) -> Iterator[SkippedSource]:
         """Record a value, and report it if an earlier line has a different one."""
         first_value, first_line = self._first.setdefault((host, name), (value, line))
         if first_value != value:
             message = f"sets a different {name} for {host} than line {first_line}, and Ansible uses only one of them"
             fix = "give each host a unique name, or remove one of the two values"
-            yield Unread(self._path, line, message, fix, blocks=UNLESS_CLUSTER_EXISTS)
+            yield SkippedSource(self._path, line, message, fix, blocks=UNLESS_CLUSTER_EXISTS)
 
 
-def problems(path: str, text: str) -> Iterator[Unread]:
+def problems(path: str, text: str) -> Iterator[SkippedSource]:
     """Conflicting host variables, and comments that change a value, in a file that Ansible has parsed."""
     host_values, section = HostValues(path), ""
     for number, line in enumerate(map(str.strip, text.splitlines()), 1):
@@ -44,7 +44,7 @@ def problems(path: str, text: str) -> Iterator[Unread]:
             if name.startswith(_PREFIXES) and re.search(r"(^|\s)[#;](\s|$)|\s[#;]", value) and not _is_literal(value):
                 message = f"has a comment after {name}, and Ansible reads it as part of the value"
                 fix = "move the comment to its own line; if it is part of a passphrase in use, quote the whole value"
-                yield Unread(path, number, message, fix, code="W0946")
+                yield SkippedSource(path, number, message, fix, code="W0946")
         elif ":" not in section:  # on a host's line, a # starts a comment even inside a word
             host, *words = shlex.split(line, comments=True)
             for name, _equals, value in (word.partition("=") for word in words):
@@ -53,7 +53,9 @@ def problems(path: str, text: str) -> Iterator[Unread]:
                 message = (
                     f"has a # in the value of {words[-1].partition('=')[0]}, and Ansible drops the rest of the line"
                 )
-                yield Unread(path, number, message, "quote the value, or put a space before the comment", code="W0946")
+                yield SkippedSource(
+                    path, number, message, "quote the value, or put a space before the comment", code="W0946"
+                )
 
 
 def _is_literal(value: str) -> bool:

@@ -12,13 +12,13 @@ from ansible.inventory.data import InventoryData
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import inventory_loader
 
-from ..module_utils.inventory.model import Unread
+from ..module_utils.inventory.model import SkippedSource
 
 _QUOTED_INPUT = re.compile(r",? (and )?got:.*|(?<=host definition) '.*'")
 _QUOTED_YAML = re.compile(r""" ['"]\S*\w.*""")  # a tag or alias may be an unquoted password
 
 
-def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str]) -> Unread | None:
+def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str]) -> SkippedSource | None:
     """Run an inventory plugin on a file that Ansible rejected. None if the plugin accepts it."""
     # Parse with the groups of all files, then without. The second pass fails if the file uses a group of a later file.
     for known_groups in (groups, ()):
@@ -34,20 +34,20 @@ def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str
     return None
 
 
-def describe(path: str, error: Exception, line: int = 0) -> Unread:
+def describe(path: str, error: Exception, line: int = 0) -> SkippedSource:
     """The root cause of a parser's exception, with its line if that is known."""
     cause: BaseException = error
     while cause.__cause__:
         cause = cause.__cause__
     if isinstance(cause, UnicodeError):
-        return Unread(path, 0, "is not encoded in UTF-8", "save it as UTF-8")
+        return SkippedSource(path, 0, "is not encoded in UTF-8", "save it as UTF-8")
     if isinstance(cause, yaml.MarkedYAMLError) and cause.problem_mark:
         reason = " ".join(filter(None, (cause.context, cause.problem))) if cause is error else str(error)
         reason = _QUOTED_YAML.sub("", reason.removeprefix("YAML parsing failed: ")).rstrip(".")
         fix = "check this line and the one above for wrong indentation, missing quotes and invisible characters"
-        return Unread(path, cause.problem_mark.line + 1, f"cannot be parsed: {reason}", fix)
+        return SkippedSource(path, cause.problem_mark.line + 1, f"cannot be parsed: {reason}", fix)
     reason = _QUOTED_INPUT.sub("", " ".join(str(cause).split())).rstrip(".")
-    return Unread(path, line, f"cannot be parsed: {reason}", f"correct {'this line' if line else 'the file'}")
+    return SkippedSource(path, line, f"cannot be parsed: {reason}", f"correct {'this line' if line else 'the file'}")
 
 
 def _record_failing_line(plugin: object) -> list[int]:

@@ -18,7 +18,7 @@ from ansible.inventory import manager
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.path import unfrackpath
 
-from ..module_utils.inventory.model import Unread
+from ..module_utils.inventory.model import SkippedSource
 from ..module_utils.inventory.variables import GROUPS
 from . import inventory_ini, inventory_parser, inventory_yaml, skipped_variables
 from .ansible_types import TaskVars
@@ -31,7 +31,7 @@ _NO_HOSTS = "has no hosts"
 _NOT_AN_INVENTORY = re.compile(r"(^|/)README[^/]*$|\.j2$")
 
 
-def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
+def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[SkippedSource, ...]:
     """Find the files and entries that Ansible skipped. Only warns if ansible-core lacks a required attribute."""
     sources = [
         str(source) if "," in source else unfrackpath(str(source), follow=False)
@@ -52,7 +52,9 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[Unread, ...]:
     except AttributeError as error:
         message = f"was not checked for skipped sources, because this ansible-core has no attribute {error.name}"
         return (
-            Unread("inventory", 0, message, "read Ansible's own warnings, or update this collection", code="W0128"),
+            SkippedSource(
+                "inventory", 0, message, "read Ansible's own warnings, or update this collection", code="W0128"
+            ),
         )
     return tuple(problem._replace(file=_relative(problem.file)) for problem in problems)
 
@@ -77,23 +79,25 @@ class _Checker:
         self._groups, self._hosts = inventory.groups, inventory.hosts
         self.parsed: frozenset[str] = frozenset(filter(None, inventory._inventory.processed_sources))
 
-    def check_source(self, source: str, sources: Sequence[str]) -> Iterator[Unread]:
+    def check_source(self, source: str, sources: Sequence[str]) -> Iterator[SkippedSource]:
         """Check a file, all files of a directory, or a host list."""
         if "," in source and not os.path.exists(source):
             if any(os.path.isfile(part.strip()) for part in source.split(",")):
-                yield Unread(source, 0, "is read as a list of hosts, not of files", "pass each file with its own -i")
+                yield SkippedSource(
+                    source, 0, "is read as a list of hosts, not of files", "pass each file with its own -i"
+                )
             return
         files = [path for path in _files(source) if _first_entry(path)]
         if not files and not _only_provides_variables(source, sources):
-            yield Unread(source, 0, _NO_HOSTS, "add hosts to it, or do not pass it", code="E0119")
+            yield SkippedSource(source, 0, _NO_HOSTS, "add hosts to it, or do not pass it", code="E0119")
         for path in files:
             if os.path.isfile(path):  # a pipe cannot be read twice
                 yield from self._check_file(path, source)
             elif path not in self.parsed and not os.path.exists(path):
                 fix = "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"
-                yield Unread(path, 0, "does not exist", fix, code="E0119")
+                yield SkippedSource(path, 0, "does not exist", fix, code="E0119")
 
-    def invisible_characters(self) -> Iterator[Unread]:
+    def invisible_characters(self) -> Iterator[SkippedSource]:
         """Lines with an unprintable character, such as a no-break space, in the name of a host, group or variable."""
         owners = (*self._groups.values(), *self._hosts.values())
         names = {str(name) for owner in owners for name in (owner.name, *owner.vars) if not str(name).isprintable()}
@@ -101,9 +105,9 @@ class _Checker:
             with open(path, encoding="utf-8", errors="replace") as stream:
                 for number, line in enumerate(stream, 1):
                     if any(name in line for name in names):
-                        yield Unread(path, number, "has an invisible character in a name", "retype this line")
+                        yield SkippedSource(path, number, "has an invisible character in a name", "retype this line")
 
-    def _check_file(self, path: str, source: str) -> list[Unread]:
+    def _check_file(self, path: str, source: str) -> list[SkippedSource]:
         is_parsed = path in self.parsed
         try:
             kind = _file_type(path)
@@ -111,17 +115,23 @@ class _Checker:
                 return []
             text = self._text(path, kind)
         except (OSError, AnsibleError) as error:
-            return [Unread(path, 0, f"cannot be opened: {error}", "make it readable, or provide the vault password")]
+            return [
+                SkippedSource(path, 0, f"cannot be opened: {error}", "make it readable, or provide the vault password")
+            ]
         if path != source and kind != SCRIPT and not self._looks_like_inventory(path, text, source):
             return []
         if kind in (BINARY, UTF_8_BOM, UTF_16):
             message = "is not a UTF-8 text file" if kind == BINARY else "starts with a byte order mark (BOM)"
-            return [Unread(path, 0, message, "save it as UTF-8 without a BOM")]
+            return [SkippedSource(path, 0, message, "save it as UTF-8 without a BOM")]
         debug_fix = f"run `ansible-inventory --list -i {_relative(path)}` to see why"
         if kind == SCRIPT:
-            return [Unread(path, 0, "is an inventory script that failed", debug_fix, code="E0120")]
+            return [SkippedSource(path, 0, "is an inventory script that failed", debug_fix, code="E0120")]
         if text.startswith("#!"):
-            return [Unread(path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="E0120")]
+            return [
+                SkippedSource(
+                    path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="E0120"
+                )
+            ]
         problems = list(inventory_ini.problems(path, text)) if kind == INI and is_parsed else []
         if kind == YAML:
             problems = inventory_yaml.problems(
@@ -130,9 +140,12 @@ class _Checker:
         if is_parsed or any(problem.is_fatal for problem in problems):
             return problems
         if kind == YAML and re.search("^plugin:", text, re.MULTILINE):
-            return [*problems, Unread(path, 0, "configures an inventory plugin that failed", debug_fix, code="E0120")]
+            return [
+                *problems,
+                SkippedSource(path, 0, "configures an inventory plugin that failed", debug_fix, code="E0120"),
+            ]
         parse_problem = inventory_parser.parse_error(kind, path, self._loader, self._groups)
-        return [*problems, parse_problem or Unread(path, 0, "was not parsed by any inventory plugin", debug_fix)]
+        return [*problems, parse_problem or SkippedSource(path, 0, "was not parsed by any inventory plugin", debug_fix)]
 
     def _text(self, path: str, kind: str) -> str:
         if kind in (SCRIPT, BINARY):

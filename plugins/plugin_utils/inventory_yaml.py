@@ -9,7 +9,7 @@ from collections.abc import Collection
 import yaml
 from yaml import MappingNode, Node, SequenceNode
 
-from ..module_utils.inventory.model import Unread
+from ..module_utils.inventory.model import SkippedSource
 from ..module_utils.inventory.variables import GROUPS, VARIABLES
 from . import inventory_parser
 from .inventory_ini import HostValues
@@ -19,7 +19,7 @@ _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULL, _STRING = "tag:yaml.org,2002:null", "tag:yaml.org,2002:str"
 
 
-def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Unread]:
+def problems(path: str, text: str, defined_groups: Collection[str]) -> list[SkippedSource]:
     """All problems, ordered by line. `defined_groups` are the groups already known to be defined."""
     if text.lstrip().startswith("{"):  # JSON may be indented with tabs, YAML may not
         text = text.replace("\t", " ")
@@ -28,7 +28,7 @@ def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Unre
     except (yaml.YAMLError, UnicodeError) as error:
         return [inventory_parser.describe(path, error)]
     if not isinstance(root, MappingNode):
-        return [Unread(path, 0, "is not an inventory: it has no groups", "pass the file that lists your hosts")]
+        return [SkippedSource(path, 0, "is not an inventory: it has no groups", "pass the file that lists your hosts")]
     if any(key.value == "plugin" for key, _value in root.value):
         return []
     checker = _Checker(path, text, defined_groups)
@@ -48,7 +48,7 @@ class _Checker:
         self._defined_groups = {*defined_groups, *GROUPS}
         self._children: dict[str, Node] = {}
         self._host_values = HostValues(path)
-        self.problems: list[Unread] = []
+        self.problems: list[SkippedSource] = []
 
     def check_groups(self, node: MappingNode, is_top_level: bool = False) -> None:
         """Check the groups of the file, or of a `children` section."""
@@ -124,4 +124,4 @@ class _Checker:
             self._add(key, f"has a space in the name {key.value.split()[0]}", "use one name and a colon per line")
 
     def _add(self, node: Node, message: str, fix: str, code: str = "E0118") -> None:
-        self.problems.append(Unread(self._path, node.start_mark.line + 1, message, fix, code=code))
+        self.problems.append(SkippedSource(self._path, node.start_mark.line + 1, message, fix, code=code))

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ansible.parsing.dataloader import DataLoader
 
-from ..module_utils.inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Unread
+from ..module_utils.inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, SkippedSource
 from .ansible_types import TaskVars
 
 _BACKUP_COPY = re.compile(r"~$|\.(bak|old|orig|save|swp|example|sample|dist|j2)$")
@@ -22,7 +22,7 @@ _KUBE_VARIABLE = re.compile(r"^(kube_\w+)\s*[:=]", re.MULTILINE)
 
 def find(
     task_vars: TaskVars, loader: DataLoader, sources: Collection[str], parsed: Collection[str]
-) -> Iterator[Unread]:
+) -> Iterator[SkippedSource]:
     """Ignored files that set kube_* variables which are not set anywhere else for their group or host."""
     searched = {path if os.path.isdir(path) else os.path.dirname(path) for path in sources if os.path.exists(path)}
     # In an inventory directory Ansible parses subdirectories too, but only reads the variables at the top.
@@ -52,7 +52,7 @@ def find(
             message = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
             # A file such as all.yml.prod is often disabled on purpose, but kube_version is always required.
             blocks = IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
-            yield Unread(
+            yield SkippedSource(
                 str(file), 0, message, fix, code="E0916", blocks=ALWAYS if "kube_version" in missing else blocks
             )
 

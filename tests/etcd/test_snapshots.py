@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshots i
     BUMP_REVISION,
     EtcdUtl,
     Expected,
-    expected_of,
+    expected_values,
 )
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_restore
 
@@ -104,12 +104,12 @@ def test_bad_snapshots_are_refused(etcd: RealEtcd, tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2348 .* the digest differs"):
         verify(etcd, good, Expected("0" * 64))
     with pytest.raises(QuorumError, match=r"E2348 .* revision 21 instead of 99"):
-        verify(etcd, good, dataclasses.replace(expected_of(described), revision=99))
+        verify(etcd, good, dataclasses.replace(expected_values(described), revision=99))
     with pytest.raises(QuorumError, match=r"E2343 a snapshot of etcd 3\.[67] cannot be restored by etcd 3\.5\.30"):
-        verify(etcd, good, expected_of(described), "3.5.30")
+        verify(etcd, good, expected_values(described), "3.5.30")
     with pytest.raises(QuorumError, match=r"E2347 the snapshot .* does not exist"):
         verify(etcd, tmp_path / "nothing.db")
-    verify(etcd, good, expected_of(described))
+    verify(etcd, good, expected_values(described))
 
 
 def restore(etcd: RealEtcd, name: str, path: Path, described: dict[str, Any], **given: Any) -> dict[str, Any]:
@@ -168,7 +168,7 @@ def test_a_cluster_that_is_rolled_back_twice_never_goes_back_in_revisions(etcd: 
     seen = 0
     for number, (path, described, before) in enumerate(reversed(saved)):
         # Ten minutes lie between the two.
-        moved = snapshots.bump(described["revision"], time.time() + 600 * number)
+        moved = snapshots.revision_bump(described["revision"], time.time() + 600 * number)
         for name in etcd.nodes:
             etcd.kill(name)
         for name in etcd.nodes:

@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from ..core.errors import QuorumError
 from ..core.runner import Result
 from .kubectl import FIELD_MANAGER, Kubectl, is_not_found
-from .objects import in_output
+from .objects import parse_output
 from .schema import Workload, of_kind
 
 # kubectl diff exits with 1 if there are differences, and with a higher code on errors.
@@ -62,7 +62,7 @@ def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
     if not result.ok:
         message = f"the API server rejected the dry run, so nothing was applied: {result.reason()}"
         raise QuorumError("E2765", message, "correct the objects and run again")
-    return of_kind(in_output(result), Workload, "DaemonSet", "Deployment")
+    return of_kind(parse_output(result), Workload, "DaemonSet", "Deployment")
 
 
 def apply(

@@ -24,11 +24,11 @@ from ..host.system import ARCHITECTURES
 from . import objects
 from .kubectl import Kubectl
 
-STORE = "/var/cache/quorum.kubernetes"
+CACHE_DIR = "/var/cache/quorum.kubernetes"
 """The download cache, which lets later runs compute a diff without downloading again."""
 
 # SHA-256 digests of upstream releases by URL suffix, recorded in December 2026.
-KNOWN: dict[str, str] = {
+KNOWN_DIGESTS: dict[str, str] = {
     "v3.32.1/manifests/calico-vxlan.yaml": "c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
     "cilium-1.20.5.tgz": "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
@@ -57,7 +57,7 @@ def digest(archive: Archive) -> str:
     """The expected SHA-256 digest: the configured one, or that of a known release."""
     name = os.path.basename(archive.url)
     match = _DIGEST.fullmatch(archive.checksum.lower())
-    known = next((sha256 for suffix, sha256 in KNOWN.items() if archive.url.endswith(f"/{suffix}")), "")
+    known = next((sha256 for suffix, sha256 in KNOWN_DIGESTS.items() if archive.url.endswith(f"/{suffix}")), "")
     expected = match.group(1) if match else "" if archive.checksum else known
     if not expected:
         malformed = f"the checksum {archive.checksum!r} is not in the format sha256:HEX (64 hexadecimal digits)"
@@ -115,7 +115,7 @@ def _extract(archive: str, program: str, directory: str) -> str:
 def manifest(kubectl: Kubectl, archive: Archive, patches: Sequence[object], check_mode: bool) -> str:
     """Download and patch a manifest, and return it as YAML. Check mode does not cache the download."""
     with tempfile.TemporaryDirectory() as scratch:
-        return patched(kubectl, obtain(archive, [STORE, *([scratch] if check_mode else [])]), patches)
+        return patched(kubectl, obtain(archive, [CACHE_DIR, *([scratch] if check_mode else [])]), patches)
 
 
 def patched(kubectl: Kubectl, manifest: str, patches: Sequence[object]) -> str:

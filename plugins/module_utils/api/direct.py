@@ -48,7 +48,7 @@ _CONNECTION_KEYS = ("server", "certificate-authority-data", "client-certificate-
 _STRUCTURE_KEYS = "apiVersion kind name preferences clusters cluster contexts context current-context users user"
 
 
-def login(kubeconfig: str) -> tuple[str, ssl.SSLContext]:
+def load_kubeconfig(kubeconfig: str) -> tuple[str, ssl.SSLContext]:
     """The server URL and TLS context of a kubeconfig. Raises ValueError unless it has exactly kubeadm's keys."""
     settings = [(key, value) for key, value in _SETTING.findall(kubeconfig) if key not in _STRUCTURE_KEYS.split()]
     if sorted(key for key, _value in settings) != sorted(_CONNECTION_KEYS):
@@ -97,7 +97,7 @@ class DirectKubectl(Kubectl):
 
     @cached_property
     def _connection_settings(self) -> tuple[str, ssl.SSLContext]:
-        return login(Disk().read(self._kubeconfig))
+        return load_kubeconfig(Disk().read(self._kubeconfig))
 
     def _get_object(self, resource: str, name: str, namespace: str) -> Json | None:
         path = f"{_resource_path(resource, namespace)}/{quote(name, safe='')}"

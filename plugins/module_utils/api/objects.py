@@ -74,10 +74,10 @@ def is_unmanaged(item: Json | Object) -> bool:
 
 def parse(kubectl: Kubectl, text: str) -> list[Json]:
     """Parse a YAML or JSON stream offline with kubectl, because hosts have no YAML library."""
-    return in_output(kubectl.checked(TO_JSON, stdin=text))
+    return parse_output(kubectl.checked(TO_JSON, stdin=text))
 
 
-def in_output(result: Result) -> list[Json]:
+def parse_output(result: Result) -> list[Json]:
     """The objects that kubectl printed with `-o json`: none, one, several in a row, or a List."""
     documents = parse_stream(result.stdout)
     return [item for one in documents for item in (one["items"] if one.get("kind") == "List" else [one])]
@@ -85,7 +85,7 @@ def in_output(result: Result) -> list[Json]:
 
 def existing(kubectl: Kubectl, references: Sequence[Reference]) -> list[Json]:
     """The referenced objects that exist, with their managedFields."""
-    return in_output(_run_on_served_kinds(kubectl, ["get", "-o", "json", "--show-managed-fields"], references))
+    return parse_output(_run_on_served_kinds(kubectl, ["get", "-o", "json", "--show-managed-fields"], references))
 
 
 def delete(kubectl: Kubectl, references: Sequence[Reference]) -> None:

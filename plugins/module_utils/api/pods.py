@@ -81,7 +81,7 @@ def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], no
     return problems
 
 
-def refused(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
+def rejected_pods(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
     """The controllers whose pods the API server rejects, for example because of a quota or an admission policy."""
     failed = _latest_by_controller([event for event in warnings if event.get("reason") == "FailedCreate"])
     created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}

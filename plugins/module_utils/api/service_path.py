@@ -69,7 +69,7 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
         or _check_external_ip(services[name])
     )
     if fault and spec.get("selector") and not backends:
-        for one in pods.refused(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
+        for one in pods.rejected_pods(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
             problem = f"{fault.problem}; the API server rejects the pods of {one['pod']}: {one['said']}"
             fault = Fault(problem, f"fix the cause of the rejection, or {fault.fix}")
     if fault:

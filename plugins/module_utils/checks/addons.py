@@ -11,7 +11,7 @@ from ..core import versions
 from ..inventory.model import Inventory, IPNetwork, parse_address
 from ..inventory.spelling import closest
 from ..inventory.values import show
-from ..inventory.variables import RANGES
+from ..inventory.variables import CIDR_VARIABLES
 from ..plan import addons, endpoint
 from .address_space import host_and_endpoint_addresses, networks, overlap
 from .common import Rule, about, nested
@@ -87,7 +87,7 @@ def _networks_of(text: str) -> tuple[IPNetwork, ...]:
 
 def check_load_balancer_addresses(inventory: Inventory) -> Iterator[Finding]:
     """Check that the addresses for LoadBalancer Services are valid and unused."""
-    in_use = {f"{name} {network}": network for name in RANGES for network in networks(inventory, name)}
+    in_use = {f"{name} {network}": network for name in CIDR_VARIABLES for network in networks(inventory, name)}
     for owner, address in host_and_endpoint_addresses(inventory):
         in_use[f"{address}, the address of {owner}"] = ipaddress.ip_network(address)
     for text in inventory.strings(ADDRESSES):

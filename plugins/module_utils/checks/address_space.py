@@ -16,10 +16,10 @@ from itertools import islice
 from typing import Callable
 
 from ..inventory.model import Inventory, IPAddress, IPNetwork, parse_address, split_list
-from ..inventory.variables import RANGES, default_of
+from ..inventory.variables import CIDR_VARIABLES, default_of
 from .common import nested
 
-POD, SERVICE = RANGES
+POD, SERVICE = CIDR_VARIABLES
 SERVICE_LENGTHS = {4: (12, 28), 6: (108, 124)}
 NODE_MASKS = {4: "kube_node_cidr_mask", 6: "kube_node_cidr_mask_ipv6"}
 MAX_MASK_DIFFERENCE = 16

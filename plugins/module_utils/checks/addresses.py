@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from ..inventory.model import in_subnet, parse_address
-from ..inventory.variables import RANGES
+from ..inventory.variables import CIDR_VARIABLES
 from ..kubeadm.cleanup import BRIDGE
 from ..kubeadm.host_state import COMPLETE, PARTIAL
 from ..plan import endpoint as plan_endpoint
@@ -106,7 +106,7 @@ def check_ip_families(context: Context) -> Iterator[Finding]:
 def check_interface_overlap(context: Context) -> Iterator[Finding]:
     """Check that no interface of a node is in the pod or Service CIDR, except those of the pod network itself."""
     inventory = context.inventory
-    ranges = [(name, network) for name in RANGES for network in networks(inventory, name)]
+    ranges = [(name, network) for name in CIDR_VARIABLES for network in networks(inventory, name)]
     for host, facts in context.joining():
         node_ips = [parse_address(text) for text in context.addresses(host)]
         for address in facts.addresses or ():

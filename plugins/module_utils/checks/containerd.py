@@ -12,7 +12,7 @@ import posixpath
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ..inventory.accepted import KINDS, is_kind
+from ..inventory.accepted import VALUE_TYPES, is_of_type
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..kubeadm.documents import CRI_SOCKET
@@ -107,8 +107,8 @@ def _expected_type(kind: str, value: object) -> str:
     if kind == "{}":
         return "" if isinstance(value, Mapping) else "a dict"
     if kind == "" or (kind == "duration" and value == ""):
-        return "" if isinstance(value, str) else KINDS[""].name
-    return "" if is_kind(kind, value) else KINDS[kind].name
+        return "" if isinstance(value, str) else VALUE_TYPES[""].name
+    return "" if is_of_type(kind, value) else VALUE_TYPES[kind].name
 
 
 def _unknown_key_problems(path: Path, value: object, siblings: Mapping[str, str]) -> Iterator[_Problem]:

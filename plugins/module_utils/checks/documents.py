@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ..inventory.accepted import KINDS, Table, is_kind
+from ..inventory.accepted import VALUE_TYPES, Table, is_of_type
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..inventory.values import Misread, show, type_name
@@ -150,7 +150,7 @@ def problems(table: Table, field_type: str, path: str, value: object) -> Iterato
             fix = f"change it to {closest(str(value), choices, likeness=0.6) or 'a supported value'}"
             one_of = "one of " if len(choices) > 1 else ""
             yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
-    elif field_type.split("|")[0] not in KINDS or not is_kind(field_type, value):
+    elif field_type.split("|")[0] not in VALUE_TYPES or not is_of_type(field_type, value):
         name, fix = _expected_type(table, field_type, value)
         observed = "null" if value is None else f"the {type_name(value)} {show(value)}"
         yield Problem("E0840", path, f"must be {name}, not {observed}", fix)
@@ -194,7 +194,7 @@ def _path_to(table: Table, field_type: str, name: str) -> str:
 
 def _expected_type(table: Table, field_type: str, value: object) -> tuple[str, str]:
     """The name of the expected type, and a fix that shows its syntax."""
-    expected = KINDS.get(field_type.split("|")[0])
+    expected = VALUE_TYPES.get(field_type.split("|")[0])
     if expected:
         fits = isinstance(value, (str, int, float)) and re.fullmatch(expected.form, str(value))
         if fits and isinstance(value, str) != (str in expected.types):

@@ -75,7 +75,7 @@ def check_old_addresses(context: Context) -> Iterator[Finding]:
     if context.purpose != BUILD or not context.existing():
         return
     new_endpoint = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
-    resolved = endpoint_move.still_resolved(inventory, facts, new_endpoint)
+    resolved = endpoint_move.listeners_in_use(inventory, facts, new_endpoint)
     uninspected = endpoint_move.uninspected_nodes(inventory, facts)
     has_old = endpoint_move.old_listeners(inventory, facts, new_endpoint.kind) or endpoint_move.unneeded_services(
         inventory, facts, new_endpoint.kind

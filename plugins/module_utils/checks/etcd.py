@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ..core import versions
 from ..etcd.release import default_version
-from ..inventory.accepted import KINDS
+from ..inventory.accepted import VALUE_TYPES
 from ..inventory.etcd_flags import FLAGS
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
@@ -210,7 +210,11 @@ def check_known_flags(inventory: Inventory) -> Iterator[Finding]:
             similar = closest(name, FLAGS)
             fix = f"remove it{', or use ' + similar if similar else ''}"
             yield flag.finding(inventory, code, f"is unknown: {effect}", fix, f"etcd flag '{name}'")
-        elif flag.text and name != _QUOTA and not re.fullmatch((kind := KINDS[FLAGS.get(name, "")]).form, flag.text):
+        elif (
+            flag.text
+            and name != _QUOTA
+            and not re.fullmatch((kind := VALUE_TYPES[FLAGS.get(name, "")]).form, flag.text)
+        ):
             problem = f"must be {kind.name}, or etcd would not start"
             yield flag.finding(inventory, "E0842", problem, f"set its value to {kind.example}")
 

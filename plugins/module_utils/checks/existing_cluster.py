@@ -214,7 +214,9 @@ def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) 
 
 def _check_node_cidr_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
     """Check that the node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
-    generated = find(documents.of_existing_cluster(documents.settings(context.inventory)), "ClusterConfiguration") or {}
+    generated = (
+        find(documents.existing_cluster_documents(documents.settings(context.inventory)), "ClusterConfiguration") or {}
+    )
     current, desired = (
         dict(flags(nested(one, "controllerManager", "extraArgs"))) for one in (configuration, generated)
     )

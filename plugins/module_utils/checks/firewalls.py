@@ -36,7 +36,7 @@ def check_blocked_traffic(context: Context) -> Iterator[Finding]:
     """Check that a new host's firewall allows traffic from the other hosts and from pods."""
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
-    hosts_by_kind, flows = ports.kinds(inventory), list(ports.flows(inventory))
+    hosts_by_kind, flows = ports.host_groups(inventory), list(ports.flows(inventory))
     clients = {kind: _sample_addresses(hosts, addresses) for kind, hosts in hosts_by_kind.items()}
     for host, facts in context.found(inventory.hosts if context.purpose != MAINTAIN else ()):
         rules, link = facts.packet_filter, facts.interface_of(addresses[host])

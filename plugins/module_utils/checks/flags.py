@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from ..core import paths
-from ..inventory.accepted import KINDS, removed_in
+from ..inventory.accepted import VALUE_TYPES, removed_in
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
@@ -142,7 +142,7 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
         unmanaged = {name for name in known[section] if _managed_by(flag.component, name) is None}
         yield _finding(inventory, "E0816", flag, *_describe_unknown(flag, section, flag.name, unmanaged))
     elif known:
-        kind = KINDS[known[section][flag.name]]
+        kind = VALUE_TYPES[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
             message = f"must be {kind.name}, or the {flag.component} would not start"
             observed = f"{flag.component} flag {flag.name} {show(flag.value)}"

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ..facts.model import HostFacts
 from ..host.network import SYSTEMD_RESOLVER_FILE
 from ..inventory.model import parse_address
-from ..inventory.variables import RANGES
+from ..inventory.variables import CIDR_VARIABLES
 from ..plan import cluster
 from .address_space import networks
 from .common import Rule, flags, nested
@@ -22,7 +22,7 @@ _FIX = "list your network's name servers in a file on every node, and set resolv
 
 def check_outside_cluster_cidrs(context: Context) -> Iterator[Finding]:
     """Check that no name server is in the pod or Service CIDR."""
-    ranges = [(name, network) for name in RANGES for network in networks(context.inventory, name)]
+    ranges = [(name, network) for name in CIDR_VARIABLES for network in networks(context.inventory, name)]
     for host, facts in context.joining():
         for server in facts.resolvers or ():
             address = parse_address(server)

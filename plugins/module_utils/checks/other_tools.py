@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ..inventory.model import Inventory, parse_networks
 from ..inventory.other_tools import UNAMBIGUOUS_IMMUTABLE, Setting, chooses_runtime, replacement, settings
 from ..inventory.values import show
-from ..inventory.variables import CLUSTER, RANGES, VARIABLES
+from ..inventory.variables import CIDR_VARIABLES, CLUSTER, VARIABLES
 from ..plan.endpoint import is_loopback, split_host_port
 from .common import Rule
 from .findings import Finding
@@ -75,7 +75,7 @@ def _is_already_set(inventory: Inventory, host: str, setting: Setting) -> bool:
         return True
     if variable == "kube_node_ip":
         return value in inventory.declared_addresses(host)
-    if variable in RANGES:
+    if variable in CIDR_VARIABLES:
         return parse_networks(value) == parse_networks(inventory.text(variable))
     return value == (host if variable == "kube_node_name" else str(inventory.host_value(host, variable)))
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from ..inventory.model import Inventory, IPNetwork, parse_address, split_list
 from ..inventory.values import show
-from ..inventory.variables import RANGES
+from ..inventory.variables import CIDR_VARIABLES
 from . import settings
 from .address_space import (
     DEFAULT_PODS,
@@ -42,7 +42,7 @@ def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "
 
 def check_cidr_syntax(inventory: Inventory) -> Iterator[Finding]:
     """Check that each variable has one CIDR, or one for each IP family."""
-    for name in RANGES:
+    for name in CIDR_VARIABLES:
         parts = split_list(inventory.text(name))
         for part in parts:
             problem = _syntax_problem(name, part)
@@ -81,7 +81,7 @@ def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
 
 def check_reserved_ranges(inventory: Inventory) -> Iterator[Finding]:
     """Check that a CIDR does not overlap a reserved range, such as the loopback addresses."""
-    for name in RANGES:
+    for name in CIDR_VARIABLES:
         for network in networks(inventory, name):
             reserved_range = next((other for other in RESERVED if overlap(network, other)), None)
             if reserved_range is not None:
@@ -106,7 +106,7 @@ def check_cidr_overlap(inventory: Inventory) -> Iterator[Finding]:
 
 def check_hosts_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
     """Check that the CIDRs do not contain the address of a host or of the API endpoint."""
-    for name in RANGES:
+    for name in CIDR_VARIABLES:
         for network in networks(inventory, name):
             inside = [
                 (owner, address) for owner, address in host_and_endpoint_addresses(inventory) if address in network
@@ -121,7 +121,7 @@ def check_hosts_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
 def check_repositories_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
     """Check that registries and repositories are outside the CIDRs: nodes need them before the pod network is up."""
     for variable, host, address in sources(inventory):
-        for name in RANGES:
+        for name in CIDR_VARIABLES:
             for network in networks(inventory, name):
                 if address in network:
                     problem = f"is in {name} {network}, which is reachable only while the cluster is running"

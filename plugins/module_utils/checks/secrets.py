@@ -6,9 +6,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from ..host.sealed import MINIMUM_LENGTH
-from ..inventory.model import Inventory, RawInventory
+from ..inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
 from ..inventory.variables import VARIABLES
 from ..kubeadm.documents import seconds
 from .common import Rule, about, has_password
@@ -83,7 +84,8 @@ def check_passphrase(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text(name)
     if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
         problem = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
-        yield about(inventory, "E0713", name, problem, "choose a longer passphrase without line breaks", observed="")
+        fix = "choose a longer passphrase without line breaks"
+        yield replace(about(inventory, "E0713", name, problem, fix, observed=""), blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def check_key_algorithm(context: Context) -> Iterator[Finding]:

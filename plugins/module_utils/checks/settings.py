@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from ..core.paths import COMPONENTS
-from ..inventory.accepted import KINDS, Table
+from ..inventory.accepted import VALUE_TYPES, Table
 from ..inventory.model import Inventory, split_list
 from ..inventory.other_tools import normalize_name
 from ..inventory.values import show
@@ -178,6 +178,6 @@ def as_field(table: Table, flag: Setting) -> tuple[str, object]:
         return field, {pair[0].strip(): pair[1].strip() for pair in pairs}
     if field_type.startswith("[]"):
         return field, flag.items
-    if field_type in ("bool", "int") and re.fullmatch(KINDS[field_type].form, flag.text):
+    if field_type in ("bool", "int") and re.fullmatch(VALUE_TYPES[field_type].form, flag.text):
         return field, is_true(flag.value) if field_type == "bool" else int(flag.text.partition(".")[0])
     return field, flag.value

@@ -67,7 +67,7 @@ def check_edited_manifests(context: Context) -> Iterator[Finding]:
     first = context.first_control_plane()
     if first is None or context.purpose not in (BUILD, UPGRADE):
         return
-    stored, desired = first.stored_config, drift.of_documents(context.plan["configuration"])
+    stored, desired = first.stored_config, drift.desired_configuration(context.plan["configuration"])
     for host in context.existing():
         facts = context.facts[host]
         running, rewritten = facts.running_config, _rewritten_components(context, host)

@@ -16,7 +16,7 @@ from ..inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalent
 from ..inventory.reading import own_groups, strings
 from ..inventory.spelling import closest, is_about_kubernetes
 from ..inventory.values import WrongType, invalid_choice, misread, show, typed
-from ..inventory.variables import CLUSTER, GROUPS, RANGES, VARIABLES, VERSIONS, Variable
+from ..inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable
 from ..plan import endpoint
 from .common import Rule, about
 from .etcd import for_stacked
@@ -29,7 +29,7 @@ _ROLE_PREFIXES = ("kube_packages_",)  # variables of the kube_packages role
 _ADVICE_IF_DIFFERENT = {
     "kube_kubelet_config": "for single hosts or groups, use kubelet flags in kube_kubelet_extra_args; otherwise ",
     **dict.fromkeys(
-        ("kube_cluster_name", "kube_api_endpoint", "kube_api_vip", "kube_dns_domain", *RANGES),
+        ("kube_cluster_name", "kube_api_endpoint", "kube_api_vip", "kube_dns_domain", *CIDR_VARIABLES),
         "if these are several clusters, use one inventory for each cluster; otherwise ",
     ),
 }

@@ -124,6 +124,6 @@ def cluster_of(inventory: Inventory, results: Mapping[str, CheckInfo], now: floa
         vip=inventory.text("kube_api_vip") if inventory.load_balancers else "",
         now=now,
         inventory=inventory,
-        disabled_addons=tuple(repair.disabled(inventory)),
+        disabled_addons=tuple(repair.disabled_phases(inventory)),
         unmanaged_network=repair.has_unmanaged_network(inventory),
     )

@@ -28,7 +28,7 @@ def desired_config(inventory: Inventory, stored: Configuration) -> Configuration
     external_etcd = (stored.cluster.get("etcd") or {}).get("external") or {}
     endpoint, sans = str(stored.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(stored.cluster)
     settings = documents.settings(inventory, endpoint, sans, external_etcd.get("endpoints") or ())
-    return drift.of_documents(documents.of_existing_cluster(settings))
+    return drift.desired_configuration(documents.existing_cluster_documents(settings))
 
 
 def differences(cluster: Cluster) -> Iterator[Fault]:

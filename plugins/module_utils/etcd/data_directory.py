@@ -126,7 +126,7 @@ def require_dedicated(directory: str) -> None:
         )
 
 
-def refuse_in_use(directory: str) -> None:
+def require_not_in_use(directory: str) -> None:
     """Raise QuorumError while an etcd process uses the data, on the host or in a container.
 
     A running etcd holds an exclusive lock on its database (flock(2), in bbolt).

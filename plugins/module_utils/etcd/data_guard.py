@@ -131,7 +131,7 @@ def reports_stale_data(log: str) -> bool:
     return bool(_STALE_LOG_PANIC.search(log))
 
 
-def refuse_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Sequence[str] = ()) -> None:
+def require_no_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Sequence[str] = ()) -> None:
     """Raise QuorumError if the directory for a new member's data has other files.
 
     This replaces kubeadm's own check, which would reject the directory that `prepare` creates.

@@ -16,7 +16,7 @@ from . import snapshots
 PREFIX = "kubeadm-backup-etcd-"
 
 
-def refuse_full_disk(disk: Disk) -> None:
+def require_space_for_copy(disk: Disk) -> None:
     """Raise QuorumError unless there is enough free space for the next copy after the old ones are removed."""
     data_size = disk.size(ETCD_DATA) - _size_of_copies(disk, ETCD_DATA)
     needed = snapshots.space_needed(data_size, copies=1) - _size_of_copies(disk, KUBEADM_SCRATCH)

@@ -332,7 +332,7 @@ class Expected:
     etcd_version: str = ""
 
 
-def expected_of(info: SnapshotInfo) -> Expected:
+def expected_values(info: SnapshotInfo) -> Expected:
     """Read the snapshot's metadata. A user may pass only some of its keys."""
     return Expected(
         str(info.get("sha256") or ""),
@@ -361,7 +361,7 @@ def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str
     return status
 
 
-def bump(revision: int, now: float) -> int:
+def revision_bump(revision: int, now: float) -> int:
     """The --bump-revision value for a snapshot at ``revision`` that is restored at ``now`` (epoch seconds).
 
     A cluster may be rolled back twice, the second time to an older snapshot. The second restore must still start at a

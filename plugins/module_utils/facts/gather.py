@@ -161,7 +161,7 @@ def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[Kube
     current = host_state.classify(on_disk.observed)
     cluster = None
     if on_disk.api and paths.ADMIN_CONF in on_disk.observed.files:
-        may_be_starting = current.state == host_state.COMPLETE and kubelet_runs(runner)
+        may_be_starting = current.state == host_state.COMPLETE and is_kubelet_active(runner)
         cluster = query_cluster(runner, disk, on_disk.api, options["api_timeout"] if may_be_starting else 0)
         current = host_state.classify(observed_with_cluster(on_disk, cluster, options["node_name"]))
     return kubeadm_state(on_disk, current, options["node_name"]), cluster
@@ -230,7 +230,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             servers=stored if isinstance(stored, Unknown) else stored.servers,
             addons=stored if isinstance(stored, Unknown) else stored.addons,
             running_configuration=derived_config.read(disk),
-            missing=probe("objects", lambda: cluster_objects.missing(kubectl)),
+            missing=probe("objects", lambda: cluster_objects.missing_objects(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
             tokens=probe("tokens", lambda: tokens.managed_ids(kubectl)),
@@ -241,7 +241,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
     return probe.run(with_api if is_ready() else without_api, QUERY_SECONDS)
 
 
-def kubelet_runs(runner: Runner) -> bool:
+def is_kubelet_active(runner: Runner) -> bool:
     return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
 
 

@@ -136,7 +136,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             containerd_edits=node_probe(
                 "containerd_edits", lambda: containerd_edits.manual_settings(disk.read(CONTAINERD.config))
             ),
-            kubelet_error=node_probe("kubelet", lambda: kubelet.unhealthy(disk)),
+            kubelet_error=node_probe("kubelet", lambda: kubelet.health_error(disk)),
             manifest_errors=node_probe(
                 "manifests", lambda: manifest_errors(runner) if disk.names(paths.MANIFESTS) else []
             ),
@@ -181,10 +181,10 @@ def cluster_probes(
         etcd=probe("etcd", lambda: cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST))),
         static_pods=probe("static", lambda: static_pods(disk)),
         objects=probe("objects", when_ready(lambda: health_api.objects(kubectl, options.version))),
-        missing=probe("missing", when_ready(lambda: cluster_objects.missing(new_kubectl(kind=DirectKubectl)))),
+        missing=probe("missing", when_ready(lambda: cluster_objects.missing_objects(new_kubectl(kind=DirectKubectl)))),
         pod_problems=cluster_probe("waiting", when_ready(lambda: health_api.pod_problems(kubectl))),
         blocking_webhook=cluster_probe("refused", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))),
-        unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged(kubectl))),
+        unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged_cni(kubectl))),
         unenforced_policy=flannel_probe("unenforced", when_ready(lambda: pod_network.unenforced_policy(kubectl))),
         service=service_probe(
             "service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))

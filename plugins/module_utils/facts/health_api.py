@@ -92,7 +92,7 @@ def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
     warnings = kubectl.events(fields="type=Warning")
     return [
         *pods.waiting(kubectl, pending, warnings, now),
-        *pods.refused(kubectl, warnings, now),
+        *pods.rejected_pods(kubectl, warnings, now),
         *pods.not_ready(kubectl, warnings, now),
     ]
 

@@ -82,7 +82,7 @@ def read(kubectl: Kubectl) -> PodNetwork:
         vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
         autodetection=next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
         unenforced=unenforced_policy(kubectl, list(daemon_sets)),
-        unmanaged=unmanaged(kubectl, list(daemon_sets.values())),
+        unmanaged=unmanaged_cni(kubectl, list(daemon_sets.values())),
     )
 
 
@@ -104,7 +104,7 @@ def flannel(kubectl: Kubectl) -> Flannel | None:
     return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend)
 
 
-def unmanaged(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:
+def unmanaged_cni(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:
     """A CNI plugin whose DaemonSet this collection has never applied. DaemonSets are queried unless they are given."""
     for item in _daemon_sets(kubectl) if daemon_sets is None else daemon_sets:
         metadata = item["metadata"]

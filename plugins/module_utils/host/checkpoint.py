@@ -16,11 +16,11 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.paths import HOST_CHECKPOINT
 from ..core.runner import Runner
-from . import apt, files
-from .apt_manager import Apt
+from . import files
 from .configuration import HostConfig
 from .files import CurrentFile, DesiredFile
 from .kernel import KernelView, sysctl_path
+from .package_manager import Package, PackageManager
 from .services import DesiredService
 
 
@@ -39,9 +39,9 @@ class Checkpoint:
     probes: Sequence[str] = ()
 
 
-def take(runner: Runner, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
+def take(manager: PackageManager, kernel: KernelView, planned: HostConfig, packages: Iterable[str]) -> Checkpoint:
     """Record the current state of `packages`, and of everything that the dry run `planned` would change."""
-    installed = apt.installed(runner, list(packages))
+    installed = manager.installed(list(packages))
     return Checkpoint(
         [files.read(path) for path in planned.touched_paths],
         {name: kernel.sysctl(name) for name in planned.touched_sysctls if kernel.disk.exists(sysctl_path(name))},
@@ -82,17 +82,17 @@ def discard(disk: Disk) -> None:
     disk.remove_if_empty(os.path.dirname(HOST_CHECKPOINT))
 
 
-def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpoint) -> None:
+def restore(runner: Runner, host: HostConfig, packages: PackageManager, checkpoint: Checkpoint) -> None:
     """Restore the checkpoint. All steps run even if one fails; then the first error is raised."""
     existing = [item for item in checkpoint.files if item.content is not None]
-    versions = [apt.Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
+    versions = [Package(name, version, allow_downgrade=True) for name, version in checkpoint.packages.items()]
     errors: list[QuorumError] = []
     for step in (
         lambda: host.write_files([DesiredFile(f.path, f.content or "", f.mode, f.owner, f.group) for f in existing]),
         lambda: host.remove_files([item.path for item in checkpoint.files if item.content is None]),
         lambda: host.set_sysctls(dict(reversed(checkpoint.sysctls.items()))),
         lambda: _unload_modules(runner, checkpoint.modules),
-        lambda: packages.reconcile([], versions, _held_packages(runner, checkpoint)),
+        lambda: packages.reconcile([], versions, _held(packages, checkpoint)),
         # systemd refuses to start a unit that has failed several times in a row.
         lambda: [runner.run(["systemctl", "reset-failed", item.name], timeout=30) for item in checkpoint.services],
         lambda: host.apply_services(list(checkpoint.services)),
@@ -107,9 +107,9 @@ def restore(runner: Runner, host: HostConfig, packages: Apt, checkpoint: Checkpo
         raise errors[0]
 
 
-def _held_packages(runner: Runner, checkpoint: Checkpoint) -> list[str]:
-    """The packages to hold again, because apt releases the hold of a package that it installs."""
-    return [name for name, package in apt.installed(runner, list(checkpoint.packages)).items() if package.held]
+def _held(packages: PackageManager, checkpoint: Checkpoint) -> list[str]:
+    """The packages to hold again, because installing a package releases its hold."""
+    return [name for name, package in packages.installed(list(checkpoint.packages)).items() if package.held]
 
 
 def _unload_modules(runner: Runner, modules: Sequence[str]) -> None:

@@ -96,7 +96,7 @@ class Setup:
         baseline = step.baseline(interrupted.probes if interrupted else ())
 
         def change() -> None:
-            snapshot = checkpoint.take(self._runner, self._kernel, planned, self._to_install)
+            snapshot = checkpoint.take(self._package_manager(True), self._kernel, planned, self._to_install)
             checkpoint.save(disk, replace(snapshot, probes=[probe.name for probe in baseline.required]))
             install(self._packages, self._steps["packages"], self._proxy)
             self._configure(self._host)

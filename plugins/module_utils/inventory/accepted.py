@@ -16,7 +16,7 @@ _DURATION = r"0|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+"
 _QUANTITY = r"[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?"
 
 
-class Kind(NamedTuple):
+class ValueType(NamedTuple):
     """A scalar type. `name` and `example` appear in messages, `form` is a regex, `types` are the YAML types."""
 
     name: str
@@ -25,27 +25,27 @@ class Kind(NamedTuple):
     types: tuple[type, ...]
 
 
-_DURATION_TYPE = Kind("a duration", "30s, 4m or 24h", _DURATION, (str,))
-KINDS = {
-    "": Kind("text", "text", r"(.|\n)*", (str,)),
-    "bool": Kind("true or false", "true or false", r"(?i:true|false|t|f)|1|0", (bool,)),
-    "int": Kind("a whole number", "10", r"[+-]?\d+(\.0)?", (int, float)),
-    "float": Kind("a number", "0.5", r"[+-]?\d+(\.\d+)?", (int, float)),
+_DURATION_TYPE = ValueType("a duration", "30s, 4m or 24h", _DURATION, (str,))
+VALUE_TYPES = {
+    "": ValueType("text", "text", r"(.|\n)*", (str,)),
+    "bool": ValueType("true or false", "true or false", r"(?i:true|false|t|f)|1|0", (bool,)),
+    "int": ValueType("a whole number", "10", r"[+-]?\d+(\.0)?", (int, float)),
+    "float": ValueType("a number", "0.5", r"[+-]?\d+(\.\d+)?", (int, float)),
     "duration": _DURATION_TYPE,
     "duration?": _DURATION_TYPE,
-    "quantity": Kind("a quantity", "500Mi or 2Gi", _QUANTITY, (str, int, float)),
-    "size": Kind("a quantity", "500Mi or 2Gi", _QUANTITY, (str,)),
-    "threshold": Kind("a quantity or a percentage", "500Mi or 10%", rf"{_QUANTITY}%?", (str,)),
+    "quantity": ValueType("a quantity", "500Mi or 2Gi", _QUANTITY, (str, int, float)),
+    "size": ValueType("a quantity", "500Mi or 2Gi", _QUANTITY, (str,)),
+    "threshold": ValueType("a quantity or a percentage", "500Mi or 10%", rf"{_QUANTITY}%?", (str,)),
 }
 """The scalar types of configuration fields and flags, in Go's syntax."""
 
 
-def is_kind(type_names: str, value: object) -> bool:
+def is_of_type(type_names: str, value: object) -> bool:
     """Whether a YAML value has this type. `type_names` separates alternatives with `|`."""
-    return any(_matches_type(KINDS[name], value) for name in type_names.split("|"))
+    return any(_matches_type(VALUE_TYPES[name], value) for name in type_names.split("|"))
 
 
-def _matches_type(value_type: Kind, value: object) -> bool:
+def _matches_type(value_type: ValueType, value: object) -> bool:
     has_type = isinstance(value, value_type.types) and isinstance(value, bool) == (value_type.types == (bool,))
     return has_type and bool(re.fullmatch(value_type.form, str(value)))
 

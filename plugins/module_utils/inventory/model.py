@@ -62,7 +62,7 @@ def parse_networks(text: str) -> tuple[IPNetwork, ...]:
     return tuple(networks)
 
 
-class Unread(NamedTuple):
+class SkippedSource(NamedTuple):
     """A part of the inventory that Ansible skipped. `line` is 0 for a whole file, and `wrong` states the problem."""
 
     file: str
@@ -129,7 +129,7 @@ class RawInventory:
     """Variables that are redacted in messages: secrets, encrypted values, and values derived from them."""
     stored_confirmations: dict[str, dict[str, str]] = field(default_factory=dict)
     """Confirmation variables that are set in a file instead of with `-e`, with that file."""
-    unread: tuple[Unread, ...] = ()
+    unread: tuple[SkippedSource, ...] = ()
     """Parts that Ansible skipped or misread. If one is fatal, all other fields are empty."""
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     """The definitions of all add-ons by name, if the inventory enables any."""

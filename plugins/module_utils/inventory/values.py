@@ -10,14 +10,14 @@ from decimal import Decimal, InvalidOperation
 from typing import Callable
 
 from .credentials import masked
-from .variables import RANGES, VERSIONS, Variable
+from .variables import CIDR_VARIABLES, VERSIONS, Variable
 
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})")
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _URL_CREDENTIALS = re.compile(r"://[^\s/]+@")
-_COMMA_SEPARATED = (*RANGES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
+_COMMA_SEPARATED = (*CIDR_VARIABLES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
 _STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
@@ -68,7 +68,7 @@ def typed(variable: Variable, value: object) -> object:
     converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
         return re.sub(r"^v(?=[0-9])", "", str(converted))
-    return re.sub(r"\s*(^|,|$)\s*", r"\1", str(converted)) if variable.name in RANGES else converted
+    return re.sub(r"\s*(^|,|$)\s*", r"\1", str(converted)) if variable.name in CIDR_VARIABLES else converted
 
 
 def invalid_choice(variable: Variable, value: object) -> object:

@@ -616,7 +616,7 @@ _VERSIONED = ("flannel", "calico", "cilium", "helm", "etcd")
 VERSIONS: tuple[str, ...] = ("kube_version", *(f"kube_{component}_version" for component in _VERSIONED))
 """Versions as MAJOR.MINOR.PATCH. The inventory may use a leading v; the plan never does."""
 
-RANGES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
+CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 """Comma-separated CIDRs. The inventory may contain spaces; the plan does not, because kubeadm rejects them."""
 
 CONFIRMATIONS: tuple[str, ...] = (

@@ -59,7 +59,7 @@ FILES = (
     data_guard.PATCH,
     data_guard.LINK,
     data_guard.KUBELET_DROP_IN,
-    charts.STORE,
+    charts.CACHE_DIR,
     core_paths.HOST_CHECKPOINT,
     SAVED_PKI,
 )
@@ -263,7 +263,7 @@ def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
         runner.run([*CRICTL, "rmp", "--force", *pods.stdout.split()], timeout=timeout)
     elif not pods.ok:
         runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
-    data_directory.refuse_in_use(disk.path(core_paths.ETCD_DATA))
+    data_directory.require_not_in_use(disk.path(core_paths.ETCD_DATA))
 
 
 def _remove_networked_pods(runner: Runner) -> None:

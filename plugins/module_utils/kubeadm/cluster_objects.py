@@ -91,7 +91,7 @@ OBJECTS = (
 )
 
 
-def missing(kubectl: Kubectl) -> list[str]:
+def missing_objects(kubectl: Kubectl) -> list[str]:
     """The objects that do not exist; QuorumError if the query fails.
 
     If another tool such as Helm manages an add-on's workload, that add-on is skipped: its objects have other names.
@@ -110,7 +110,7 @@ def missing(kubectl: Kubectl) -> list[str]:
     return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged_phases]
 
 
-def disabled(configuration: Mapping[str, object]) -> list[str]:
+def disabled_addon_phases(configuration: Mapping[str, object]) -> list[str]:
     """The phases of the add-ons that this ClusterConfiguration disables."""
     settings = {phase: configuration.get(key) for phase, key in ADDONS.items()}
     return [phase for phase, one in settings.items() if isinstance(one, Mapping) and one.get("disabled") is True]

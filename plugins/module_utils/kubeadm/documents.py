@@ -165,7 +165,7 @@ def extra_args(values: Mapping[str, object]) -> dict[str, list[ExtraArg]]:
     return _extra_args(_parse(dict(values)))
 
 
-def of_node(name: str, api: tuple[str, str] | None) -> Document:
+def node_init_configuration(name: str, api: tuple[str, str] | None) -> Document:
     """The InitConfiguration for running a ``kubeadm init`` phase on an existing node."""
     document = _document("InitConfiguration", nodeRegistration={"name": name, "criSocket": CRI_SOCKET})
     if api:

@@ -122,7 +122,7 @@ class Running:
     shutdown_limit: Mapping[str, int] = field(default_factory=dict)
 
 
-def of_documents(documents: Sequence[Document]) -> Configuration:
+def desired_configuration(documents: Sequence[Document]) -> Configuration:
     """The desired configuration: the documents plus the defaults that kubeadm adds."""
     cluster, kubelet, proxy = (find(documents, f"{kind}Configuration") for kind in ("Cluster", "Kubelet", "KubeProxy"))
     network = (cluster or {}).get("networking") or {}
@@ -190,14 +190,14 @@ def to_store(stored: Configuration, desired: Configuration) -> Configuration:
     """The stored configuration with the desired values of all changeable settings."""
     cluster = copy.deepcopy(stored.cluster)
     for path, setting in _changeable_fields():
-        value = at(desired.cluster, (*path, setting))
+        value = value_at(desired.cluster, (*path, setting))
         if value:
             section = cluster
             for key in path:
                 section = section.setdefault(key, {})
             section[setting] = copy.deepcopy(value)
         else:
-            (at(cluster, path) or {}).pop(setting, None)
+            (value_at(cluster, path) or {}).pop(setting, None)
     if kubeconfigs.url(desired.cluster):
         cluster[kubeconfigs.ENDPOINT] = desired.cluster[kubeconfigs.ENDPOINT]
     return replace(desired, cluster=cluster, proxy=desired.proxy if stored.proxy else {})
@@ -208,10 +208,10 @@ def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
     path = COMPONENTS[name]
     volumes = (
         mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly"))
-        for one in records(cluster, (*path, VOLUMES))
+        for one in mappings_at(cluster, (*path, VOLUMES))
     )
     servers = [str(url) for url in _list_at(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
-    flags = list(flag_lines(records(cluster, (*path, ARGUMENTS))))
+    flags = list(flag_lines(mappings_at(cluster, (*path, ARGUMENTS))))
     etcd_flag = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
     return [*flags, *volumes, *etcd_flag]
 
@@ -360,16 +360,16 @@ def equivalent(actual: object, desired: object) -> bool:
     )
 
 
-def records(data: object, path: Sequence[str]) -> list[Mapping[str, object]]:
+def mappings_at(data: object, path: Sequence[str]) -> list[Mapping[str, object]]:
     return [one for one in _list_at(data, path) if isinstance(one, Mapping)]
 
 
 def _list_at(data: object, path: Sequence[str]) -> list[object]:
-    value = at(data, path)
+    value = value_at(data, path)
     return value if isinstance(value, list) else []
 
 
-def at(data: object, path: Sequence[str]) -> Any:
+def value_at(data: object, path: Sequence[str]) -> Any:
     """The value at a path of keys, None if there is none."""
     for key in path:
         data = data.get(key) if isinstance(data, Mapping) else None

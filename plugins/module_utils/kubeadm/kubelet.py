@@ -61,7 +61,7 @@ def pods(disk: Disk) -> list[Pod]:
     return [pod for pod in items if isinstance(pod, dict)]
 
 
-def unhealthy(disk: Disk) -> str:
+def health_error(disk: Disk) -> str:
     """Why this host's kubelet is not healthy, "" if it is, or if its configuration turns the health check off."""
     config = kubelet_config.read(disk)
     host, port = config.healthz_address, config.healthz_port
@@ -140,7 +140,7 @@ def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float
         return False
 
 
-def unsettled(
+def pending_restarts(
     kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer], manifests: Sequence[str]
 ) -> list[str]:
     """Why the running containers do not match the kubelet's static pods yet.
@@ -155,10 +155,12 @@ def unsettled(
     loaded_names = {name for _uid, name in expected}
     pending = [f"the kubelet has not read the manifest of {name} yet" for name in manifests if name not in loaded_names]
     pending += [f"the kubelet is restarting {name}" for uid, name in expected if (uid, name) not in running]
-    return pending or [f"the old {_name(one)} is still running" for one in replaced(kubelet_pods, containers)]
+    return pending or [
+        f"the old {_name(one)} is still running" for one in replaced_containers(kubelet_pods, containers)
+    ]
 
 
-def replaced(
+def replaced_containers(
     kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]
 ) -> list[static_pods.CriContainer]:
     """The running containers whose static pod now has a different UID. Arguments as for `pending_restarts`."""

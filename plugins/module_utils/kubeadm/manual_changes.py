@@ -155,7 +155,7 @@ def refuse_moved_data(moved: MovedData | None) -> None:
 
 def data_directory(cluster: Mapping[str, object]) -> str:
     """etcd's `dataDir` in a ClusterConfiguration."""
-    return posixpath.normpath(drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA)
+    return posixpath.normpath(drift.value_at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA)
 
 
 def etcd_directories(settings: Sequence[str]) -> tuple[str, str]:
@@ -181,7 +181,7 @@ def _defaults(name: str, running: Running, cluster: Json) -> tuple[list[str], li
     values = _placeholder_values(name, running, cluster)
     flags = [one.format(**values) for one in _FLAGS[name].split()]
     host_specific = [one for one in flags if "=" not in one]
-    arguments = drift.records(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
+    arguments = drift.mappings_at(cluster, (*drift.COMPONENTS[name], drift.ARGUMENTS))
     host_specific += [str(one.get("name")) for one in arguments if one.get("mergeMethod")]  # kubeadm adds its own value
     if values["etcd_ca"].startswith(ETCD_CLIENT_PKI):
         host_specific.append("etcd-servers")  # follows the inventory's etcd group
@@ -195,7 +195,7 @@ def _placeholder_values(name: str, running: Running, cluster: Json) -> dict[str,
     """The values of the placeholders in _FLAGS and _MOUNTS."""
     fallback = Settings()
     pki = cluster.get("certificatesDir") or paths.PKI
-    network, external = cluster.get("networking") or {}, drift.at(cluster, drift.EXTERNAL_ETCD) or {}
+    network, external = cluster.get("networking") or {}, drift.value_at(cluster, drift.EXTERNAL_ETCD) or {}
     address = drift.flag_value(running.components.get(API_SERVER, ()), "advertise-address")
     loopback = "[::1]" if ":" in address else "127.0.0.1"
     local_url = drift.flag_value(drift.component_settings(cluster, ETCD), "advertise-client-urls")
@@ -209,7 +209,7 @@ def _placeholder_values(name: str, running: Running, cluster: Json) -> dict[str,
         "services": network.get("serviceSubnet") or fallback.service_subnet,
         "domain": network.get("dnsDomain") or fallback.dns_domain,
         "flex_volumes": flex_volumes or _FLEX_VOLUMES,
-        "data": drift.at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA,
+        "data": drift.value_at(cluster, _DATA_DIRECTORY) or paths.ETCD_DATA,
         "loopback": loopback,
         "client_url": etcd_client_url(address),
         "peer_url": etcd_peer_url(address),
@@ -238,7 +238,7 @@ def inventory_lines(
         for key, id_field, entries in _config_entries(name, settings, running.components[name]):
             path = (*drift.COMPONENTS[name], key)
             cluster = values.get(CLUSTER_VARIABLE, variables.get(CLUSTER_VARIABLE)) or {}
-            current_list = drift.at(cluster, path)
+            current_list = drift.value_at(cluster, path)
             # A list in kube_cluster_configuration replaces the one from the component's own variable.
             if key == drift.ARGUMENTS and name in FLAG_VARIABLES and current_list is None:
                 values[FLAG_VARIABLES[name]] = _merge_entries(variables.get(FLAG_VARIABLES[name]), entries, id_field)

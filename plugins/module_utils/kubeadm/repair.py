@@ -45,7 +45,7 @@ class Repair:
         self._private_file = partial(private_file, disk.path(RUN_DIRECTORY), "run-repair-")
         self._server = server_url(*on_disk.api)
         self._kubectl = cluster_facts.local_kubectl(runner, on_disk.api)
-        self._init = documents.of_node(on_disk.node_name, on_disk.api)
+        self._init = documents.node_init_configuration(on_disk.node_name, on_disk.api)
         self._init["bootstrapTokens"] = documents.short_lived_tokens("repair")
 
     def is_locked_out(self) -> bool:
@@ -53,7 +53,7 @@ class Repair:
         return cluster_objects.is_forbidden([self._kubectl.run(["get", "--raw", "/api/v1/nodes?limit=1"]).stderr])
 
     def missing(self) -> list[str]:
-        return cluster_objects.missing(self._kubectl)
+        return cluster_objects.missing_objects(self._kubectl)
 
     def restore_access(self) -> None:
         """Create the ClusterRoleBinding for admin.conf. Only the host that ran kubeadm init has super-admin.conf."""

@@ -42,7 +42,7 @@ def api_server_sans(
     return list(dict.fromkeys(canonical(name) for name in names if name))
 
 
-def of_endpoints(stored: Sequence[str]) -> list[str]:
+def endpoint_sans(stored: Sequence[str]) -> list[str]:
     """The stored certSANs that belong to the current endpoint or to a previous one.
 
     They are never removed, because a kubeconfig may still use them. `api_server_sans` puts them before localhost, and

@@ -61,7 +61,7 @@ def parse(text: str) -> list[CriContainer]:
         raise QuorumError("E2541", f"cannot parse the output of crictl ps: {error}", FIX) from error
 
 
-def of_component(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
+def component_containers(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
     return [
         one
         for one in containers
@@ -70,9 +70,9 @@ def of_component(containers: Sequence[CriContainer], name: str) -> list[CriConta
     ]
 
 
-def started(containers: Sequence[CriContainer], names: Sequence[str]) -> dict[str, float]:
+def start_times(containers: Sequence[CriContainer], names: Sequence[str]) -> dict[str, float]:
     """The creation time of each component's newest container, in epoch seconds."""
-    created = {name: [int(one.get("createdAt", 0)) for one in of_component(containers, name)] for name in names}
+    created = {name: [int(one.get("createdAt", 0)) for one in component_containers(containers, name)] for name in names}
     return {name: max(times) / NANOSECONDS for name, times in created.items() if times}
 
 
@@ -139,4 +139,4 @@ class Containers:
             self._sleep(RESTART_POLL_SECONDS)
 
     def _ids(self, name: str) -> list[str]:
-        return [str(one.get("id")) for one in of_component(self.running(), name)]
+        return [str(one.get("id")) for one in component_containers(self.running(), name)]

@@ -57,7 +57,7 @@ def _unmanaged_settings(
     running: Running, stored: Configuration, documents: Sequence[Document], kubelet_args: Sequence[Mapping[str, object]]
 ) -> Iterator[tuple[str, str]]:
     """Yield each setting that the inventory lacks, as (part, setting)."""
-    desired = drift.of_documents(documents)
+    desired = drift.desired_configuration(documents)
     desired_flags = set(map(drift.normalized, drift.flag_lines(kubelet_args)))
     for flag in drift.changeable_flags(running.kubelet_flags):
         if drift.normalized(flag) not in desired_flags:

@@ -56,7 +56,7 @@ def tag(image: str) -> str:
     return name.partition(":")[2].lstrip("v")
 
 
-def running(pods: Sequence[Pod]) -> dict[str, dict[str, str]]:
+def running_tags(pods: Sequence[Pod]) -> dict[str, dict[str, str]]:
     """The tag of each static pod's image, by node and component, from pods of kube-system."""
     tags: dict[str, dict[str, str]] = {}
     for pod in pods:
@@ -125,7 +125,7 @@ def _changes(kubelet: str, components: Mapping[str, str], target: Target) -> tup
     return tuple(changes)
 
 
-def addons(workloads: Sequence[Workload], target: Target) -> list[str]:
+def addon_changes(workloads: Sequence[Workload], target: Target) -> list[str]:
     """How kubeadm will change CoreDNS and kube-proxy; `workloads` are Deployments and DaemonSets of kube-system."""
     desired = {"coredns": target.coredns, "kube-proxy": target.version}
     changes = []

@@ -102,7 +102,7 @@ class Verifier:
     def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
         result = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
-        containers = static_pods.of_component(static_pods.parse(result.stdout), name) if result.ok else ()
+        containers = static_pods.component_containers(static_pods.parse(result.stdout), name) if result.ok else ()
         newest = max(containers, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
@@ -120,7 +120,7 @@ class Verifier:
         unit = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
         if {"SubState=auto-restart", "SubState=failed"}.intersection(unit.split()):
             raise QuorumError("E2574", f"the kubelet crashed: {services.log_tail(self._runner, 'kubelet')}", FIX)
-        reason = kubelet.unhealthy(self._disk)
+        reason = kubelet.health_error(self._disk)
         if reason:
             return [f"the kubelet is not healthy: {reason}"]
         started_at = services.parse_show(unit, services.boot_time()).started_at

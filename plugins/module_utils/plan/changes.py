@@ -58,7 +58,7 @@ def hosts(
     changes = {host: [UNVERIFIED] for host, running in nodes.items() if running.unverified and first_control_plane}
     if not (stored.cluster and stored.kubelet):
         return changes
-    desired, overwrite = drift.of_documents(documents), inventory.flag(manual_changes.OVERWRITE)
+    desired, overwrite = drift.desired_configuration(documents), inventory.flag(manual_changes.OVERWRITE)
     for host, running in nodes.items():
         for component in manual_changes.host_changes(running, stored, _with_flags(inventory, host, desired), overwrite):
             changes.setdefault(host, []).append(component)

@@ -211,7 +211,7 @@ def older_kubelet(inventory: Inventory, host_facts: HostFacts | None) -> str:
 
 def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]]) -> list[str]:
     """The kubeadm ConfigMaps that differ from the inventory."""
-    return list(drift.stored_changes(first.stored_config, drift.of_documents(configuration)))
+    return list(drift.stored_changes(first.stored_config, drift.desired_configuration(configuration)))
 
 
 def make(
@@ -239,7 +239,7 @@ class _Planner:
         self.addresses = addresses = first_addresses(inventory, facts)
         self.node_subnets = proxy.networks(addresses.values())
         self.endpoint = endpoint = plan_endpoint.decide(inventory, addresses, next(iter(inventory.control_planes), ""))
-        self.former_endpoints = endpoint_move.former(facts, endpoint) if initialized else []
+        self.former_endpoints = endpoint_move.old_endpoints(facts, endpoint) if initialized else []
 
         stored = facts[first].cluster_configuration if initialized else {}
         self.sans = api_server_sans(
@@ -254,13 +254,13 @@ class _Planner:
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
         etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
         self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers)
-        self.configuration = plan_documents.of_existing_cluster(self.settings)
+        self.configuration = plan_documents.existing_cluster_documents(self.settings)
         self.changes = plan_changes.hosts(inventory, facts, first if initialized else "", self.configuration)
         # Workers read the kubelet configuration from the cluster, and only a control plane can store it there.
         cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], self.configuration)
         self.changing: Collection[str] = () if self.replaced or cannot_store else self.changes
 
-        keeps_old = initialized and endpoint_move.keeps_old(inventory, facts, endpoint)
+        keeps_old = initialized and endpoint_move.keeps_old_listeners(inventory, facts, endpoint)
         previous_listeners = (
             endpoint_move.old_listeners(inventory, facts, endpoint.kind) if self.former_endpoints or keeps_old else {}
         )
@@ -279,7 +279,7 @@ class _Planner:
         changed_nodes = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
         # In check mode, the API cannot be queried if kubeadm init did not finish on the first control plane.
         can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
-        final_steps = handover.remaining(nodes, changed_nodes, first, facts.get(admin_host), self.is_new)
+        final_steps = handover.final_steps(nodes, changed_nodes, first, facts.get(admin_host), self.is_new)
         return {
             "first_control_plane": self.first_host,
             "initialized": self.initialized,
@@ -290,7 +290,9 @@ class _Planner:
             "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints,
-            "admin_endpoint": str(plan_endpoint.for_admin(inventory, self.endpoint, self.addresses, admin_host)),
+            "admin_endpoint": str(
+                plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
+            ),
             "admin_host": admin_host,
             "api_server_sans": self.sans,
             "configuration": self.configuration,
@@ -375,7 +377,7 @@ class _Planner:
 
     def _documents(self, host: str, addresses: Sequence[str], action: str) -> list[dict[str, object]]:
         if action in _COMMANDS:
-            return plan_documents.of_host(self.inventory, self.settings, host, addresses, _COMMANDS[action])
+            return plan_documents.host_documents(self.inventory, self.settings, host, addresses, _COMMANDS[action])
         return self.configuration if host in self.changing else []
 
     def _groups(self, host: str, action: str) -> list[str]:

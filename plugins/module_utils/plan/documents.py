@@ -33,12 +33,12 @@ def settings(
     }
 
 
-def of_existing_cluster(shared_settings: Mapping[str, object]) -> list[Document]:
+def existing_cluster_documents(shared_settings: Mapping[str, object]) -> list[Document]:
     """The configuration of an existing cluster, in which etcd members join and never bootstrap a new cluster."""
     return data_guard.for_existing_cluster(cluster_documents(shared_settings))
 
 
-def of_host(
+def host_documents(
     inventory: Inventory, shared_settings: Mapping[str, object], host: str, addresses: Sequence[str], command: str
 ) -> list[Document]:
     """One host's kubeadm configuration. `command` is "init" or "join"."""

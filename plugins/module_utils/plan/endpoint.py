@@ -92,7 +92,9 @@ def admin_host(inventory: Inventory, reachable: Container[str]) -> str:
     return next((host for host in inventory.control_planes if host in reachable), "")
 
 
-def for_admin(inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str) -> Endpoint:
+def admin_kubeconfig_endpoint(
+    inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str
+) -> Endpoint:
     """The endpoint in the admin kubeconfig: the cluster's, unless that is the node-local haproxy."""
     if endpoint.kind != LOCAL:
         return endpoint

@@ -15,14 +15,14 @@ from ..inventory.model import Inventory, in_subnet, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE
 from ..kubeadm.kubeconfigs import differences
-from ..kubeadm.sans import endpoint_host, of_endpoints
+from ..kubeadm.sans import endpoint_host, endpoint_sans
 from . import load_balancer
 from .endpoint import USER, Endpoint, haproxy_port
 from .load_balancer import listeners
 from .model import Listeners
 
 
-def former(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
+def old_endpoints(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     """Old endpoints that the cluster still refers to, as host:port. The move is complete when there are none."""
     in_use = {
         one for host_facts in facts.values() if host_facts.state == COMPLETE for one in host_facts.endpoints.values()
@@ -39,14 +39,14 @@ def stored_sans(first_cp: HostFacts) -> list[str]:
 
 def old_sans(former: Sequence[str], first_cp: HostFacts) -> list[str]:
     """The SANs of old endpoints, which stay in the API server certificates."""
-    return [*map(endpoint_host, former), *of_endpoints(stored_sans(first_cp))]
+    return [*map(endpoint_host, former), *endpoint_sans(stored_sans(first_cp))]
 
 
 def kubeconfigs(
     inventory: Inventory, facts: Mapping[str, HostFacts], documents: Sequence[dict[str, object]]
 ) -> list[str]:
     """Control planes whose kubeconfigs still point to an old endpoint."""
-    desired = drift.of_documents(documents).cluster
+    desired = drift.desired_configuration(documents).cluster
     return [
         host
         for host in inventory.control_planes
@@ -97,7 +97,7 @@ def _parse_vip(line: str) -> str:
     return canonical(line.split()[0].partition("/")[0])
 
 
-def still_resolved(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
+def listeners_in_use(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str]:
     """The listeners (address:port) that this run would remove although kube_api_endpoint resolves to them."""
     if desired.kind != USER:
         return []
@@ -128,9 +128,9 @@ def uninspected_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> l
     return [host for host in inventory.nodes if host not in facts] + sorted(in_cluster - known)
 
 
-def keeps_old(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> bool:
+def keeps_old_listeners(inventory: Inventory, facts: Mapping[str, HostFacts], desired: Endpoint) -> bool:
     """Whether this run leaves old addresses and ports on the load balancers, because clients may still use them."""
-    return bool(still_resolved(inventory, facts, desired) or uninspected_nodes(inventory, facts))
+    return bool(listeners_in_use(inventory, facts, desired) or uninspected_nodes(inventory, facts))
 
 
 def unneeded_services(inventory: Inventory, facts: Mapping[str, HostFacts], kind: str) -> dict[str, list[str]]:

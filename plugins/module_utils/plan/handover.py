@@ -26,7 +26,7 @@ def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
     return result
 
 
-def remaining(
+def final_steps(
     desired: Sequence[Node], changed: list[str], first_cp: HostFacts | None, admin_cp: HostFacts | None, is_new: bool
 ) -> Handover:
     """The final steps that are still needed. The admin kubeconfig is fetched from `admin_cp`."""

@@ -44,7 +44,7 @@ FLOWS = (
 )
 
 
-def kinds(inventory: Inventory) -> dict[str, tuple[str, ...]]:
+def host_groups(inventory: Inventory) -> dict[str, tuple[str, ...]]:
     return {
         CONTROL_PLANES: inventory.control_planes,
         NODES: inventory.nodes,

@@ -19,9 +19,9 @@ def is_locked_out(host_facts: HostFacts) -> bool:
     return host_facts.cluster is not None and cluster_objects.is_forbidden([host_facts.cluster.failed.get("nodes", "")])
 
 
-def disabled(inventory: Inventory) -> list[str]:
+def disabled_phases(inventory: Inventory) -> list[str]:
     """The kubeadm add-on phases that the inventory disables."""
-    return cluster_objects.disabled(inventory.mapping("kube_cluster_configuration"))
+    return cluster_objects.disabled_addon_phases(inventory.mapping("kube_cluster_configuration"))
 
 
 def has_unmanaged_network(inventory: Inventory) -> bool:
@@ -38,7 +38,7 @@ def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first_control_
         return [ADMIN_BINDING]
     missing = (host_facts.cluster.missing or ()) if host_facts.cluster else ()
     return cluster_objects.to_restore(
-        missing, disabled(inventory), has_unmanaged_network(inventory), _has_joining_nodes(inventory, facts)
+        missing, disabled_phases(inventory), has_unmanaged_network(inventory), _has_joining_nodes(inventory, facts)
     )
 
 

@@ -57,6 +57,6 @@ def test_nothing_stays_that_is_not_what_was_expected(
 
 def test_a_known_release_needs_no_checksum_wherever_it_comes_from() -> None:
     address = "http://mirror.example.com/charts/cilium-1.20.5.tgz"
-    assert charts.digest(Archive(address, "")) == charts.KNOWN["cilium-1.20.5.tgz"]
+    assert charts.digest(Archive(address, "")) == charts.KNOWN_DIGESTS["cilium-1.20.5.tgz"]
     with pytest.raises(QuorumError, match="E2750"):
         charts.digest(Archive("http://mirror.example.com/v3.32.2/manifests/calico-vxlan.yaml", ""))

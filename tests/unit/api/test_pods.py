@@ -88,7 +88,7 @@ def test_pods_that_the_api_server_refuses_are_missed() -> None:
         "kubectl get events --field-selector=reason=SuccessfulCreate",
         Result(0, json.dumps({"items": [event("mended", "10:58:00")]})),
     )
-    assert pods.refused(Kubectl(runner), failed, NOW) == [
+    assert pods.rejected_pods(Kubectl(runner), failed, NOW) == [
         {"pod": "shop/web", "owned": True, "node": "", "said": "exceeded quota"}
     ]
 

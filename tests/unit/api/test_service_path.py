@@ -137,7 +137,7 @@ def test_the_first_broken_link(
 
 def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch: pytest.MonkeyPatch) -> None:
     refused = [{"pod": "shop/web", "said": "exceeded quota: small"}]
-    monkeypatch.setattr(service_path.pods, "refused", lambda *_unused: refused)
+    monkeypatch.setattr(service_path.pods, "rejected_pods", lambda *_unused: refused)
     found = examine(monkeypatch, service())
     assert str(found["wrong"]).endswith("shop/web: exceeded quota: small")
     assert "rejection" in str(found["fix"])

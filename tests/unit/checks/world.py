@@ -213,7 +213,7 @@ def living(made: World | None = None, version: str = "1.37.1", etcd: str = "3.7.
     inventory = made.inventory
     plan_before = made.plan()
     documents = plan_before["configuration"]
-    written = drift.of_documents(documents)
+    written = drift.desired_configuration(documents)
     configuration = {
         **written.cluster,
         "kubernetesVersion": f"v{version}",

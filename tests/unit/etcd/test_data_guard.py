@@ -99,15 +99,15 @@ def test_protecting_an_existing_member_creates_no_wal_directory(tmp_path: Path) 
 def test_new_member_rejects_a_directory_with_other_files(tmp_path: Path, name: str) -> None:
     host = Host(tmp_path).write(f"{paths.ETCD_DATA}/{name}")
     with pytest.raises(QuorumError, match=rf"^E2122 .*/var/lib/etcd .*: {name.rpartition('/')[0]}"):
-        data_guard.refuse_other_files(host.disk, [])
-    data_guard.refuse_other_files(host.disk, ["dirAvailable--var-lib-etcd"])
-    data_guard.refuse_other_files(host.disk, ["all"])
+        data_guard.require_no_other_files(host.disk, [])
+    data_guard.require_no_other_files(host.disk, ["dirAvailable--var-lib-etcd"])
+    data_guard.require_no_other_files(host.disk, ["all"])
 
 
 def test_lost_and_found_is_allowed(tmp_path: Path) -> None:
     host = Host(tmp_path)
     (tmp_path / "var/lib/etcd/lost+found").mkdir(parents=True)
-    data_guard.refuse_other_files(host.disk, [])
+    data_guard.require_no_other_files(host.disk, [])
 
 
 @pytest.mark.parametrize(

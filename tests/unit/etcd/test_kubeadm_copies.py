@@ -40,7 +40,7 @@ def test_mounted_wal_disk_is_not_touched(host: Host) -> None:
 def test_old_copy_counts_as_free_space(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     usage = shutil.disk_usage(host.root)
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: usage._replace(free=128 * MIB))
-    kubeadm_copies.refuse_full_disk(host.disk)
+    kubeadm_copies.require_space_for_copy(host.disk)
     kubeadm_copies.remove(host.disk)
     with pytest.raises(QuorumError, match=r"E2346 kubeadm's copy of etcd's data needs 129 MiB, .* has 128 MiB free"):
-        kubeadm_copies.refuse_full_disk(host.disk)
+        kubeadm_copies.require_space_for_copy(host.disk)

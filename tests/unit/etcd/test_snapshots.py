@@ -152,15 +152,15 @@ def test_etcdutl_error_is_reported() -> None:
 @pytest.mark.parametrize("later", [9_000, 5_000, 0])
 def test_later_restore_starts_at_a_higher_revision(later: int) -> None:
     """The second time a cluster is rolled back further, after it has gone on for ten minutes."""
-    first = 9_000 + snapshots.bump(9_000, now=1_796_000_000.5)
+    first = 9_000 + snapshots.revision_bump(9_000, now=1_796_000_000.5)
     written = 600 * 5_000
-    second = later + snapshots.bump(later, now=1_796_000_600.5)
+    second = later + snapshots.revision_bump(later, now=1_796_000_600.5)
     assert second > first + written
     assert first > 9_000 + snapshots.BUMP_REVISION
 
 
 def test_wrong_clock_never_lowers_the_revision() -> None:
-    assert snapshots.bump(2_000_000_000, now=0) == snapshots.BUMP_REVISION
+    assert snapshots.revision_bump(2_000_000_000, now=0) == snapshots.BUMP_REVISION
 
 
 def test_revisions_are_bumped_and_marked_compacted_by_default() -> None:

@@ -56,8 +56,8 @@ def test_each_supported_release_is_known(line: str) -> None:
     ],
 )
 def test_values_are_told_apart_as_go_does(kind: str, right: list[object], wrong: list[object]) -> None:
-    assert [value for value in right if not accepted.is_kind(kind, value)] == []
-    assert [value for value in wrong if accepted.is_kind(kind, value)] == []
+    assert [value for value in right if not accepted.is_of_type(kind, value)] == []
+    assert [value for value in wrong if accepted.is_of_type(kind, value)] == []
 
 
 def test_the_table_is_only_read_when_an_inventory_needs_it() -> None:

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import KINDS
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import VALUE_TYPES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.etcd_flags import FLAGS
 
 
 def test_every_kind_is_one_that_values_are_checked_against() -> None:
-    assert set(FLAGS.values()) <= set(KINDS)
+    assert set(FLAGS.values()) <= set(VALUE_TYPES)

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 
 def test_a_config_map_without_its_configuration_is_missing() -> None:
     runner = FakeRunner().on("get -f -", items(*(one.reference for one in OBJECTS)))
-    assert cluster_objects.missing(kubectl_of(runner)) == [
+    assert cluster_objects.missing_objects(kubectl_of(runner)) == [
         "ConfigMap kube-system/kubeadm-config",
         "ConfigMap kube-system/kubelet-config",
     ]
@@ -23,7 +23,7 @@ def test_a_config_map_without_its_configuration_is_missing() -> None:
 
 def test_a_failed_query_is_not_a_missing_object() -> None:
     with pytest.raises(QuorumError, match="E2012"):
-        cluster_objects.missing(kubectl_of(FakeRunner()))
+        cluster_objects.missing_objects(kubectl_of(FakeRunner()))
 
 
 def test_optional_objects_are_named_when_their_phase_has_to_run() -> None:

@@ -29,7 +29,7 @@ def cluster(**parts: Any) -> Json:
     return {"kind": "ClusterConfiguration", "kubernetesVersion": "v1.37.1", **parts}
 
 
-DEFAULTS = drift.of_documents(cluster_documents({"version": "1.37.1"}))
+DEFAULTS = drift.desired_configuration(cluster_documents({"version": "1.37.1"}))
 
 # What the cluster keeps and a control plane runs with.
 STORED = Configuration(
@@ -160,7 +160,7 @@ def test_what_kubeadm_writes_by_itself_is_as_it_is_wanted() -> None:
 def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
     kubelet = {"kind": "KubeletConfiguration", "cgroupDriver": "systemd", "rotateCertificates": False}
     written = replace(DEFAULTS, kubelet={**DEFAULTS.kubelet, "rotateCertificates": True})
-    assert drift.stored_changes(written, drift.of_documents([DEFAULTS.cluster, kubelet])) == {}
+    assert drift.stored_changes(written, drift.desired_configuration([DEFAULTS.cluster, kubelet])) == {}
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ OTHERS = {**OLD_ETCD, "labels": {**OLD_ETCD["labels"], "io.kubernetes.pod.name":
     ],
 )
 def test_what_does_not_run_as_the_kubelet_wants_it(wanted: list[Json], running: list[Json], lacking: list[str]) -> None:
-    found = kubelet.unsettled(wanted, running, MANIFESTS)
+    found = kubelet.pending_restarts(wanted, running, MANIFESTS)
     assert len(found) == len(lacking)
     assert all(words in line for words, line in zip(lacking, found, strict=True))
 
@@ -106,9 +106,9 @@ def test_a_new_container_is_asked_before_the_kubelet_asks_it(path: str, state: J
 
 def test_a_kubelet_that_nobody_answers_for_is_not_healthy(tmp_path: Path) -> None:
     host = Host(tmp_path).write(paths.KUBELET_CONFIG, "healthzBindAddress: 127.0.0.1\nhealthzPort: 1\n")
-    assert "refused" in kubelet.unhealthy(host.disk)
+    assert "refused" in kubelet.health_error(host.disk)
     host.write(paths.KUBELET_CONFIG, "healthzPort: 0\n")
-    assert kubelet.unhealthy(host.disk) == ""
+    assert kubelet.health_error(host.disk) == ""
 
 
 def test_a_pod_without_such_a_container_does_not_answer() -> None:

@@ -82,7 +82,7 @@ def test_the_printed_lines_keep_a_manual_change_and_what_the_inventory_has(name,
     variables = {"kube_apiserver_extra_args": [{"name": "v", "value": "2"}], "kube_cluster_configuration": cluster}
     variables |= yaml.safe_load("\n".join(manual_changes.inventory_lines(manual, running, variables)))
     settings = {key.removeprefix("kube_"): value for key, value in variables.items()}
-    wanted = drift.of_documents(cluster_documents({"version": "1.37.3", **settings}))
+    wanted = drift.desired_configuration(cluster_documents({"version": "1.37.3", **settings}))
     assert manual_changes.find(running, STORED, wanted) == {}
     assert "--v=2" in drift.component_settings(wanted.cluster, API)
 

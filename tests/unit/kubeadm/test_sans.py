@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses i
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.sans import (
     api_server_sans,
     endpoint_host,
-    of_endpoints,
+    endpoint_sans,
 )
 
 CONTROL_PLANES = [{"name": "cp1", "address": "10.0.0.11"}, {"name": "cp2", "address": "10.0.0.12"}]
@@ -59,7 +59,7 @@ def test_addresses_are_compared_by_value() -> None:
 
 def test_names_of_earlier_endpoints_stay_and_those_of_the_inventory_go_with_it() -> None:
     stored = api_server_sans([], endpoint="10.0.0.100:6443", extra=["old.example.com"])
-    moved = api_server_sans([], endpoint="api.example.com:6443", previous_sans=of_endpoints(stored))
+    moved = api_server_sans([], endpoint="api.example.com:6443", previous_sans=endpoint_sans(stored))
     assert moved == ["api.example.com", "10.0.0.100", "localhost", "127.0.0.1"]
-    assert api_server_sans([], endpoint="api.example.com:6443", previous_sans=of_endpoints(moved)) == moved
-    assert of_endpoints(["somebody", "else"]) == []
+    assert api_server_sans([], endpoint="api.example.com:6443", previous_sans=endpoint_sans(moved)) == moved
+    assert endpoint_sans(["somebody", "else"]) == []

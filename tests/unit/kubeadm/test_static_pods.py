@@ -24,7 +24,7 @@ CONTAINERS = [
 
 
 def test_the_youngest_container_of_kube_system_counts() -> None:
-    found = static_pods.started([*CONTAINERS, container("etcd", 150, identifier="e")], ["etcd", "kube-apiserver"])
+    found = static_pods.start_times([*CONTAINERS, container("etcd", 150, identifier="e")], ["etcd", "kube-apiserver"])
     assert found == {"etcd": 150.0, "kube-apiserver": 200.0}
 
 

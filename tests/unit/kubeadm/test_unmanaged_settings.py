@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.document
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
 
 DOCUMENTS = cluster_documents({"version": "1.37.1"})
-DEFAULTS = drift.of_documents(DOCUMENTS)
+DEFAULTS = drift.desired_configuration(DOCUMENTS)
 # Some of what kubeadm 1.37 writes into its manifests, and a kubelet's flag of each join.
 KUBEADMS = Running(
     {

@@ -59,7 +59,7 @@ def test_components_are_read_from_the_static_pods() -> None:
         },
         {"metadata": {"labels": {"k8s-app": "kube-dns"}}, "spec": {"nodeName": "cp1", "containers": []}},
     ]
-    assert upgrade_plan.running(pods) == {"cp1": {"etcd": "3.6.8-0"}}
+    assert upgrade_plan.running_tags(pods) == {"cp1": {"etcd": "3.6.8-0"}}
 
 
 def test_control_planes_come_first_and_every_change_is_named() -> None:
@@ -157,7 +157,7 @@ def test_addons_are_part_of_the_plan() -> None:
         workload("kube-proxy", "registry.k8s.io/kube-proxy:v1.37.1"),
         workload("metrics-server", "example/metrics-server:v1"),
     ]
-    assert upgrade_plan.addons(workloads, TARGET) == ["coredns 1.14.2 -> 1.14.6"]
+    assert upgrade_plan.addon_changes(workloads, TARGET) == ["coredns 1.14.2 -> 1.14.6"]
 
 
 def test_the_plan_reads_host_by_host() -> None:

@@ -182,7 +182,7 @@ def with_manifest(runner: FakeRunner, directory: Path, *objects: dict[str, Any])
 def test_unmanaged_crds_are_skipped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, manager: str, applied: list[str], shared: list[str]
 ) -> None:
-    monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
+    monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
     definitions = [resource("CustomResourceDefinition", name) for name in ("gateways", "routes")]
     existing = {**definitions[0], "metadata": {**definitions[0]["metadata"], "managedFields": [{"manager": manager}]}}
     runner = cluster().on("get -f -", items(existing))
@@ -192,7 +192,7 @@ def test_unmanaged_crds_are_skipped(
 
 
 def test_manifest_objects_are_recorded_before_inline_objects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
+    monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
     objects = [resource("DaemonSet", "speakers"), resource("Service", "webhook")]
     runner = cluster()
     assert converge(runner, tmp_path, balancer=with_manifest(runner, tmp_path, *objects))["changed"]

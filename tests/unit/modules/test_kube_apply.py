@@ -92,7 +92,7 @@ def test_a_manifest_is_downloaded_and_patched(tmp_path: Path, monkeypatch: pytes
         manifest = Path(argv[-1], *kustomization["resources"]).read_text(encoding="utf-8")
         return Result(0, f"{manifest}# {[json.loads(one['patch']) for one in kustomization['patches']]}\n")
 
-    monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
+    monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
     manifest = tmp_path / "net.yaml"
     manifest.write_text("kind: Namespace\n", encoding="utf-8")
     given = {"url": manifest.as_uri(), "checksum": f"sha256:{hashlib.sha256(manifest.read_bytes()).hexdigest()}"}

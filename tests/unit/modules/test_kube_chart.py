@@ -32,7 +32,7 @@ def sha256(path: Path) -> str:
 @pytest.fixture
 def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     """Options with local archives of a chart and helm."""
-    monkeypatch.setattr(charts, "STORE", str(tmp_path / "store"))
+    monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
     monkeypatch.setattr(download, "PAUSES", ())
     chart, program, helm = tmp_path / "net-1.0.0.tgz", tmp_path / "helm", tmp_path / "helm-v4.tar.gz"
     chart.write_bytes(b"the chart")
@@ -96,7 +96,7 @@ def test_a_second_run_compares_without_a_download(params: dict[str, Any]) -> Non
 
 def test_check_mode_leaves_nothing_on_the_host(params: dict[str, Any]) -> None:
     assert converge(params, Cluster(), check=True)["changed"]
-    assert not os.path.exists(charts.STORE)
+    assert not os.path.exists(charts.CACHE_DIR)
     assert converge({**params, "kubeconfig": "/proc/nonexistent"}, Cluster(), check=True)["changed"]
 
 

@@ -29,7 +29,10 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     kubeconfigs,
     kubelet,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import CONFIG_MAP_KEYS, of_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import (
+    CONFIG_MAP_KEYS,
+    desired_configuration,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kube_proxy import RESTARTED_AT
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
@@ -43,7 +46,7 @@ CLUSTER: Json = {
     "apiServer": {"certSANs": ["cp1"]},
     "networking": {"podSubnet": "10.244.0.0/16", "serviceSubnet": "10.96.0.0/12", "dnsDomain": "cluster.local"},
 }
-WRITTEN = of_documents(
+WRITTEN = desired_configuration(
     [
         CLUSTER,
         {"kind": "KubeletConfiguration", "maxPods": 100},
@@ -102,7 +105,7 @@ class Fake:
         command = LongCommand(self.runner, str(root / "run"))
         monkeypatch.setattr(command, "run", self._run)
         monkeypatch.setattr(kubelet, "pods", lambda _disk: [self._seen(name) for name in self.manifests()])
-        monkeypatch.setattr(kubelet, "unhealthy", lambda _disk: "status 500" if self.fails("kubelet") else "")
+        monkeypatch.setattr(kubelet, "health_error", lambda _disk: "status 500" if self.fails("kubelet") else "")
         monkeypatch.setattr(config_facts, "missing_sans", lambda *_unused: [])
         self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
 

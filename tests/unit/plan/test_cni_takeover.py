@@ -28,7 +28,7 @@ def fact(plugin: str, data: dict[str, str], manager: str = "helm", **container: 
     metadata = {"name": NAMES[plugin], "namespace": "x", "managedFields": [{"manager": manager}]}
     daemon_set = {"metadata": metadata, "spec": {"template": {"spec": {"containers": [container]}}}}
     runner = FakeRunner().on("get configmap", Result(0, json.dumps({"data": data})))
-    return pod_network.unmanaged(kubectl_of(runner), [daemon_set])
+    return pod_network.unmanaged_cni(kubectl_of(runner), [daemon_set])
 
 
 def flannel(*arguments: str, **backend: object) -> Any:

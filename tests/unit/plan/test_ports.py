@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 def used(made: World) -> set[tuple[int | str, str]]:
     """Port and protocol of each flow that somebody listens to."""
-    kinds = ports.kinds(made.inventory)
+    kinds = ports.host_groups(made.inventory)
     return {(flow.port, flow.protocol) for flow in ports.flows(made.inventory) if kinds[flow.listen]}
 
 
@@ -37,5 +37,5 @@ def test_pods_of_metrics_server_reach_all_kubelets() -> None:
 
 
 def test_etcd_listens_where_it_runs() -> None:
-    assert ports.kinds(world().inventory)[ports.ETCD] == ("cp1", "cp2", "cp3")
-    assert ports.kinds(external_etcd().inventory)[ports.ETCD] == ("etcd1", "etcd2", "etcd3")
+    assert ports.host_groups(world().inventory)[ports.ETCD] == ("cp1", "cp2", "cp3")
+    assert ports.host_groups(external_etcd().inventory)[ports.ETCD] == ("etcd1", "etcd2", "etcd3")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Unread
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import SkippedSource
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World
 
@@ -16,7 +16,7 @@ READ_AGAIN = "Ansible reads the files in the next run"
 
 def reported(code: str, file: str, line: int, wrong: str, fix: str) -> Case:
     """Ansible skipped or misread this part. If that is fatal, groups and variables are missing too."""
-    part = Unread(file, line, wrong, fix, code=code)
+    part = SkippedSource(file, line, wrong, fix, code=code)
 
     def change(made: World) -> None:
         made.raw.unread = (part,)
