@@ -179,10 +179,10 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.package_manager import apt, options
-from ..module_utils.package_manager.apt_manager import Apt
-from ..module_utils.package_manager.apt_removal import PackageToRemove, Removal
-from ..module_utils.package_manager.package_manager import install
+from ..module_utils.host import apt, options
+from ..module_utils.host.apt_manager import Apt
+from ..module_utils.host.apt_removal import PackageToRemove, Removal
+from ..module_utils.host.package_manager import install
 
 
 def main() -> None:

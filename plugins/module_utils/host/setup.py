@@ -147,7 +147,7 @@ class Setup:
         host_probes = probes.of_host(self._runner, self._kernel.disk, options, changed_paths)
         return rollout.Rollout(host_probes, peers, options["timeout"])
 
-    def _package_manager(self, check_mode: bool) -> Apt:
+    def _package_manager(self, check_mode: bool) -> PackageManager:
         return Apt(self._runner, check_mode, self._steps["packages"]["lock_timeout"], time.time())
 
     def _new_host_config(self, check_mode: bool) -> HostConfig:

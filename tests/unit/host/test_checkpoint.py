@@ -44,7 +44,8 @@ def test_changed_new_and_removed_files_and_sysctls_are_restored(tmp_path):
         return host
 
     checkpoint.save(
-        kernel.disk, checkpoint.take(Apt(runner, True, 0, 0), kernel, change(HostConfig(runner, kernel, True)), [])
+        kernel.disk,
+        checkpoint.take(apt_manager.Apt(runner, True, 0, 0), kernel, change(HostConfig(runner, kernel, True)), []),
     )
     assert (tmp_path / HOST_CHECKPOINT.lstrip("/")).stat().st_mode & 0o777 == 0o600
     change(HostConfig(runner, kernel, False))
@@ -85,7 +86,7 @@ def test_a_sysctl_that_was_empty_is_restored(tmp_path):
     kernel, runner = KernelView(str(tmp_path)), FakeRunner()
     planned = HostConfig(runner, kernel, True)
     planned.set_sysctls({"net.ipv4.ip_local_reserved_ports": "1024-65535", "net.absent": "1"})
-    checkpoint.save(kernel.disk, checkpoint.take(Apt(runner, True, 0, 0), kernel, planned, []))
+    checkpoint.save(kernel.disk, checkpoint.take(apt_manager.Apt(runner, True, 0, 0), kernel, planned, []))
     ports.write_text("1024-65535\n")
     restore(tmp_path, runner)
     assert (ports.read_text(), (tmp_path / "proc/sys/net/absent").exists()) == ("\n", False)
