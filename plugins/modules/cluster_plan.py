@@ -52,9 +52,10 @@ plan:
   returned: success
   type: dict
   contains:  # written by `make docs` from module_utils/plan/model.py; do not edit
-    first_control_plane: {type: str, description: "The control plane that queries and changes the cluster."}
+    first_control_plane: {type: str, description: "The control plane from which the playbooks query and change the
+      cluster."}
     initialized: {type: bool, description: "Whether a cluster exists."}
-    is_new: {type: bool, description: "Whether no control plane holds any cluster state, not even restored data."}
+    is_new: {type: bool, description: "Whether all control planes are without cluster state, including restored data."}
     can_check_cluster: {type: bool, description: "Whether check mode can query the cluster."}
     restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
     repair:
@@ -90,7 +91,8 @@ plan:
             name: {type: str, description: "Node name."}
             address: {type: str, description: "Node IP, empty if unknown."}
             port: {type: int, description: "API server port."}
-        bind_address: {type: str, description: "Address that haproxy listens on, empty for all."}
+        bind_address: {type: str, description: "Address that haproxy listens on. If empty, it listens on all
+          addresses."}
         bind_port: {type: int, description: "Port that haproxy listens on."}
         vip: {type: str, description: "Virtual IP, empty if there is none."}
         vip_router_id: {type: int, description: "VRRP router ID."}
@@ -168,11 +170,12 @@ plan:
             taints: {type: list, elements: dict, description: "Taints from the inventory."}
             control_plane_taint: {type: bool, description: "Whether a control plane is tainted. Not set for workers."}
         tokens: {type: bool, description: "Whether there may be bootstrap tokens to delete."}
-        admin: {type: str, description: "Identifies the admin kubeconfig, so that a current copy is not fetched again."}
-        changed: {type: list, elements: str, description: "Nodes whose last heartbeat may be older than this run's
-          change."}
+        admin: {type: str, description: "Fingerprint of the admin kubeconfig, used to skip the fetch if the local copy
+          is up to date."}
+        changed: {type: list, elements: str, description: "Nodes that this run reconfigures, which must then send a new
+          heartbeat."}
     kubelets: {type: dict, description: "IPs allowed in kubelet serving certificates, by node name."}
-    control_planes_take_pods: {type: bool, description: "Whether any control plane runs ordinary pods."}
+    control_planes_take_pods: {type: bool, description: "Whether workloads can be scheduled on any control plane."}
     hosts:
       type: dict
       description: "The plan for each host, by inventory hostname."
@@ -180,8 +183,8 @@ plan:
         node_name: {type: str, description: "Name of the Node object."}
         node_ip: {type: str, description: "First node IP, empty if unknown."}
         node_ips: {type: list, elements: str, description: "Node IPs, one for each IP family."}
-        roles: {type: list, elements: str, description: "Some of V(control_plane), V(worker), V(load_balancer) and
-          V(etcd)."}
+        roles: {type: list, elements: str, description: "One or more of V(control_plane), V(worker), V(load_balancer)
+          and V(etcd)."}
         is_node: {type: bool, description: "Whether the host is a control plane or a worker."}
         has_load_balancer: {type: bool, description: "Whether the host runs haproxy."}
         state: {type: str, description: "Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown)."}
@@ -190,7 +193,7 @@ plan:
         groups: {type: list, elements: str, description: "The C(quorum_*) groups by which later plays select the host."}
         clean: {type: bool, description: "Whether to clean up an incomplete init or join first."}
         forget_member: {type: bool, description: "Whether to remove a stale etcd member of this name first."}
-        schedulable: {type: bool, description: "Whether the host runs ordinary pods."}
+        schedulable: {type: bool, description: "Whether workloads can be scheduled on the host."}
         version: {type: str, description: "Kubelet version if it is older than the cluster's, otherwise empty."}
         os:
           type: dict
@@ -206,7 +209,8 @@ plan:
           description: "Additional packages to install."
           contains:
             name: {type: str, description: "Package name."}
-        containerd_version: {type: str, description: "apt pattern for containerd.io, empty if the variable applies."}
+        containerd_version: {type: str, description: "apt version pattern that overrides the default of
+          kube_containerd_version, or empty."}
         allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
         sysctls: {type: dict, description: "Additional kernel parameters."}
         images: {type: list, elements: str, description: "Images that the host needs."}
@@ -216,7 +220,8 @@ plan:
           description: "How changed host settings are rolled out."
           contains:
             step: {type: str, description: "V(none), V(stage) or V(apply)."}
-            tier: {type: str, description: "V(worker) or V(server), empty if the host is not in service."}
+            tier: {type: str, description: "V(worker) or V(server), empty if the host is not yet a running node or load
+              balancer."}
             probes:
               type: dict
               description: "Health checks of the host."
@@ -230,13 +235,13 @@ plan:
             keeps_runtime: {type: bool, description: "Whether containerd's configuration is left unchanged."}
         documents: {type: list, elements: dict, description: "kubeadm configuration for the action."}
         no_proxy: {type: str, description: "Value of C(no_proxy), empty without an HTTP proxy."}
-    rollout_order: {type: list, elements: str, description: "Hosts in service, in the order in which they get changed
-      host settings."}
+    rollout_order: {type: list, elements: str, description: "Running nodes and load balancers, in the order in which
+      host settings are applied."}
     changes: {type: dict, description: "Components whose configuration differs from the inventory, by host."}
     change_order: {type: list, elements: str, description: "Control planes, in the order in which they are
       reconfigured."}
     kubelet_canary: {type: list, elements: str, description: "The worker that gets new kubelet settings first, if there
       is one."}
-    postponed: {type: list, elements: str, description: "Hosts whose changes wait, as a control plane is replaced or
-      none is within C(--limit)."}
+    postponed: {type: list, elements: str, description: "Hosts not changed because a control plane is being replaced or
+      C(--limit) has none."}
 """
