@@ -35,7 +35,7 @@ PROGRAM = Path(__file__).with_suffix(".go")
 HEAD = '''\
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What each release of Kubernetes takes. Written by `make release`; do not edit.
+"""The settings that each Kubernetes release accepts. Written by `make release`; do not edit.
 
 A word is a name and, behind a colon, the kind of its value: one of accepted.py, a section of this table, a []list or
 {}map of them, or =one|of|these. A feature gate that cannot be changed any more has its value there. Later releases only
@@ -47,7 +47,7 @@ from __future__ import annotations
 WANTED_FILE = '''\
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The releases of Kubernetes, and what their kubeadm wants. Written by `make release`; do not edit."""
+"""Kubernetes releases and their default component versions. Written by `make release`; do not edit."""
 
 from __future__ import annotations
 

@@ -213,7 +213,7 @@ def refuse_mounts_below(disk: Disk, directory: str) -> None:
         raise QuorumError(
             "E2358",
             f"{mounted[0]} is mounted inside the etcd data directory and would hide the restored data after a reboot",
-            f"unmount it, remove it from /etc/fstab, and run again; {directory} itself may be a mount point",
+            f"unmount it, remove it from /etc/fstab, and run again; a mount at {directory} itself is supported",
         )
 
 

@@ -85,10 +85,10 @@ def check_replaced_data(context: Context) -> Iterator[Finding]:
     for host in _rejoining_hosts(context):
         facts = context.facts[host]
         if facts.etcd_data and facts.etcd_data["has_data"] and not facts.data_loss:
-            problem = f"will be moved to {ETCD_DATA}/{OLD_DATA_PREFIX}TIME, because the host is reset and joins again"
+            problem = f"will be moved to {ETCD_DATA}/{OLD_DATA_PREFIX}<timestamp>, because the host will rejoin"
             reasons = f" ({'; '.join(facts.reasons)})" if facts.reasons else ""
             yield Finding(
-                "W1037", "etcd data", "", problem + reasons, "remove that copy when you no longer need it", host
+                "W1037", "etcd data", "", problem + reasons, "delete that directory when you no longer need it", host
             )
 
 

@@ -153,7 +153,7 @@ def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Se
 
 
 def kubelet_settings(inventory: Inventory, host: str, host_flags: Iterable[Setting] = ()) -> Settings:
-    """The kubelet's settings on a host, by field where there is one. Precedence: `host_flags`, flags, fields."""
+    """The kubelet's settings on a host by field name. `host_flags` override flags, which override the config."""
     found = _fields(inventory, KUBELET, KUBELET_CONFIG)
     inventory_flags = (
         Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host))
@@ -166,7 +166,7 @@ def kubelet_settings(inventory: Inventory, host: str, host_flags: Iterable[Setti
 
 
 def as_field(table: Table, flag: Setting) -> tuple[str, object]:
-    """The field of KubeletConfiguration for a flag, and the value in its type; the flag itself if there is none."""
+    """Convert a flag to its KubeletConfiguration field and typed value. A flag without a field is unchanged."""
     field_types = table.get("KubeletConfiguration", {})
     spelling = normalize_name(flag.name)
     field = _FIELD_BY_FLAG.get(flag.name) or next((one for one in field_types if one.lower() == spelling), "")

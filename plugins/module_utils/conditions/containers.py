@@ -18,7 +18,7 @@ from .model import ERROR, WARNING, Cluster, Condition, Fault
 SYSTEM_NAMESPACES = ("kube-system", "kube-flannel", "calico-system")
 ETCD, COMPONENT, SYSTEM_POD, APPLICATION, DNS_LOOP = "etcd", "component", "system pod", "application", "DNS loop"
 _FIX_SYSCTL = f"run cluster.yml, which sets {RESTRICTION} to 0"
-_UPGRADE_CONTAINERD = "or install containerd 2.3.8, 2.4.3 or later and reboot the node"
+_UPGRADE_CONTAINERD = "or upgrade containerd (to 2.3.8+ within 2.3, otherwise 2.4.3+) and reboot the node"
 
 
 def _category(crash: Crash) -> str:

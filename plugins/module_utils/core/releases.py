@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The releases of Kubernetes, and what their kubeadm wants. Written by `make release`; do not edit."""
+"""Kubernetes releases and their default component versions. Written by `make release`; do not edit."""
 
 from __future__ import annotations
 

@@ -40,7 +40,7 @@ CONFIGURATION = "kubeadm.yaml"
 PARTS = (MANIFEST, CONFIGURATION, SEALED, SNAPSHOT)
 SNAPSHOT_PARTS = (MANIFEST, SNAPSHOT)
 
-USE_ANOTHER_BACKUP = "use another backup, or the version of this collection that created this one"
+USE_ANOTHER_BACKUP = "use another backup, or restore it with the collection version that created it"
 
 # The cluster's PKI, and the client PKI of external etcd.
 PKI_DIRECTORIES: tuple[str, ...] = (paths.PKI, paths.EXTERNAL_ETCD_PKI)
@@ -115,7 +115,7 @@ def parse_manifest(text: str, cluster: str, expected_format: str = FORMAT) -> Ma
         manifest: Manifest = json.loads(text)
         actual_format, name, _digest = manifest["format"], manifest["cluster"], manifest["snapshot"]["sha256"]
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2353", "the backup's manifest is corrupt", USE_ANOTHER_BACKUP) from error
+        raise QuorumError("E2353", "the backup's manifest is corrupt", "use another backup") from error
     if actual_format != expected_format:
         raise QuorumError("E2353", f"the backup has the unsupported format {actual_format!r}", USE_ANOTHER_BACKUP)
     if name != cluster:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What each release of Kubernetes takes. Written by `make release`; do not edit.
+"""The settings that each Kubernetes release accepts. Written by `make release`; do not edit.
 
 A word is a name and, behind a colon, the kind of its value: one of accepted.py, a section of this table, a []list or
 {}map of them, or =one|of|these. A feature gate that cannot be changed any more has its value there. Later releases only

@@ -127,7 +127,7 @@ def _to_string(value: object) -> str:
             f"expects a string, {_got(value)}", "quote the value: YAML reads yes, no, on and off as booleans"
         )
     if isinstance(value, (list, dict)) or value is None:
-        raise WrongType(f"expects a string, {_got(value)}", "use a quoted string, or remove the variable")
+        raise WrongType(f"expects a string, {_got(value)}", "use a quoted string, or unset it")
     return str(value)
 
 

@@ -99,7 +99,7 @@ def missing_objects(kubectl: Kubectl) -> list[str]:
     items = kubectl.get_all([one.reference for one in OBJECTS])
     by_key = {(item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"]): item for item in items}
     present = {one: by_key.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
-    unmanaged_phases = {
+    external_phases = {
         one.phase
         for one, item in present.items()
         if one.is_workload and item and _MANAGED_BY in (item["metadata"].get("labels") or {})
@@ -107,7 +107,7 @@ def missing_objects(kubectl: Kubectl) -> list[str]:
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
         if not ((present[one] or {}).get("data") or {}).get(CONFIG_MAP_KEYS[one.name]):
             present[one] = None
-    return [str(one) for one, item in present.items() if item is None and one.phase not in unmanaged_phases]
+    return [str(one) for one, item in present.items() if item is None and one.phase not in external_phases]
 
 
 def disabled_addon_phases(configuration: Mapping[str, object]) -> list[str]:

@@ -32,7 +32,7 @@
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-
       E2365 kube_restore_keep_etcd applies only if etcd is external, all control planes are lost and no snapshot is specified.
-      Fix: unset kube_restore_keep_etcd to restore the etcd data from the backup or snapshot
+      Fix: unset that variable to restore the etcd data from the backup or snapshot
     quiet: true
   run_once: true
   when: restore_keep_etcd | bool

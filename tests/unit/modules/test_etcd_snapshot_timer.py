@@ -43,7 +43,7 @@ class Host:
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(os, "chown", lambda *_given, **_named: None)
-    monkeypatch.setattr(host_files, "_name", lambda _find, _number: "root")
+    monkeypatch.setattr(host_files, "_name_or_id", lambda _find, _number: "root")
     return Host(tmp_path)
 
 
