@@ -57,9 +57,13 @@ def deleted_objects(cluster: Cluster) -> Iterator[Fault]:
     addons = [one for one in deleted if one.phase in cluster_objects.ADDONS and not one.kind.startswith("Role")]
     join_objects = [one for one in deleted if one not in addons and not one.optional]
     if addons:
-        yield Fault(f"objects not found: {', '.join(map(str, addons))}", cluster_wide=True)
+        yield Fault(f"CoreDNS or kube-proxy resources are missing: {', '.join(map(str, addons))}", cluster_wide=True)
     if join_objects:
-        yield Fault(f"objects not found: {', '.join(map(str, join_objects))}", state=WARNING, harmless=True)
+        yield Fault(
+            f"resources that kubeadm join needs are missing: {', '.join(map(str, join_objects))}",
+            state=WARNING,
+            harmless=True,
+        )
 
 
 CONDITIONS = (
