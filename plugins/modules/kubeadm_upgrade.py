@@ -125,7 +125,7 @@ def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
     if paths.API_SERVER not in manifests:
         return kubeadm_upgrade.Versions(manifests, kubelet_version)
     kubectl = Kubectl(runner)
-    control_planes = cast("list[Node]", kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
+    control_planes = cast(list[Node], kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
     kubelet_versions = tuple(nodes.summary(node)["version"] for node in control_planes)
     return kubeadm_upgrade.Versions(
         manifests, kubelet_version, cluster_facts.configured_version(kubectl), kubelet_versions

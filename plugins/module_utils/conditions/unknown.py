@@ -29,7 +29,9 @@ def failed_probes(cluster: Cluster) -> Iterator[Fault]:
     """Probes and API queries without a result. A query that no control plane could run is an error."""
     views = cluster.views
     failed_everywhere = {
-        name for name, (_, get) in QUERIES.items() if all(isinstance(get(one), Unknown) for one in views.values())
+        name
+        for name, (_subject, get) in QUERIES.items()
+        if all(isinstance(get(one), Unknown) for one in views.values())
     }
     for host, facts in cluster.facts_of(cluster.hosts):
         # ApiServersAreReady reports an API server that is not ready, and HostsAnswer the probes that timed out.

@@ -11,8 +11,7 @@ from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
-from .package_manager import Package as Package
-from .package_manager import Repository
+from .package_manager import Package, Repository
 
 _QUERY_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
 

@@ -133,7 +133,7 @@ class RawInventory:
     """Parts that Ansible skipped or misread. If one is fatal, all other fields are empty."""
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     """The definitions of all add-ons by name, if the inventory enables any."""
-    deferred: Deferred = field(default_factory=lambda: Deferred())
+    deferred: Deferred = field(default_factory=Deferred)
 
     def forget(self, name: str) -> None:
         """Remove a variable from all hosts."""

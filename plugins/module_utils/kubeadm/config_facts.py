@@ -84,7 +84,7 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
     texts = [disk.read(paths.manifest(name)) for name in pods]
     parsed = kubectl.yaml_to_json([*texts, disk.read(paths.KUBELET_CONFIG)])
     certificate = disk.read(API_SERVER_CERTIFICATE)
-    components = {name: pod_settings(cast("Pod", pod)) for name, pod in zip(pods, parsed)}
+    components = {name: pod_settings(cast(Pod, pod)) for name, pod in zip(pods, parsed)}
     journal = Journal(disk)
     return Running(
         components,

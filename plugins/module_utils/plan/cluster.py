@@ -359,7 +359,7 @@ class _Planner:
             "sysctls": packages.sysctls(inventory, self.facts, host),
             "images": images,
             "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
-            "rollout": cast("HostRollout", self.rollout.host(host)),
+            "rollout": cast(HostRollout, self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
