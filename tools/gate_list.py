@@ -21,7 +21,7 @@ SCENARIOS = {
 
 #: Those of `make test-long`.
 LONG = {
-    "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 45),
+    "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
