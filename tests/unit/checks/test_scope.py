@@ -94,7 +94,7 @@ def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pyt
 def test_the_scopes_name_what_exists() -> None:
     for one in scope.SCOPES.values():
         assert {codes.severity(code) for code in one.codes or ()} <= {codes.ERROR}
-        assert one.uses | one.evaluates <= VARIABLES.keys()
+        assert one.used_variables | one.templated_variables <= VARIABLES.keys()
 
 
 def can_go_on(made: World) -> None:
