@@ -28,6 +28,7 @@ from tests.support.workload import Workload
 
 CRI = "io.containerd.cri.v1.runtime"
 MAY_FAIL = 1 / 1000
+STARTING = 180.0  # seconds for the pods of a restarted node
 RECOVERY = 60.0  # seconds after the run in which the cluster has to be as before
 
 _FILES = """/etc/containerd/config.toml /etc/containerd/proxy.env /etc/containerd/certs.d/*/*
@@ -129,6 +130,7 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
         ApiProbe(site.config.endpoint, site.config.login(), itertools.repeat(Request("/api/v1/namespaces/default"))),
         ApiProbe(service, None, itertools.repeat(Request("/hostname"))),
     )
+    wait_until(lambda: _starting(site), timeout=STARTING, what="the DaemonSets' pods", interval=2)
     touched, state = remote.on_all(hosts, _TOUCHED), _state(site)
     with contextlib.ExitStack() as running:
         running.enter_context(servers_first(lab.containers()))
@@ -146,6 +148,14 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
     affected = tuple(name for name, now in remote.on_all(hosts, _TOUCHED).items() if now != touched[name])
     failed, sent = sum(one.failed for one in reports), sum(one.sent for one in reports)
     return Damage(affected, outcome.rc, errors, failed, sent, differences, end - begin)
+
+
+def _starting(site: Site) -> str:
+    """What still starts after an earlier test has restarted a node. It would count as touched by the change."""
+    running = remote.on_all(site.inventory.kubernetes_hosts, "crictl ps --quiet --name 'kube-proxy|kube-flannel'")
+    nodes = [name for name, containers in running.items() if len(containers.split()) < len(_DAEMON_SETS)]
+    statuses = {path: site.api.get(f"/apis/apps/v1/namespaces/{path}")["status"] for path in _DAEMON_SETS}
+    return ", ".join([*nodes, *(path for path, one in statuses.items() if one["numberReady"] < len(running))])
 
 
 def _run_and_kill(site: Site, change: BadChange, name: str, condition: str) -> None:
