@@ -6,6 +6,7 @@
 Every field is optional, because the API server omits empty ones. Short types use the functional syntax.
 """
 
+# The functional syntax keeps a small TypedDict on one line.
 # ruff: noqa: UP013
 
 from __future__ import annotations
