@@ -1195,7 +1195,7 @@ Snapshots, backups and restores:
     title: The file is not a backup, or is truncated
     explanation: A plain etcd snapshot is not a backup. Pass it as the snapshot, together with an earlier backup of the cluster.
   E2356:
-    title: The etcd snapshot timer cannot be stopped
+    title: A systemd timer cannot be stopped
     explanation: Check `systemctl status` for the unit that the message names, and run again.
   E2357:
     title: The backup lacks the etcd CA

@@ -191,6 +191,9 @@ host:
       description: The arguments in C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
       type: list
       elements: str
+    timers:
+      description: A fingerprint of each systemd timer of this collection, by name. Empty for a timer that cannot run.
+      type: dict
     snapshot_timer:
       description: Whether a timer of M(quorum.kubernetes.etcd_snapshot_timer) is installed.
       type: bool

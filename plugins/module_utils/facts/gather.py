@@ -21,7 +21,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.threads import parallel
 from ..etcd import data_directory, data_guard
-from ..host import balancer_files, haproxy, images, network, packet_filter, system
+from ..host import balancer_files, haproxy, images, network, packet_filter, system, timers
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
     cluster_facts,
@@ -123,6 +123,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
                 "kubelet_extra_args", lambda: kubelet_environment.extra_args(disk.read(kubelet_environment.PATH))
             ),
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
+            timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),

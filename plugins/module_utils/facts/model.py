@@ -200,6 +200,7 @@ class HostFacts(KubeadmState):
     etcd_data: DataFacts | Unknown = NOT_REPORTED
     kubelet_extra_args: Sequence[str] | Unknown = NOT_REPORTED
     snapshot_timer: bool | Unknown = NOT_REPORTED
+    timers: Mapping[str, str] | Unknown = NOT_REPORTED
     tools: bool | Unknown = NOT_REPORTED
     kubelet_certificates: bool | Unknown = NOT_REPORTED
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED

@@ -121,6 +121,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "Programs, units, keys and settings that this collection installed under names of its own.": (
         "module_utils/etcd/release.py unpack: open, os.fchmod, os.replace",
+        "module_utils/host/timers.py _write: os.chmod",
+        "module_utils/host/timers.py install: remove_files",
+        "module_utils/host/timers.py remove: remove_files",
         "module_utils/etcd/data_guard.py protect: open, remove",
         "module_utils/etcd/snapshot_program.py put: os.chmod",
         "modules/etcd_certificates.py secure_key: os.chmod, os.chown",
