@@ -441,6 +441,33 @@ Secrets and certificates:
     title: The host's OpenSSL does not support this key algorithm
     explanation: Use another algorithm, or an operating system with a newer OpenSSL.
 
+Control plane files, OIDC, audit and hardening:
+  E0750:
+    title: Invalid entry in kube_control_plane_files
+    explanation: >-
+      Each entry needs a `path` in a subdirectory of /etc/kubernetes, and either `content` or `src`, with at most 1 MiB of text.
+      See [control plane files](control-plane-files.md).
+  E0751:
+    title: Invalid OIDC issuer
+    explanation: >-
+      The API server would reject this entry of `kube_oidc`. See [single sign-on](oidc.md) for its keys.
+  E0752:
+    title: Invalid audit policy
+    explanation: >-
+      The API server would not start with this policy, or would ignore a field and apply the rule to other requests than intended.
+  E0753:
+    title: A setting conflicts with a security feature
+    explanation: >-
+      The API server reads one file each for authentication, admission and auditing. Use either the generated one or your own.
+  W0754:
+    title: A setting belongs to a feature that is off
+    explanation: >-
+      Turn the feature on, or remove the setting.
+  W0755:
+    title: Two OIDC issuers share a username prefix
+    explanation: >-
+      RBAC sees only user and group names, so a user of one issuer gets the roles of a namesake at the other.
+
 Networking, components and operating system:
   E0801:
     title: No CNI manifests are listed
@@ -889,6 +916,34 @@ The existing cluster:
   E1090:
     title: The run would discard manual changes to containerd's configuration
     explanation: Move them to /etc/containerd/conf.d or to `kube_containerd_config` to keep them.
+  E1091:
+    title: The run would overwrite a control plane file that was edited manually
+    explanation: >-
+      The file on the host is neither what this collection last wrote nor what the inventory specifies. Copy its content into the
+      inventory to keep it.
+  E1092:
+    title: A file that a component needs does not exist
+    explanation: >-
+      A flag names the file, and this run would start the component without it. `kube_control_plane_files` puts a file on every
+      control plane.
+  W1093:
+    title: A mounted file is missing or differs between control planes
+    explanation: >-
+      A component without its file fails at its next restart. With different files, the result of a request depends on the API
+      server that gets it.
+  E1094:
+    title: The run would replace the keys that Secrets are encrypted with
+    explanation: >-
+      To change between your own EncryptionConfiguration and the generated one, decrypt all Secrets first. See [encryption at
+      rest](encryption.md).
+  E1095:
+    title: The encryption key is missing, was edited, or differs between control planes
+    explanation: >-
+      Secrets can be read only with the key that encrypted them, so no new key is generated. Every backup contains the key.
+  E1096:
+    title: Encryption cannot be changed without all control planes
+    explanation: >-
+      An API server that is left out could not read the Secrets that the others write.
 
 The API server and kubectl:
   E2011:
@@ -1443,6 +1498,36 @@ Changing settings:
   E2580:
     title: The last ready API server is not restarted
     explanation: No other API server became ready in time. Repair another control plane node first; check.yml shows what is wrong.
+  E2581:
+    title: The API server did not load a changed file
+    explanation: >-
+      It keeps its previous configuration. The file is invalid, or an OIDC issuer in it is unreachable from the control plane or
+      has an untrusted certificate.
+  E2582:
+    title: A kubelet has no serving certificate from the cluster CA
+    explanation: >-
+      If the API server verified kubelet certificates now, `kubectl logs` and `kubectl exec` would fail for that node. The log of
+      the service quorum-kubelet-certificates on a control plane says why a request is not approved.
+
+Encryption at rest and Pod Security:
+  E2591:
+    title: The EncryptionConfiguration is missing or was edited
+    explanation: >-
+      Only a file that this collection generated is copied or changed.
+  E2592:
+    title: Secrets could not be rewritten
+    explanation: >-
+      They remain readable in their old form. Usually an admission webhook or policy rejects the update. The next run continues
+      with these Secrets.
+  E2593:
+    title: etcd still contains unencrypted Secrets
+    explanation: >-
+      An API server that does not encrypt may still be writing to this etcd cluster.
+  E2594:
+    title: Running pods violate the new Pod Security level
+    explanation: >-
+      They would keep running, but their replacements would be rejected, for example after a drain. See
+      [hardening](hardening.md#pod-security).
 
 Checking a cluster:
   E2700:

@@ -14,6 +14,9 @@
 - name: Restore deleted kubeadm objects
   ansible.builtin.import_playbook: steps/repair.yml
 
+- name: Check running pods against a new Pod Security level
+  ansible.builtin.import_playbook: steps/pod_security.yml
+
 - name: Prepare packages, kernel, container runtime and load balancers
   ansible.builtin.import_playbook: steps/prepare.yml
 
@@ -22,6 +25,9 @@
 
 - name: Install and configure external etcd
   ansible.builtin.import_playbook: steps/external_etcd.yml
+
+- name: Distribute the encryption key and the files of new control planes
+  ansible.builtin.import_playbook: steps/control_plane_files.yml
 
 - name: Re-enable API servers that an interrupted run disabled in the load balancers
   ansible.builtin.import_playbook: steps/balance.yml
@@ -98,6 +104,9 @@
 
 - name: Install and remove add-ons
   ansible.builtin.import_playbook: steps/addons.yml
+
+- name: Turn encryption at rest on or off
+  ansible.builtin.import_playbook: steps/encryption.yml
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

@@ -12,7 +12,7 @@ PYTHON = sys.executable
 #: Molecule scenarios of `make test`, in the order in which they run; each builds, checks and removes its own cluster.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
-    "single_node": ("one machine becomes a cluster, and works again after all of its certificates have expired", 15),
+    "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
     "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
     "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
     "external_etcd": ("a cluster with external etcd is built, backed up and restored", 20),
@@ -22,6 +22,9 @@ SCENARIOS = {
 #: Those of `make test-long`.
 LONG = {
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
+    "hardened": ("an HA cluster is hardened under load, and stays so through replacement, upgrade and restore", 75),
+    "hardened_changes": ("control plane files are reloaded and rolled back, and hardening is turned off again", 30),
+    "hardened_addons": ("Cilium and all add-ons work in a new cluster with the hardening profile", 60),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),

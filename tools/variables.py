@@ -58,7 +58,12 @@ them as default: they are for [the whole cluster](variables.md), and other roles
 A role starts at `main`, or at the entry point that `tasks_from` names.
 """
 
-KINDS = {"list": "list of str", "args": "list of `name` and `value`", "taints": "list of `key`, `value` and `effect`"}
+KINDS = {
+    "records": "list of dict",
+    "list": "list of str",
+    "args": "list of `name` and `value`",
+    "taints": "list of `key`, `value` and `effect`",
+}
 FORWARDED = re.compile(r"{{ (\w+)(?: \| default\((?:(?!}}).)*\))? }}")
 MARKUP = re.compile(r"\b[A-Z]\((?:quorum\.kubernetes\.)?([^)]*)\)")
 

@@ -1,4 +1,4 @@
-# One machine with Debian 13 that is control plane and worker. Its certificates all end and are renewed.
+# One machine with Debian 13 that is control plane and worker. Its certificates expire and are renewed. Then it is hardened.
 ---
 ansible:
   env:
@@ -15,4 +15,5 @@ scenario:
     - idempotence
     - verify
     - verify ../../tests/clusters/certificates
+    - verify ../../tests/clusters/hardened/test_1_enable.py
     - destroy

@@ -1,14 +1,18 @@
 ---
 # Applies changed settings to existing nodes, before new ones join.
 
-# The first play tests kubelet settings on a canary worker. Check mode skips it, because the last play shows the same change.
-- name: Try new kubelet settings on one worker
+# The first play tests kubelet settings on a canary worker. Check mode skips it, because later plays show the same change.
+# If API servers are about to verify kubelet certificates, the control planes follow one at a time, then the workers in batches.
+- name: Try new kubelet settings
   hosts: >-
-    {{ hostvars[groups['quorum_change_worker'][0]].quorum_plan.kubelet_canary | select('in', groups['quorum_change_worker'])
-       if groups['quorum_change_worker'] | default([]) and not ansible_check_mode else [] }}
+    {{ hostvars[__changing[0]].quorum_plan.kubelet_canary | select('in', __changing) if __changing and not ansible_check_mode else [] }}
   gather_facts: false
   become: true
   any_errors_fatal: true
+  serial: "{{ [1] * (1 + groups['quorum_change_control_plane'] | default([]) | length) + [__batch] }}"
+  vars:
+    __changing: "{{ groups['quorum_change_worker'] | default([]) + groups['quorum_change_control_plane'] | default([]) }}"
+    __batch: &batch "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
   tasks:
     - name: Change the kubelet
       ansible.builtin.import_role:
@@ -17,6 +21,15 @@
       vars:
         worker_documents: "{{ quorum_host.documents }}"
         __worker_part: kubelet
+      when: quorum_host.action == 'change_worker'
+
+    - name: Change the kubelet of a control plane
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.control_plane
+        tasks_from: kubelet
+      vars:
+        control_plane_documents: "{{ quorum_host.documents }}"
+      when: quorum_host.action == 'change_control_plane'
 
 # One at a time: the static pods restart, including etcd, and the other control planes must stay healthy.
 - name: Reconfigure existing control planes
@@ -76,7 +89,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+  serial: *batch
   tasks:
     - name: Change the kubelet
       ansible.builtin.import_role:

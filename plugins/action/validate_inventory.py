@@ -41,4 +41,5 @@ class ActionModule(ControllerAction):
         result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
             result["deferred"] = check_report.deferred
+            result["control_plane_files"] = list(check_report.control_plane_files)
         return result

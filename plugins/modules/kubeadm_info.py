@@ -46,6 +46,11 @@ options:
     type: list
     elements: str
     default: []
+  files:
+    description: Configuration files of the control plane whose state is returned.
+    type: list
+    elements: str
+    default: []
   asked:
     description:
       - The controller's time when it starts the module, in epoch seconds. It is returned with the host's time, to
@@ -203,6 +208,14 @@ host:
     kubelet_certificates:
       description: Whether this host approves kubelet serving certificates.
       type: bool
+    files:
+      description: >-
+        The C(fingerprint) and C(mode) of each file in O(files), and of those that this collection wrote. The
+        fingerprint of a missing file is empty. C(recorded) is that of the content that the collection last wrote.
+      type: dict
+    encryption:
+      description: The C(key_name) for encryption at rest, and whether the host C(encrypts) with it. Null without a key.
+      type: dict
     load_balancer:
       description: >-
         The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's
@@ -278,6 +291,7 @@ def main() -> None:
             "resolver_file": {"type": "str", "default": ""},
             "ports": {"type": "list", "elements": "int", "default": []},
             "paths": {"type": "list", "elements": "str", "default": []},
+            "files": {"type": "list", "elements": "str", "default": []},
             "asked": {"type": "float", "default": 0.0},
             "api_timeout": {"type": "int", "default": 45},
             "running_timeout": {"type": "int", "default": 900},

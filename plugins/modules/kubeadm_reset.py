@@ -60,13 +60,14 @@ from typing import TypedDict
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import tools
+from ..module_utils.core import paths
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import cleanup, kubelet_certificates
+from ..module_utils.kubeadm import cleanup, control_plane_files, kubelet_certificates
 from ..module_utils.kubeadm.command import run_module
 
 
@@ -85,8 +86,10 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
     if removed and not check_mode:
         cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
+    host.remove_files([disk.path(paths.KUBELET_PERMISSIONS)])
     host.restore_swap()
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
+    removed += control_plane_files.remove_all(disk, check_mode)
     removed += host.changes + tools.remove(disk, check_mode)
     before = "".join(f"{line}\n" for line in removed)
     return {"changed": bool(removed), "removed": removed, "diff": {"before": before, "after": ""}}

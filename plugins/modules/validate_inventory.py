@@ -72,6 +72,11 @@ allowed:
   type: list
   elements: str
   sample: ["0407 kube_api_endpoint (group_vars/all/cluster.yml) is allowed by kube_allow_single_endpoint"]
+control_plane_files:
+  description: The files that M(quorum.kubernetes.kubeadm_info) should inspect on control planes.
+  returned: success
+  type: list
+  elements: str
 deferred:
   description: The errors that did not stop the operation, for M(quorum.kubernetes.cluster_plan). Its format is private.
   returned: success

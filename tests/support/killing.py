@@ -7,22 +7,33 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
+from tests.support import remote
+from tests.support.inventory import Host
 from tests.support.resume import Moment
 from tests.support.site import MINUTE, Site
 
 CALLBACKS = Path(__file__).parent / "callbacks"
 RUN_TIMEOUT = 12 * MINUTE
+# With pipelining, a module is a Python interpreter without arguments.
+_KILL_MODULES = """
+for process in /proc/[0-9]*; do
+  tr '\\0' ' ' <"$process/cmdline" | grep -qx '/usr/bin/python[0-9.]* ' && kill -KILL "${process#/proc/}"
+done 2>/dev/null; true
+"""
 
 
-def kill_at(moment: Moment, site: Site, playbook: str, *arguments: str) -> float:
+def kill_at(moment: Moment, site: Site, playbook: str, *arguments: str, modules_on: Host | None = None) -> float:
     """Kill a run with all its workers as soon as the moment has come; the seconds until then.
 
-    What the run has begun on the hosts may go on there. NotInTime if the run ends before the moment.
+    What the run has begun on the hosts may go on there, except for the modules on the host `modules_on`.
+    NotInTime if the run ends before the moment.
     """
     try:
         with site.start(playbook, *arguments) as run:
             seconds = moment.wait(run)
             run.end(signal.SIGKILL)
+            if modules_on:
+                remote.output(modules_on, _KILL_MODULES)
     finally:
         moment.close()
     return seconds

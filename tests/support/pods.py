@@ -92,6 +92,12 @@ class NetworkPods:
         return f"{len(self.pods)} of {self._nodes} are ready: {[_state(item) for item in found if not _ready(item)]}"
 
 
+def baseline_namespace(name: str) -> dict[str, Any]:
+    """A namespace that admits pods that run as root, also in a hardened cluster."""
+    labels = {"pod-security.kubernetes.io/enforce": "baseline"}
+    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}}
+
+
 def objects(port: int, guarded_port: int, service_port: int) -> dict[str, dict[str, Any]]:
     """Namespace, DaemonSet and Service by the path they are applied at."""
     container = {
@@ -118,7 +124,7 @@ def objects(port: int, guarded_port: int, service_port: int) -> dict[str, dict[s
     }
     meta = {"name": "network", "namespace": NAMESPACE}
     return {
-        f"/api/v1/namespaces/{NAMESPACE}": {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}},
+        f"/api/v1/namespaces/{NAMESPACE}": baseline_namespace(NAMESPACE),
         f"/apis/apps/v1/namespaces/{NAMESPACE}/daemonsets/network": {
             "apiVersion": "apps/v1",
             "kind": "DaemonSet",

@@ -10,11 +10,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from ..core import paths
+from ..inventory import cis
 from ..inventory.accepted import VALUE_TYPES, removed_in
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
-from ..plan import addons
+from ..kubeadm.control_plane_files import FILE_FLAG
+from ..plan import addons, control_plane, hardening
 from . import documents, settings
 from .common import Rule, about, flags
 from .findings import Finding
@@ -34,7 +36,6 @@ from .settings import (
 
 _RESERVATIONS = ("kube", "system")  # the kubelet can reserve resources for each
 _FLAG = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*", re.IGNORECASE)
-_FILE_FLAG = re.compile(r".+(file|config|filepath-.+|-manifest|-authority|-cert|-key|-bundle)")
 _AUDIT_BACKENDS = ("audit-log-path", "audit-webhook-config-file")
 # Paths that kubeadm mounts into the containers (phases/controlplane/volumes.go), without those of managed flags.
 _CERTIFICATE_MOUNTS = (
@@ -293,21 +294,23 @@ def _missing_reservations(configured: Mapping[str, object], args: Mapping[str, s
 def check_mounted_files(inventory: Inventory) -> Iterator[Finding]:
     """Check that the files that a flag names are mounted into the component's container."""
     for flag in all_flags(inventory):
-        if flag.component not in SECTIONS or not _FILE_FLAG.fullmatch(flag.name):
+        if flag.component not in SECTIONS or not FILE_FLAG.fullmatch(flag.name):
             continue
         for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
             if path.startswith("/") and _volume_for(inventory, flag.component, path) is None:
                 problem = f"is not mounted into the container of the {flag.component}, so it would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
-                fix = f"add it to {volumes}, and put it on every control plane"
+                fix = f"add the file to {control_plane.VARIABLE}, or its directory to {volumes}"
                 yield _finding(inventory, "E0836", flag, problem, fix, f"{flag.name} {show(path)}")
 
 
 def _volume_for(inventory: Inventory, component: str, path: str) -> Mapping[str, object] | None:
     """The innermost volume that contains this container path."""
     extra_volumes = inventory.nested(CONFIGURATION, f"{SECTIONS[component]}.extraVolumes")
+    added = control_plane.additions(inventory, component).directories
     volumes = [
         *(extra_volumes if isinstance(extra_volumes, list) else []),
+        *({"mountPath": one, "readOnly": read_only} for one, read_only in added.items()),
         *({"mountPath": one, "readOnly": True} for one in _DEFAULT_MOUNTS[component]),
     ]
     by_path = {
@@ -323,9 +326,10 @@ def check_audit(inventory: Inventory) -> Iterator[Finding]:
     }
     backends = [configured[name] for name in _AUDIT_BACKENDS if name in configured]
     policy, log = configured.get("audit-policy-file"), configured.get("audit-log-path")
-    if backends and not policy:
+    has_both = hardening.is_enabled(inventory, cis.AUDIT)
+    if backends and not (policy or has_both):
         yield backends[0].finding(inventory, "W0857", "records no events without a policy", "set audit-policy-file too")
-    if policy and not backends:
+    if policy and not (backends or has_both):
         fix = f"set {' or '.join(_AUDIT_BACKENDS)} too"
         yield policy.finding(inventory, "W0857", "records no events without a backend", fix)
     if log and log.text != "-" and not log.text.startswith("/dev/"):
@@ -342,7 +346,7 @@ def check_audit(inventory: Inventory) -> Iterator[Finding]:
 def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
     """Check that kubelet serving certificates are not self-signed if the API servers verify them."""
     flag = settings.control_plane_settings(inventory, API_SERVER).get("kubelet-certificate-authority")
-    if not (flag and flag.value) or addons.kubelet_settings(inventory):
+    if not (flag and flag.value) or addons.SERVER_TLS_BOOTSTRAP in addons.kubelet_settings(inventory):
         return
     for host in inventory.nodes:
         configured = settings.kubelet_settings(inventory, host)

@@ -12,6 +12,7 @@ from typing import TypeVar
 from ..inventory.codes import ERROR, number
 from ..inventory.model import ALWAYS, Deferred, Inventory, RawInventory
 from ..inventory.reading import inventory_of
+from ..plan import control_plane
 from . import (
     addons,
     addresses,
@@ -19,7 +20,9 @@ from . import (
     constraints,
     containerd,
     containerd_edits,
+    control_plane_files,
     documents,
+    encryption,
     endpoint_move,
     endpoints,
     etcd,
@@ -43,6 +46,7 @@ from . import (
     releases,
     scope,
     secrets,
+    security,
     sources,
     takeover,
     unknown_facts,
@@ -78,6 +82,8 @@ RULES: tuple[Rule[Inventory], ...] = (
     *ownership.RULES,
     *addons.RULES,
     *network_settings.RULES,
+    *control_plane_files.RULES,
+    *security.RULES,
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
@@ -96,6 +102,8 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *addons.HOST_RULES,
     *endpoint_move.RULES,
     *takeover.RULES,
+    *control_plane_files.HOST_RULES,
+    *encryption.RULES,
     *unknown_facts.RULES,
 )
 
@@ -117,6 +125,7 @@ class Report:
     operation: str = ""
     downgraded: tuple[Finding, ...] = ()
     restore_only: bool = False
+    control_plane_files: tuple[str, ...] = ()  # the files whose state `check_hosts` needs
 
     @property
     def deferred(self) -> Deferred:
@@ -182,7 +191,8 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     # Advice to quote a value is useless if the value is invalid even when quoted.
     invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
     found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
-    return report(inventory, found, scope.SCOPES[operation], operation)
+    result = report(inventory, found, scope.SCOPES[operation], operation)
+    return replace(result, control_plane_files=tuple(control_plane.paths_to_inspect(inventory)))
 
 
 def check_hosts(context: Context) -> Report:

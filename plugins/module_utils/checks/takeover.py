@@ -13,6 +13,7 @@ from ..etcd import data_guard
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 from ..kubeadm import drift, manual_changes, unmanaged_settings
+from ..kubeadm.control_plane_files import RESTART
 from ..kubeadm.documents import seconds
 from ..kubeadm.host_state import COMPLETE
 from ..plan import cluster, load_balancer
@@ -180,7 +181,8 @@ def check_api_downtime(context: Context) -> Iterator[Finding]:
     existing = context.existing()
     if context.purpose != BUILD or len(existing) != 1 or len(context.inventory.control_planes) != 1:
         return
-    restarting = [part for part in context.plan["changes"].get(existing[0], []) if part in (drift.ETCD, API_SERVER)]
+    parts = context.plan["changes"].get(existing[0], [])
+    restarting = [name for name in (drift.ETCD, API_SERVER) if name in parts or RESTART.get(name) in parts]
     if restarting:
         problem = (
             f"restarts {' and '.join(restarting)}, so the API is unavailable for up to a minute; pods keep running"

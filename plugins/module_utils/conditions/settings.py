@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from ..core import log_lines, versions
+from ..core import log_lines, paths, versions
 from ..facts import predicates
 from ..host import containerd_edits
 from ..inventory.model import Inventory
-from ..kubeadm import drift, kubeconfigs, manual_changes
+from ..kubeadm import drift, kubeconfigs, manual_changes, secret_encryption
 from ..kubeadm.drift import Configuration, Running
-from ..plan import cni_takeover, documents
+from ..plan import cni_takeover, control_plane, documents, encryption
 from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
@@ -23,11 +23,13 @@ _FIX_MANUAL_CHANGES = "run cluster.yml --check, which prints the inventory setti
 
 def desired_config(inventory: Inventory, stored: Configuration) -> Configuration:
     """The configuration that the inventory specifies, with the cluster's current endpoint and certificate SANs."""
-    if inventory.invalid & {f"kube_{name}" for name in documents.SETTINGS}:
+    if inventory.invalid & {*(f"kube_{name}" for name in documents.SETTINGS), *control_plane.VARIABLES}:
         return stored  # the inventory check has printed the error, and cluster.yml would apply nothing
     external_etcd = (stored.cluster.get("etcd") or {}).get("external") or {}
     endpoint, sans = str(stored.cluster.get(kubeconfigs.ENDPOINT) or ""), drift.certificate_names(stored.cluster)
-    settings = documents.settings(inventory, endpoint, sans, external_etcd.get("endpoints") or ())
+    key_file = secret_encryption.configured_file(drift.component_settings(stored.cluster, paths.API_SERVER))
+    has_key = encryption.is_requested(inventory) or key_file == secret_encryption.PATH
+    settings = documents.settings(inventory, endpoint, sans, external_etcd.get("endpoints") or (), has_key)
     return drift.desired_configuration(documents.existing_cluster_documents(settings))
 
 
@@ -83,6 +85,10 @@ def _manifest_faults(cluster: Cluster, host: str, running: Running) -> Iterator[
     if running.unverified:
         message = f"a configuration change to {', '.join(running.unverified)} was interrupted before it was verified"
         yield Fault(message, (host,), WARNING, fix="run cluster.yml, which verifies or reverts it", harmless=True)
+    for path in running.missing_files:
+        message = f"{log_lines.sanitized(path)} is missing, so the static pod that reads it cannot restart"
+        fix = "run cluster.yml if it manages the file, or else copy it from another control plane"
+        yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
     if moved := manual_changes.moved_data(running, cluster.stored_config):
         message = f"the etcd manifest was edited to use {moved.actual}, but kubeadm would use {moved.generated}"
         yield Fault(log_lines.sanitized(message), (host,), WARNING, fix=_FIX_MANUAL_CHANGES, harmless=True)

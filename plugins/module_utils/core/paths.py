@@ -26,7 +26,13 @@ KUBELET_INSTANCE_CONFIG = f"{KUBELET}/instance-config.yaml"
 KUBELET_CERTIFICATE = f"{KUBELET}/pki/kubelet-client-current.pem"
 CA_CERTIFICATE = f"{PKI}/ca.crt"
 
+# The files that this collection generates for the API server, and the index of all control plane files.
+MANAGED_FILES = f"{KUBERNETES}/quorum"
+AUTHENTICATION_CONFIG = f"{MANAGED_FILES}/authentication.json"
+FILE_INDEX = f"{MANAGED_FILES}/files.json"
+
 SNAPSHOT_TIMER = "/etc/systemd/system/quorum-etcd-snapshot.timer"
+KUBELET_PERMISSIONS = "/etc/systemd/system/kubelet.service.d/file-permissions.conf"
 TOOLS = "/usr/local/lib/quorum-tools"
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 

@@ -44,10 +44,12 @@ MOVE_LEADER = "/v3/maintenance/transfer-leadership"
 SNAPSHOT = "/v3/maintenance/snapshot"
 HASHKV = "/v3/maintenance/hashkv"
 RANGE = "/v3/kv/range"
+COMPACT = "/v3/kv/compaction"
+DEFRAGMENT = "/v3/maintenance/defragment"
 
 # Timeouts in seconds for slow requests.
-# HASHKV first reads the whole database (up to 8 GiB), and SNAPSHOT first commits pending writes to disk.
-LONG_TIMEOUTS = {HASHKV: 600.0, SNAPSHOT: 60.0}
+# SNAPSHOT first commits pending writes to disk. The others read the whole database, of up to 8 GiB.
+LONG_TIMEOUTS = {HASHKV: 600.0, COMPACT: 600.0, DEFRAGMENT: 600.0, SNAPSHOT: 60.0}
 
 # The gateway writes one message of a stream per line. etcd sends a snapshot in base64-encoded chunks of 32 KiB.
 MAX_LINE = 16 * 1024 * 1024

@@ -27,12 +27,14 @@ from ..kubeadm import (
     cluster_facts,
     cluster_objects,
     config_facts,
+    control_plane_files,
     derived_config,
     disk_facts,
     host_state,
     kubeconfigs,
     kubelet_certificates,
     kubelet_environment,
+    secret_encryption,
     tokens,
 )
 from ..kubeadm.disk_facts import OnDisk
@@ -57,6 +59,7 @@ class Options(TypedDict):
     resolve: list[str]
     resolver_file: str
     ports: list[int]
+    files: list[str]
     paths: list[str]
     api_timeout: float
 
@@ -126,6 +129,8 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
+            files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
+            encryption=probe("encryption", lambda: secret_encryption.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
@@ -204,6 +209,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
     probe = Probes()
     kubectl = cluster_facts.local_kubectl(runner, api, kind=DirectKubectl)
     manifest = disk.read(paths.API_SERVER_MANIFEST)
+    has_key = secret_encryption.PATH in manifest or disk.exists(secret_encryption.PATH)
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
 
     def is_ready() -> bool:
@@ -234,6 +240,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             missing=probe("objects", lambda: cluster_objects.missing_objects(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
+            encryption=probe("encryption", lambda: secret_encryption.recorded_provider(kubectl) if has_key else ""),
             tokens=probe("tokens", lambda: tokens.managed_ids(kubectl)),
         )
 

@@ -20,6 +20,8 @@ from ..host.balancer_files import Listeners
 from ..host.network import Listener
 from ..host.packet_filter import Chain
 from ..host.system import DiskSpace, Machine, OperatingSystem, PackageState
+from ..kubeadm import secret_encryption
+from ..kubeadm.control_plane_files import FileState
 from ..kubeadm.drift import KUBEADM_MAP, Configuration, Running
 from ..kubeadm.host_state import NONE
 from ..kubeadm.kubeconfigs import CLUSTER_INFO, ENDPOINT
@@ -145,6 +147,8 @@ class ClusterFacts:
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
     #: The UID of the namespace kube-system, "" if etcd does not return it.
     uid: str | Unknown = field(default=NOT_REPORTED, metadata=json_format(empty=""))
+    #: See `secret_encryption.recorded_provider`.
+    encryption: str | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: A fingerprint of the credentials in admin.conf.
     admin: str = ""
 
@@ -203,6 +207,8 @@ class HostFacts(KubeadmState):
     timers: Mapping[str, str] | Unknown = NOT_REPORTED
     tools: bool | Unknown = NOT_REPORTED
     kubelet_certificates: bool | Unknown = NOT_REPORTED
+    files: Mapping[str, FileState] | Unknown = NOT_REPORTED
+    encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
     cluster: ClusterFacts | None = None  # None except on control planes
@@ -238,6 +244,11 @@ class HostFacts(KubeadmState):
     def running_config(self) -> Running:
         """The settings that the kubelet and the static pods run with."""
         return self.configuration or Running()
+
+    @property
+    def api_server_settings(self) -> Sequence[str]:
+        """The flags and mounts in this host's kube-apiserver manifest."""
+        return self.running_config.components.get(API_SERVER, ())
 
     @property
     def api_ready(self) -> bool:
@@ -296,7 +307,7 @@ class HostFacts(KubeadmState):
     @property
     def built_with(self) -> str:
         """The node IP that kubeadm configured on this host, "" if it is unknown or detected automatically."""
-        flags = (*self.running_config.components.get(API_SERVER, ()), *self.running_config.kubelet_flags)
+        flags = (*self.api_server_settings, *self.running_config.kubelet_flags)
         values = (flag.partition("=")[2] for flag in flags if flag.startswith(("--advertise-address=", "--node-ip=")))
         address = next(values, "").split(",")[0]
         return "" if address in ("0.0.0.0", "::") else address  # noqa: S104 - for the kubelet these select an IP family

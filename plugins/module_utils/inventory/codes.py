@@ -18,8 +18,8 @@ WARNING = "W"
 OVERWRITE = "kube_overwrite_manual_changes"
 OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     OVERWRITE: (
-        ("E1061", "E1070", "E1090"),
-        "Discard manual changes to static pod manifests, containerd or the CNI plugin. Pass it with `-e`.",
+        ("E1061", "E1070", "E1090", "E1091"),
+        "Discard manual changes to static pods, their files, containerd or the CNI plugin. Pass it with `-e`.",
     ),
     "kube_allow_many_control_planes": (("E0103", "E0601"), "Allow more than 7 control plane nodes or etcd members."),
     "kube_allow_single_endpoint": (("W0125", "E0407"), "Allow one control plane node's address as the API endpoint."),
@@ -34,6 +34,7 @@ OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     "kube_allow_small_disk": (("E0821",), "Continue although a file system has too little free space."),
     "kube_allow_local_resolver": (("E0848",), "Continue although pods would get no usable DNS server from their host."),
     "kube_allow_closed_ports": (("E0850",), "Continue although the firewall of a new host blocks cluster traffic."),
+    "kube_allow_pod_security_violations": (("E2594",), "Enforce a Pod Security level that running pods violate."),
     "kube_allow_not_ready": (("E1010",), "Continue although a node is NotReady."),
 }
 """For each override variable: the codes of the checks that it disables, and its description."""

@@ -35,9 +35,9 @@ def find(value: object, is_secret: bool = False) -> Iterator[object]:
 
 
 def masked(value: object, is_secret: bool = False) -> object:
-    """A copy of the value without its credentials."""
+    """A copy of the value without its credentials, and without the content of files."""
     if isinstance(value, Mapping):
-        return {key: masked(item, _is_secret(value, key)) for key, item in value.items()}
+        return {key: masked(item, _is_secret(value, key) or key == "content") for key, item in value.items()}
     if isinstance(value, list):
         return [masked(item, is_secret) for item in value]
     if any(True for _credential in find(value, is_secret)):

@@ -90,6 +90,13 @@ class Orphan(NamedTuple):
     is_shared: bool = False
 
 
+class Source(NamedTuple):
+    """The text of a file on the controller, or why it cannot be used."""
+
+    text: str = ""
+    problem: str = ""
+
+
 class Deferred(TypedDict, total=False):
     """The result of validate_inventory that later tasks of the run need."""
 
@@ -121,6 +128,8 @@ class RawInventory:
     """Role variables that conflict with a kube_* variable used by other roles, with their file."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that a variable names but that do not exist."""
+    sources: dict[str, Source] = field(default_factory=dict)
+    """The files on the controller that kube_control_plane_files names in `src`."""
     occupied: dict[str, str] = field(default_factory=dict)
     """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
     orphans: tuple[Orphan, ...] = ()
@@ -156,6 +165,7 @@ class Inventory:
         secrets: Mapping[str, Sequence[object]] | None = None,
         addons: Mapping[str, Mapping[str, object]] | None = None,
         deferred: Deferred | None = None,
+        sources: Mapping[str, Source] | None = None,
     ) -> None:
         self.groups: dict[str, tuple[str, ...]] = {name: tuple(members) for name, members in groups.items()}
         self.values = values
@@ -176,6 +186,7 @@ class Inventory:
         """The values to redact in messages, by variable."""
         self.addons: Mapping[str, Mapping[str, object]] = addons or {}
         self.deferred: Deferred = deferred or {}
+        self.sources: Mapping[str, Source] = sources or {}
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
@@ -183,7 +194,7 @@ class Inventory:
     def with_value(self, name: str, value: object) -> Inventory:
         """A copy in which all hosts have this value."""
         values = {host: {**self.values.get(host, {}), name: value} for host in (*self.values, *self.hosts)}
-        rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred)
+        rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred, self.sources)
         return Inventory(self.groups, values, *rest)
 
     def has(self, host: str, name: str) -> bool:

@@ -90,17 +90,18 @@ SETTINGS: dict[str, dict[str, str]] = {
 """For each tool, the variables, flags and configuration fields that correspond to each kube_* variable."""
 
 _API_ARGS = "kube_apiserver_extra_args"
-_MOUNT_FIX = "and mount the file with apiServer.extraVolumes in kube_cluster_configuration"
 _IN_CONTAINERD_CONFIG = "in kube_containerd_config"
 
 FEATURES: dict[str, str] = {
     "kubernetes_audit kubernetes_audit_webhook audit_log_path audit_log_max* audit_policy_* audit_webhook_*": (
-        f"set audit-policy-file and audit-log-path in {_API_ARGS}, {_MOUNT_FIX}"
+        f"set kube_audit: true, your policy in kube_audit_policy, and other audit flags in {_API_ARGS}"
     ),
-    "kube_encrypt_secret_data kube_encryption_*": f"set encryption-provider-config in {_API_ARGS}, {_MOUNT_FIX}",
-    "kube_oidc_*": f"set oidc-issuer-url, oidc-client-id and the other oidc flags in {_API_ARGS}",
+    "kube_encrypt_secret_data kube_encryption_*": "set kube_encrypt_secrets: true",
+    "kube_oidc_*": "list the issuer in kube_oidc",
     "kube_apiserver_*_admission_plugins": f"set enable-admission-plugins or disable-admission-plugins in {_API_ARGS}",
-    "kube_pod_security_* kube_apiserver_admission_*": f"set admission-control-config-file in {_API_ARGS}, {_MOUNT_FIX}",
+    "kube_pod_security_* kube_apiserver_admission_*": (
+        f"set kube_hardening: cis, or admission-control-config-file in {_API_ARGS} with kube_control_plane_files"
+    ),
     "kube_apiserver_node_port_range": f"set service-node-port-range in {_API_ARGS}",
     "authorization_modes": f"set authorization-mode in {_API_ARGS}",
     "tls_min_version tls_cipher_suites": f"set the tls flags in {_API_ARGS}, and the tls fields in kube_kubelet_config",

@@ -36,7 +36,7 @@ def inventory_of(raw: RawInventory, today: date) -> Inventory:
     ansible_vars = {host: {**unknown_vars.get(host, {}), **host_vars} for host, host_vars in raw.plain.items()}
     all_vars = (*raw.values.values(), *raw.plain.values())
     secrets = {name: [host_vars[name] for host_vars in all_vars if name in host_vars] for name in raw.hidden}
-    return Inventory(groups, values, raw.origins, ansible_vars, today, secrets, raw.addons, raw.deferred)
+    return Inventory(groups, values, raw.origins, ansible_vars, today, secrets, raw.addons, raw.deferred, raw.sources)
 
 
 def _expand_group_names(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:

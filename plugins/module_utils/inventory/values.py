@@ -197,6 +197,13 @@ def _to_taints(value: object) -> list[dict[str, object]]:
     return records
 
 
+def _to_records(value: object) -> list[dict[str, object]]:
+    """A list of dicts, whose keys the variable's own check validates. The value is not shown: it may be secret."""
+    if not isinstance(value, list) or not all(isinstance(item, dict) for item in value):
+        raise WrongType("expects a list of dicts", "define it in a YAML file, and start each item with a dash")
+    return [_to_dict(item) for item in value]
+
+
 def _to_dict(value: object) -> dict[str, object]:
     if not isinstance(value, Mapping):
         raise WrongType(f"expects a dict, {_got(value)}", "define it in a YAML file as key: value pairs")
@@ -210,5 +217,6 @@ _CONVERTERS: dict[str, Callable[[object], object]] = {
     "list": _to_string_list,
     "args": _to_args,
     "taints": _to_taints,
+    "records": _to_records,
     "dict": _to_dict,
 }

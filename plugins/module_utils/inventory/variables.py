@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import Literal, NamedTuple, Union
 
 from ..kubeadm.documents import LEADER_ELECTION_FLAGS
+from . import cis
 from .codes import OVERRIDES, OVERWRITE
 
 Default = Union[str, int, bool, None, list[str], dict[str, object]]
@@ -25,7 +26,7 @@ class Variable(NamedTuple):
     """One public variable. The checks and the plan derive their lists of variables from these attributes."""
 
     name: str
-    kind: Literal["str", "int", "bool", "list", "args", "taints", "dict"]  # args is a list of {name, value}
+    kind: Literal["str", "int", "bool", "list", "args", "taints", "records", "dict"]  # args: a list of {name, value}
     default: Default
     description: str
     scope: str = CLUSTER  # CLUSTER: all hosts must agree. HOST: each host has its own value.
@@ -438,6 +439,53 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             merged_into="Timeouts",
         ),
         Variable("kube_ignore_preflight_errors", "list", [], "kubeadm preflight checks to ignore.", scope=HOST),
+    ),
+    "Security": (
+        Variable(
+            "kube_encrypt_secrets",
+            "bool",
+            False,
+            "[Encrypt Secrets at rest](encryption.md), with a key that is generated on a control plane.",
+            needed_by="control_planes",
+        ),
+        Variable("kube_audit", "bool", False, "Write an [audit log](audit.md).", needed_by="control_planes"),
+        Variable(
+            "kube_audit_policy",
+            "dict",
+            {},
+            "Audit policy that replaces the default one, such as `{rules: [{level: Metadata}]}`.",
+            needed_by="control_planes",
+        ),
+        Variable(
+            "kube_oidc",
+            "records",
+            [],
+            "[OIDC issuers](oidc.md) for single sign-on, each with at least `url` and `audiences`.",
+            needed_by="control_planes",
+        ),
+        Variable(
+            "kube_hardening",
+            "str",
+            "none",
+            "[Hardening profile](hardening.md). `cis` includes encryption at rest and the audit log.",
+            choices=("none", "cis"),
+        ),
+        Variable("kube_hardening_skip", "list", [], "Items of the profile to leave out.", choices=tuple(cis.ITEMS)),
+        Variable(
+            "kube_hardening_pod_security",
+            "str",
+            "restricted",
+            "Pod Security level that the profile enforces in namespaces without a label of their own.",
+            choices=("baseline", "restricted"),
+            needed_by="control_planes",
+        ),
+        Variable(
+            "kube_control_plane_files",
+            "records",
+            [],
+            "[Files for the control plane](control-plane-files.md), each with `path`, and `content` or `src`.",
+            needed_by="control_planes",
+        ),
     ),
     "etcd": (
         Variable(

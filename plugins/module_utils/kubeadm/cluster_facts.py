@@ -15,11 +15,12 @@ from collections.abc import Callable, Sequence
 from ..api.kubectl import Kubectl
 from ..core import paths
 from ..core.addresses import server_url
+from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..etcd import client as etcd_client
 from ..etcd.members import ClusterStatus, MemberStatus
-from . import host_state
+from . import host_state, pod_manifest
 
 REQUEST_SECONDS = 5
 POLL_SECONDS = 0.5
@@ -93,6 +94,15 @@ def local_kubectl(
 ) -> Kubectl:
     """A kubectl that connects to this host's API server instead of the control plane endpoint."""
     return kind(runner, server=server_url(*api), request_timeout=timeout, retry_seconds=REQUEST_SECONDS)
+
+
+def own_api_server(runner: Runner, disk: Disk, timeout: int) -> Kubectl:
+    """`local_kubectl` for the address in this host's manifest."""
+    api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
+    if api is None:
+        problem = f"{paths.API_SERVER_MANIFEST} is missing or has no --advertise-address"
+        raise QuorumError("E2011", problem, "run this task on a control plane")
+    return local_kubectl(runner, api, timeout)
 
 
 def etcd_status(manifest: str) -> ClusterStatus | None:

@@ -20,7 +20,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..etcd import data_guard
 from ..host import x509
-from . import host_state, kubeconfigs, pod_manifest
+from . import control_plane_files, host_state, kubeconfigs, pod_manifest
 from .drift import (
     CONFIG_MAP_KEYS,
     KUBEADM_MAP,
@@ -96,6 +96,7 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
         {name: _patched_settings(disk, name, settings) for name, settings in components.items()},
         journal.unverified(),
         shutdown_limit(disk),
+        control_plane_files.missing(disk, components),
     )
 
 

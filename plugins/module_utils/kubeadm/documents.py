@@ -14,6 +14,7 @@ from __future__ import annotations
 import ipaddress
 import json
 import re
+import zlib
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, TypedDict
 
@@ -64,6 +65,13 @@ class ExternalEtcd(TypedDict, total=False):
     key_file: str
 
 
+class Additions(NamedTuple):
+    """What features such as audit logging add to one component. The user's own flags and volumes take precedence."""
+
+    flags: Mapping[str, str]
+    directories: Mapping[str, bool]  # the host directories to mount, and whether each is read-only
+
+
 class Settings(NamedTuple):
     """The input of the builder, with its defaults. A subnet is one CIDR, or two separated by a comma."""
 
@@ -89,6 +97,7 @@ class Settings(NamedTuple):
     endpoint: str = ""
     api_server_sans: Sequence[str] = ()
     external_etcd: ExternalEtcd | None = None
+    additions: Mapping[str, Additions] | None = None  # by ClusterConfiguration section
 
 
 def _parse(values: Json) -> Settings:
@@ -255,11 +264,39 @@ def _cluster_configuration(settings: Settings) -> Document:
     if settings.external_etcd:
         document["etcd"] = {"external": _external_etcd(settings.external_etcd)}
     merged: Json = merge(document, settings.cluster_configuration)
+    for name, additions in (settings.additions or {}).items():
+        _add(merged[name], additions)
     for section in (merged["apiServer"], merged["controllerManager"]):
         section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
     # The generated SANs stay first: `sans.endpoint_sans` relies on the order.
     merged["apiServer"]["certSANs"] = list(dict.fromkeys([*settings.api_server_sans, *merged["apiServer"]["certSANs"]]))
     return merged
+
+
+def _add(section: Json, additions: Additions) -> None:
+    """Add flags and volumes to a component's section. Admission plugins extend the user's list."""
+    args = section["extraArgs"] = list(section["extraArgs"])
+    positions = {str(arg.get("name")).replace("_", "-"): position for position, arg in enumerate(args)}
+    for name, value in additions.flags.items():
+        if name not in positions:
+            args.append(ExtraArg(name=name, value=value))
+        elif name in defaults.LIST_FLAGS:
+            items = dict.fromkeys([*defaults.list_items([args[positions[name]]], name), *value.split(",")])
+            args[positions[name]] = ExtraArg(name=name, value=",".join(items))
+    volumes = section.get("extraVolumes") or []
+    mounted = {str(volume.get("mountPath")).rstrip("/") for volume in volumes}
+    if added := [_volume(*entry) for entry in additions.directories.items() if entry[0] not in mounted]:
+        section["extraVolumes"] = [*volumes, *added]
+
+
+def _volume(directory: str, read_only: bool) -> Document:
+    return {
+        "name": f"quorum-{zlib.crc32(directory.encode()):08x}",
+        "hostPath": directory,
+        "mountPath": directory,
+        "readOnly": read_only,
+        "pathType": "DirectoryOrCreate",
+    }
 
 
 def _extra_args(settings: Settings) -> dict[str, list[ExtraArg]]:

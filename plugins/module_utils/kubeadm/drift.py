@@ -28,7 +28,7 @@ from typing import Any, NamedTuple
 from ..api.schema import Pod
 from ..core.addresses import canonical
 from ..core.module import Json
-from ..core.paths import API_SERVER
+from ..core.paths import API_SERVER, CA_CERTIFICATE
 from ..etcd import data_guard
 from . import defaults, kubeconfigs
 from .documents import Document, find, merge, seconds
@@ -109,6 +109,7 @@ class Running:
     `servers`: the API server URL in each kubeconfig. `applied`: the settings that this collection wrote into each
     manifest. `patched`: the settings that come from kubeadm patches. `unverified`: parts whose change was interrupted.
     `shutdown_limit`: the systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, and its seconds.
+    `missing_files`: configuration files that a component's flags name, but that do not exist.
     """
 
     components: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -120,6 +121,7 @@ class Running:
     patched: Mapping[str, Sequence[str]] = field(default_factory=dict)
     unverified: Sequence[str] = ()
     shutdown_limit: Mapping[str, int] = field(default_factory=dict)
+    missing_files: Sequence[str] = ()
 
 
 def desired_configuration(documents: Sequence[Document]) -> Configuration:
@@ -156,6 +158,14 @@ def host_changes(running: Running, stored: Configuration, desired: Configuration
     if API_SERVER not in running.components:  # control planes switch endpoints later, once all have the new SAN
         changes.update(kubeconfigs.differences(running.servers, desired.cluster))
     return {name: lines for name, lines in changes.items() if lines}
+
+
+def starts_verifying_kubelets(running: Running, desired: Configuration) -> bool:
+    """Whether this API server is about to require kubelet certificates that the cluster CA has issued on request."""
+    flag = f"--kubelet-certificate-authority={CA_CERTIFICATE}"
+    is_new = API_SERVER in running.components and flag not in running.components[API_SERVER]
+    is_desired = flag in component_settings(desired.cluster, API_SERVER)
+    return is_new and is_desired and desired.kubelet.get("serverTLSBootstrap") is True
 
 
 def _etcd_settings(previous: list[str], target: list[str], running: Sequence[str]) -> tuple[list[str], list[str]]:

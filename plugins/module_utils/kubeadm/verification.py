@@ -56,14 +56,18 @@ class Verifier:
         self._clock = clock
         self._kubectl = Kubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=0)
 
-    def static_pod(self, name: str) -> None:
-        """Wait until a component is ready with its current manifest. Containers older than the file are ignored."""
+    def static_pod(self, name: str, stopped_at: float = 0.0) -> None:
+        """Wait until a component is ready with its current manifest. Containers older than the file are ignored.
+
+        After a restart, `stopped_at` is the time at which the old container was stopped.
+        """
         text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
+        since = stopped_at or since
         if not text:
             raise QuorumError("E2572", f"the manifest of {name} is empty", FIX)
         manifest = cast("Pod", self._kubectl.yaml_to_json([text])[0])
         try:
-            self._wait(lambda: self._pod_pending(name, manifest, since), 0.5)
+            self._wait(lambda: self._pod_pending(name, manifest, since, bool(stopped_at)), 0.5)
         except QuorumError as error:
             container = self._container(name, since) if error.code == "E2572" else None
             last_log = self._exit(container)[1] if container else ""
@@ -85,13 +89,16 @@ class Verifier:
     def _wait(self, pending: Callable[[], list[str]], interval: float) -> None:
         wait_until(pending, list, self._timeout, "E2572", FIX, interval, self._clock, self._sleep)
 
-    def _pod_pending(self, name: str, manifest: Pod, since: float) -> list[str]:
+    def _pod_pending(self, name: str, manifest: Pod, since: float, is_restart: bool) -> list[str]:
         container = self._container(name, since)
         state = container.get("state") if container else ""
         if container and state == "CONTAINER_EXITED":
             restarts, (exit_code, reason) = int(container["metadata"].get("attempt") or 0), self._exit(container)
             if is_crash_loop(restarts, exit_code, reason):
                 raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}", FIX)
+        if is_restart:  # the pod's status may still describe the old container
+            is_serving = state == "CONTAINER_RUNNING" and kubelet.passes_probe(manifest, name)
+            return [] if is_serving else [f"{name} is not ready after its restart"]
         try:
             return kubelet.not_ready_reasons(kubelet.pods(self._disk), name, drift.pod_settings(manifest))
         except (OSError, ValueError, http.client.HTTPException) as error:

@@ -13,6 +13,7 @@ from ..core.addresses import canonical
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
+from . import hardening
 from .endpoint_move import stored_sans
 
 #: The kubelet setting that requests a serving certificate from the cluster CA.
@@ -26,17 +27,14 @@ def enabled_addons(inventory: Inventory) -> dict[str, Mapping[str, object]]:
 
 
 def kubelet_settings(inventory: Inventory) -> dict[str, object]:
-    """The kubelet settings that the enabled add-ons need."""
-    return (
-        {SERVER_TLS_BOOTSTRAP: True}
-        if any(addon.get("checks_kubelets") for addon in enabled_addons(inventory).values())
-        else {}
-    )
+    """The kubelet settings that the enabled add-ons and the hardening profile need."""
+    verifies_kubelets = any(addon.get("checks_kubelets") for addon in enabled_addons(inventory).values())
+    return {**hardening.kubelet_config(inventory), **({SERVER_TLS_BOOTSTRAP: True} if verifies_kubelets else {})}
 
 
 def requests_certificates(inventory: Inventory) -> bool:
     """Whether kubelets request serving certificates: for an add-on, or by a setting or flag in the inventory."""
-    if kubelet_settings(inventory) or inventory.mapping("kube_kubelet_config").get(SERVER_TLS_BOOTSTRAP) is True:
+    if {**inventory.mapping("kube_kubelet_config"), **kubelet_settings(inventory)}.get(SERVER_TLS_BOOTSTRAP) is True:
         return True
     flags = (flag for host in inventory.nodes for flag in inventory.records("kube_kubelet_extra_args", host))
     return any(flag.get("name") == _TLS_BOOTSTRAP_FLAG and str(flag.get("value")).lower() == "true" for flag in flags)

@@ -10,10 +10,11 @@ from dataclasses import replace
 from ..core.module import Json
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory
-from ..kubeadm import drift, manual_changes
-from ..kubeadm.documents import ETCD_CLIENT_PKI
+from ..kubeadm import control_plane_files, drift, manual_changes
+from ..kubeadm.documents import ETCD_CLIENT_PKI, Document
 from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
+from . import control_plane
 
 #: A placeholder in a host's list of components: an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
@@ -62,6 +63,10 @@ def hosts(
     for host, running in nodes.items():
         for component in manual_changes.host_changes(running, stored, _with_flags(inventory, host, desired), overwrite):
             changes.setdefault(host, []).append(component)
+    files = control_plane.files(inventory)
+    for host in filter(inventory.is_control_plane, nodes):
+        for part in control_plane_files.changes(files, facts[host].files or {}, nodes[host].components):
+            changes.setdefault(host, []).append(part)
     # The first control plane updates the stored configuration, even if nothing else changes there.
     if drift.stored_changes(stored, desired):
         changes.setdefault(first_control_plane, [])
@@ -78,18 +83,25 @@ def control_plane_order(inventory: Inventory, facts: Mapping[str, HostFacts]) ->
 
 
 def kubelet_canary(
-    inventory: Inventory, facts: Mapping[str, HostFacts], changes: Mapping[str, Collection[str]]
+    inventory: Inventory,
+    facts: Mapping[str, HostFacts],
+    changes: Mapping[str, Collection[str]],
+    documents: Sequence[Document] = (),
 ) -> list[str]:
     """The worker that gets new kubelet settings before any other node, if there is one.
 
     There is no canary while a control plane needs repair, because the worker might be unable to renew its Lease.
+    If API servers are about to verify kubelet certificates, all other nodes follow the canary, to request theirs.
     """
     servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
     if any(not server.api_ready or server.running_config.unverified for server in servers):
         return []
-    workers = [host for host in inventory.nodes if host in changes and not inventory.is_control_plane(host)]
-    candidates = [host for host in workers if {drift.KUBELET, drift.KUBELET_FLAGS}.intersection(changes[host])]
-    return sorted(candidates, key=lambda host: UNVERIFIED not in changes[host])[:1]
+    nodes = [host for host in inventory.nodes if {drift.KUBELET, drift.KUBELET_FLAGS} & set(changes.get(host, ()))]
+    workers = [host for host in nodes if not inventory.is_control_plane(host)]
+    canary = sorted(workers, key=lambda host: UNVERIFIED not in changes[host])[:1]
+    desired = drift.desired_configuration(documents)
+    needs_certificates = any(drift.starts_verifying_kubelets(server.running_config, desired) for server in servers)
+    return list(dict.fromkeys([*canary, *nodes])) if needs_certificates else canary
 
 
 def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:

@@ -13,11 +13,26 @@ from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..etcd.release import default_version
 from ..facts.model import HostFacts
 from ..host.images import missing_images
+from ..inventory import cis
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair
+from . import (
+    addons,
+    api_server_files,
+    calico,
+    control_plane,
+    encryption,
+    endpoint_move,
+    flannel,
+    handover,
+    hardening,
+    load_balancer,
+    packages,
+    proxy,
+    repair,
+)
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
@@ -253,7 +268,12 @@ class _Planner:
         self.etcd = _etcd_plan(inventory, facts, addresses, stored)
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
         etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
-        self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers)
+        self.encryption = encryption.plan(inventory, facts, first)
+        has_key = bool(self.encryption["source"])
+        self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers, has_key)
+        self.has_files = bool(control_plane.files(inventory))
+        servers = [facts[host] for host in existing_control_planes(inventory, facts)]
+        self.pod_security = control_plane.pod_security(inventory, servers)
         self.configuration = plan_documents.existing_cluster_documents(self.settings)
         self.changes = plan_changes.hosts(inventory, facts, first if initialized else "", self.configuration)
         # Workers read the kubelet configuration from the cluster, and only a control plane can store it there.
@@ -312,7 +332,10 @@ class _Planner:
             "rollout_order": self.rollout.order(),
             "changes": self.changes,
             "change_order": plan_changes.control_plane_order(inventory, facts),
-            "kubelet_canary": plan_changes.kubelet_canary(inventory, facts, self.changes),
+            "kubelet_canary": plan_changes.kubelet_canary(inventory, facts, self.changes, self.configuration),
+            "files": [dict(file) for file in api_server_files.by_flag(inventory).values()],
+            "encryption": self.encryption,
+            "pod_security": self.pod_security,
             "postponed": sorted(self.changes.keys() - self.changing),
         }
 
@@ -361,6 +384,7 @@ class _Planner:
             "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
             "rollout": cast(HostRollout, self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
+            "file_permissions": hardening.is_enabled(inventory, cis.FILE_PERMISSIONS),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
 
@@ -397,8 +421,21 @@ class _Planner:
             "replaced": self.is_build and host in self.replaced,
             "join_together": self.is_build and self._joins_in_parallel(action),
             "repair": self.needs_repair and host_facts is not None,
+            **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }
         return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
+
+    def _security_groups(self, host: str, action: str) -> dict[str, bool]:
+        """The groups of a control plane for files, Pod Security and encryption."""
+        steps = self.encryption
+        is_source = host == steps["source"] and (steps["generate"] or bool(steps["copy_to"]))
+        has_postponed_changes = any(name not in self.changing for name in self.changes)
+        return {
+            "control_plane_files": self.has_files and action in _COMMANDS,
+            "pod_security": host == self.first_host and bool(self.pod_security["level"]) and not self.replaced,
+            "encryption_key": is_source or host in steps["copy_to"],
+            "encryption": bool(steps["finish"]) and not has_postponed_changes,
+        }
 
     def _joins_in_parallel(self, action: str) -> bool:
         """Whether the host joins at the same time as the control planes of a new cluster."""

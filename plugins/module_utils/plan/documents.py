@@ -6,27 +6,37 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from ..core import paths
 from ..etcd import data_guard
 from ..inventory import role_variables
 from ..inventory.model import Inventory
+from ..kubeadm import drift
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
-from . import addons
+from . import addons, control_plane
 
 #: The cluster-wide settings that are read directly from the variable `kube_<setting>`.
 SETTINGS = tuple(
     name
     for name in Settings._fields
-    if name not in ("kubelet_extra_args", "endpoint", "api_server_sans", "external_etcd")
+    if name not in ("kubelet_extra_args", "endpoint", "api_server_sans", "external_etcd", "additions")
 )
 
 
 def settings(
-    inventory: Inventory, endpoint: str = "", sans: Sequence[str] = (), etcd: Sequence[str] = ()
+    inventory: Inventory,
+    endpoint: str = "",
+    sans: Sequence[str] = (),
+    etcd: Sequence[str] = (),
+    has_encryption_key: bool = False,
 ) -> dict[str, object]:
     """The `Settings` that all hosts share. `sans`: SANs of the API server certificates; `etcd`: external etcd URLs."""
     return {
         **{name: inventory.value(f"kube_{name}") for name in SETTINGS},
         "kubelet_config": {**addons.kubelet_settings(inventory), **inventory.mapping("kube_kubelet_config")},
+        "additions": {
+            drift.COMPONENTS[name][0]: control_plane.additions(inventory, name, has_encryption_key)
+            for name in paths.COMPONENTS
+        },
         "endpoint": endpoint,
         "api_server_sans": list(sans),
         "external_etcd": {"endpoints": list(etcd)} if etcd else None,

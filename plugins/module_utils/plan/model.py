@@ -149,6 +149,23 @@ class HostRollout(TypedDict):
     keeps_runtime: bool  # Whether containerd's configuration is left unchanged.
 
 
+class Encryption(TypedDict):
+    """The remaining steps of the encryption of Secrets."""
+
+    encrypt: bool  # Whether Secrets are to be stored encrypted with the generated key.
+    source: str  # The control plane that has or generates the key, empty if the cluster needs none.
+    generate: bool  # Whether the key must be generated.
+    copy_to: list[str]  # Control planes that need a copy of the key.
+    finish: str  # The last step of kube_encryption, V(rewrite) or V(record). Empty if none is needed.
+
+
+class PodSecurity(TypedDict):
+    """The default Pod Security level."""
+
+    level: str  # The level, if this run starts to enforce it in a running cluster.
+    exempt: list[str]  # Namespaces to which it does not apply.
+
+
 class HostPlan(TypedDict):
     """The plan for one host."""
 
@@ -175,6 +192,7 @@ class HostPlan(TypedDict):
     missing_images: list[str]  # Images that the host still has to pull.
     rollout: HostRollout  # How changed host settings are rolled out.
     documents: list[dict[str, object]]  # kubeadm configuration for the action.
+    file_permissions: bool  # Whether the hardening profile restricts the permissions of files.
     no_proxy: str  # Value of C(no_proxy), empty without an HTTP proxy.
 
 
@@ -210,5 +228,8 @@ class Plan(TypedDict):
     rollout_order: list[str]  # Running nodes and load balancers, in the order in which host settings are applied.
     changes: dict[str, list[str]]  # Components whose configuration differs from the inventory, by host.
     change_order: list[str]  # Control planes, in the order in which they are reconfigured.
-    kubelet_canary: list[str]  # The worker that gets new kubelet settings first, if there is one.
+    kubelet_canary: list[str]  # Nodes that get new kubelet settings before any static pod changes, in order.
+    files: list[dict[str, object]]  # Generated control plane files. The user's are not listed, as they may be secret.
+    encryption: Encryption  # Remaining steps of the encryption of Secrets.
+    pod_security: PodSecurity  # Default Pod Security level.
     postponed: list[str]  # Hosts not changed because a control plane is being replaced or C(--limit) has none.

@@ -4,7 +4,7 @@ control_plane_node_name: "{{ quorum_host.node_name | default(inventory_hostname)
 control_plane_node_ip: "{{ quorum_host.node_ip | default('') }}"
 control_plane_node_ips: "{{ quorum_host.node_ips | default([]) }}"
 control_plane_schedulable: "{{ quorum_host.schedulable | default(false) }}"
-control_plane_restarts: "{{ __control_plane_changes | reject('equalto', 'apiserver.crt') | list | length > 0 }}"
+control_plane_restarts: "{{ __control_plane_changes | reject('in', ['apiserver.crt', 'files', 'reloaded files']) | list | length > 0 }}"
 control_plane_overwrite_manual_changes: "{{ kube_overwrite_manual_changes }}"
 control_plane_clean: "{{ quorum_host.clean | default(false) }}"
 control_plane_forget_member: "{{ quorum_host.forget_member | default(control_plane_clean) }}"
@@ -14,6 +14,7 @@ control_plane_first: "{{ quorum_plan.first_control_plane | default(inventory_hos
 control_plane_endpoint: "{{ quorum_plan.endpoint | default('') }}"
 control_plane_sans: "{{ quorum_plan.api_server_sans | default([]) }}"
 control_plane_documents: []
+control_plane_managed_files: "{{ quorum_plan.files | default([]) + kube_control_plane_files }}"
 control_plane_load_balancers: "{{ quorum_plan.load_balancer.hosts | default([]) }}"
 control_plane_etcd_endpoints: "{{ quorum_plan.etcd.endpoints | default([]) }}"
 control_plane_local_etcd: "{{ control_plane_etcd_endpoints | length == 0 }}"

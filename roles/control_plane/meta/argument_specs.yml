@@ -140,6 +140,13 @@ argument_specs:
         type: list
         elements: str
         description: Names of kubeadm preflight checks whose errors are ignored.
+      control_plane_managed_files:
+        type: list
+        elements: dict
+        no_log: true
+        description: >-
+          Files that C(tasks_from=files) and C(tasks_from=change) write, in the form of C(kube_control_plane_files). The default
+          adds the generated files to that variable.
       control_plane_timeouts:
         type: dict
         description: The C(timeouts) of the kubeadm configuration.

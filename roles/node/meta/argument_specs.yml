@@ -30,3 +30,6 @@ argument_specs:
       node_swap_off:
         type: bool
         description: Whether swap is turned off, now and at boot.
+      node_file_permissions:
+        type: bool
+        description: Whether the kubelet's files and etcd's data directory get the modes and owners of the CIS benchmark.

@@ -46,8 +46,23 @@ __node_router_files:
       {% for name, value in __node_router_sysctls.items() %}
       {{ name }} = {{ value }}
       {% endfor %}
+# Packages and kubeadm reset these permissions and then restart the kubelet, so the kubelet's unit restores them.
+__node_permissions_path: /etc/systemd/system/kubelet.service.d/file-permissions.conf
+__node_permissions_files:
+  - path: "{{ __node_permissions_path }}"
+    content: |
+      {{ __node_header }}
+      [Service]
+      ExecStartPre=-/bin/chmod -f 0600 /var/lib/kubelet/config.yaml /lib/systemd/system/kubelet.service
+      ExecStartPre=-/bin/chmod -f 0600 /lib/systemd/system/%n.d/10-kubeadm.conf /etc/systemd/system/%n.d/10-kubeadm.conf
+      ExecStartPre=-/bin/sh -c 'test -d /var/lib/etcd/member && systemd-sysusers --inline "u etcd -" \
+        && chown etcd:etcd /var/lib/etcd && chmod 0700 /var/lib/etcd'
 __node_settings:
   kernel_modules: "{{ __node_modules }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
-  files: "{{ __node_files + (__node_router_files if __node_router_sysctls else []) }}"
+  files: >-
+    {{ __node_files + (__node_router_files if __node_router_sysctls else [])
+       + (__node_permissions_files if node_file_permissions | bool else []) }}
+  absent: "{{ [] if node_file_permissions | bool else [__node_permissions_path] }}"
+  services: "{{ [{'name': 'kubelet', 'restart_on': [__node_permissions_path]}] if node_file_permissions | bool else [] }}"

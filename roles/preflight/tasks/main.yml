@@ -6,6 +6,7 @@
     resolver_file: "{{ preflight_resolver_file }}"
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
+    files: "{{ __preflight_files | default([]) }}"
     asked: "{{ now().timestamp() }}"
   register: __preflight_info
   any_errors_fatal: false  # the plan decides which hosts may be unreachable

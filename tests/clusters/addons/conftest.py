@@ -10,11 +10,12 @@ import pytest
 
 from tests.support.addons import FOLDER, NAMESPACE
 from tests.support.kube_api import KubeApi
+from tests.support.pods import baseline_namespace
 
 
 @pytest.fixture(scope="package")
 def folder(api: KubeApi) -> Iterator[str]:
     """Path of a namespace of our own."""
-    api.apply(FOLDER, {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    api.apply(FOLDER, baseline_namespace(NAMESPACE))
     yield FOLDER
     api.delete(FOLDER)

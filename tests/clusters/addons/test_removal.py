@@ -38,6 +38,9 @@ def test_add_ons_go_without_the_data_of_users(
     path, _content = certificates_object("Certificate", "shop")  # of test_certificates.py
     assert api.get(path)["spec"]["secretName"] == "shop"
     api.apply(*certificates_object("Issuer", "nothing"))  # no webhook refuses it any more, and none is missed
-    with pytest.raises(OSError, match="certificate"):
-        certificate_of(inventory.kubernetes_hosts[-1], kubeconfig)
+    if inventory.variable("kube_hardening"):
+        assert certificate_of(inventory.kubernetes_hosts[-1], kubeconfig)
+    else:
+        with pytest.raises(OSError, match="certificate"):
+            certificate_of(inventory.kubernetes_hosts[-1], kubeconfig)
     figure(f"add-ons were removed in {outcome.seconds:.0f} s")

@@ -17,11 +17,11 @@ from tests.support.inventory import Inventory, node_ip
 from tests.support.nodes import Lab
 from tests.support.site import Site
 
-MISSING_FILE = "/etc/kubernetes/pki/no-such-policy.yaml"
+NOT_A_POLICY = "/etc/kubernetes/pki/ca.crt"
 API_SERVER = BadChange(
-    "api-server-lacks-a-file",
+    "api-server-cannot-parse-a-file",
     "E2574",
-    {"kube_apiserver_extra_args": [{"name": "audit-policy-file", "value": MISSING_FILE}]},
+    {"kube_apiserver_extra_args": [{"name": "audit-policy-file", "value": NOT_A_POLICY}]},
     control_plane=True,
 )
 NO_RUNC = {"containerd": {"runtimes": {"runc": {"options": {"BinaryName": "/opt/no-such-runc"}}}}}
@@ -49,7 +49,7 @@ CHANGES = (
         "flannel-has-the-wrong-image", "E2763", {"kube_flannel_image": "registry.k8s.io/e2e-test-images/agnhost:2.59"}
     ),
     replace(MISSING_RUNTIME, name="killed-containerd", kill=("w1", "grep -q nvidia /etc/containerd/config.toml")),
-    replace(API_SERVER, name="killed-api-server", kill=("cp1", f"grep -rq {MISSING_FILE} /etc/kubernetes/manifests")),
+    replace(API_SERVER, name="killed-api-server", kill=("cp1", "grep -rq audit-policy-file /etc/kubernetes/manifests")),
 )
 
 

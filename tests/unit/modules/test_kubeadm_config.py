@@ -28,6 +28,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
     journal,
     kubeconfigs,
     kubelet,
+    reconfiguration,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import (
     CONFIG_MAP_KEYS,
@@ -87,6 +88,7 @@ class Fake:
         self.ran: list[list[str]] = []
         self.tried: list[str] = []
         self.given: Json = {}
+        self.managed_files: list[Json] = []
         self.broken, self.restarts = "", 0
         self.clock = FakeClock()
         self.runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", self._maps)
@@ -107,7 +109,7 @@ class Fake:
         monkeypatch.setattr(kubelet, "pods", lambda _disk: [self._seen(name) for name in self.manifests()])
         monkeypatch.setattr(kubelet, "health_error", lambda _disk: "status 500" if self.fails("kubelet") else "")
         monkeypatch.setattr(config_facts, "missing_sans", lambda *_unused: [])
-        self.changer = module.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
+        self.changer = reconfiguration.Host(self.runner, self.host.disk, command, 0, self.clock.sleep, self.clock)
 
     def files(self) -> list[str]:
         """The files that a change may break."""
@@ -146,7 +148,9 @@ class Fake:
 
     def manifests(self) -> list[str]:
         """Components with a manifest."""
-        return [name for name in module.POD_PHASES if self.host.disk.has_content(f"{paths.MANIFESTS}/{name}.yaml")]
+        return [
+            name for name in reconfiguration.POD_PHASES if self.host.disk.has_content(f"{paths.MANIFESTS}/{name}.yaml")
+        ]
 
     def write_pod(self, manifest: Json) -> None:
         """Write a manifest."""
@@ -176,7 +180,7 @@ class Fake:
     ) -> Json:
         """Run the module with these documents."""
         params = {"documents": documents, "kubelet_extra_args": flags or [], "part": part, "overwrite": self.overwrite}
-        return module.run(params, check, kubectl, self.changer)
+        return module.run({**params, "files": self.managed_files}, check, kubectl, self.changer)
 
     def _seen(self, name: str) -> Json:
         found: Json = yaml.safe_load(self.host.disk.read(f"{paths.MANIFESTS}/{name}.yaml"))
@@ -204,7 +208,7 @@ class Fake:
             self.tried.append(argv[-1])
             if "kubelet-start" in argv[-1]:
                 self.given = {one["kind"]: one for one in yaml.safe_load_all(config)}
-                self.host.write(module.GENERATED_FILE, json.dumps(self.given["KubeletConfiguration"]))
+                self.host.write(reconfiguration.GENERATED_FILE, json.dumps(self.given["KubeletConfiguration"]))
             return Outcome("success")
         self.ran.append(argv)
         if config.startswith(("KUBELET_KUBEADM_ARGS=", "clusters:")):
@@ -225,7 +229,7 @@ class Fake:
             self.write_pod(pod("kube-scheduler", *(f"--{one['name']}={one['value']}" for one in extra)))
         elif "--print-manifest" in argv[-1]:
             data = {"config.conf": json.dumps(given["KubeProxyConfiguration"])}
-            self.host.write(module.GENERATED_FILE, KUBE_PROXY_MANIFEST.replace("{}", json.dumps(data)))
+            self.host.write(reconfiguration.GENERATED_FILE, KUBE_PROXY_MANIFEST.replace("{}", json.dumps(data)))
         elif "upgrade node phase kubelet-config" in argv[-1]:
             self.host.write(paths.KUBELET_CONFIG, json.dumps(self.stored["kubelet-config"]))
         return Outcome("success")
@@ -449,7 +453,7 @@ def test_failed_phase_reports_the_kubeadm_error(fake: Fake, monkeypatch: pytest.
 def test_scratch_directory_is_removed_after_a_failure(fake, tmp_path, change):
     fake.change(change)
     script = (fake.tried or fake.ran[0][2:])[0]
-    scratch = fake.host.disk.path(module.SCRATCH)
+    scratch = fake.host.disk.path(reconfiguration.SCRATCH)
     fake.host.write("/bin/kubeadm", f"#!/bin/sh\ntouch {scratch}/apiserver.key && exit 7\n")
     (tmp_path / "bin/kubeadm").chmod(0o755)
     process = subprocess.run(["/bin/sh", "-c", script], env={"PATH": f"{tmp_path}/bin:/usr/bin:/bin"}, check=False)
@@ -459,7 +463,10 @@ def test_scratch_directory_is_removed_after_a_failure(fake, tmp_path, change):
 def test_phase_dry_run_does_not_touch_the_manifests(fake: Fake) -> None:
     fake.change(SCHEDULER)
     (script,) = fake.tried
-    assert f"KUBEADM_INIT_DRYRUN_DIR={fake.host.disk.path(module.SCRATCH)} kubeadm init phase control-plane " in script
+    assert (
+        f"KUBEADM_INIT_DRYRUN_DIR={fake.host.disk.path(reconfiguration.SCRATCH)} kubeadm init phase control-plane "
+        in script
+    )
 
 
 def test_empty_manifest_is_rolled_back(fake: Fake, monkeypatch: pytest.MonkeyPatch) -> None:

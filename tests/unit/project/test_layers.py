@@ -30,6 +30,7 @@ WITHOUT_TESTS = {
     "kubeadm/command": "shared options, which the tests of kubeadm_init, kubeadm_join and kubeadm_upgrade use",
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
+    "inventory/cis": "a table, which plan/test_hardening.py covers",
     "inventory/codes": "a table, which project/test_errors_page.py compares with the page generated from it",
     "inventory/kubernetes": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/variables": "a table, which project/test_variables.py compares with the pages generated from it",

@@ -21,6 +21,10 @@ kube_service_subnet: 10.96.0.0/12
 kube_network_plugin: flannel
 kube_proxy_mode: iptables
 
+# Encrypt Secrets in etcd, and log API requests on the control planes. For the CIS benchmark see docs/hardening.md.
+kube_encrypt_secrets: true
+kube_audit: true
+
 kube_addons: []  # for example [metrics-server, local-storage]
 
 # Packages and images come from the internet. For an air-gapped site see docs/offline.md.

@@ -12,7 +12,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     constraints,
     containerd,
     containerd_edits,
+    control_plane_files,
     documents,
+    encryption,
     endpoint_move,
     endpoints,
     etcd,
@@ -34,6 +36,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     reachability,
     releases,
     secrets,
+    security,
     sources,
     takeover,
     unknown_facts,
@@ -74,6 +77,9 @@ FILES = (
     sources,
     addons,
     network_settings,
+    control_plane_files,
+    encryption,
+    security,
 )
 
 BY_FILE = {module.__name__.rpartition(".")[2]: module for module in FILES}

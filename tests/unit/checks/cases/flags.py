@@ -171,7 +171,7 @@ WRONG = [
         "E0836",
         value("kube_apiserver_extra_args", args("audit-policy-file", value="/etc/kubernetes/audit.yml")),
         "kube_apiserver_extra_args",
-        "add it to apiServer.extraVolumes",
+        "apiServer.extraVolumes",
         fix=value(CONF, {"apiServer": {"extraVolumes": [{"name": "audit", "mountPath": "/etc/kubernetes/audit.yml"}]}}),
     ),
     *(

@@ -1,0 +1,13 @@
+# A running HA cluster is hardened under load, has a control plane replaced, is upgraded, and is restored from restic.
+---
+ansible:
+  env:
+    LAB_TOPOLOGY: ha
+    LAB_KUBERNETES: before
+scenario:
+  test_sequence:
+    - destroy
+    - create
+    - converge
+    - verify ../../tests/clusters/hardened/test_1_enable.py ../../tests/clusters/hardened/test_2_lifecycle.py
+    - destroy

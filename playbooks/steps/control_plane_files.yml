@@ -1,0 +1,25 @@
+---
+# Files that must exist before an API server starts with a flag that names them. Running control planes get changed
+# files in changes.yml, together with their flags.
+
+- name: Distribute the encryption key
+  hosts: "{{ groups['quorum_encryption_key'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Generate or copy the key
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.security
+        tasks_from: key
+
+- name: Write the files of new control planes
+  hosts: "{{ groups['quorum_control_plane_files'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Write the files
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.control_plane
+        tasks_from: files

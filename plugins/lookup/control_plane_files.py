@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: control_plane_files
+short_description: Read control plane files from the controller
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Turns entries of C(kube_control_plane_files) into the option C(files) of M(quorum.kubernetes.kubeadm_config).
+  - Reads each C(src), which may be encrypted with ansible-vault, and fills in the defaults.
+options:
+  _terms:
+    description: The entries, each with C(path), C(content) or C(src), and optionally C(mode) and C(secret).
+    type: list
+    elements: dict
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Write the files on a new control plane
+  quorum.kubernetes.kubeadm_config:
+    documents: []
+    part: files
+    files: "{{ query('quorum.kubernetes.control_plane_files', *kube_control_plane_files) }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The files, each with C(path), C(content), C(mode) and C(secret).
+  type: list
+  elements: dict
+"""
+
+from ansible.errors import AnsibleLookupError
+from ansible.plugins.lookup import LookupBase
+
+from ..module_utils.kubeadm.control_plane_files import File
+from ..module_utils.plan import control_plane
+from ..plugin_utils import file_sources
+
+
+class LookupModule(LookupBase):
+    def run(self, terms: list[dict[str, object]], variables: object = None, **_options: object) -> list[File]:
+        sources = file_sources.read([list(terms)], self._loader)
+        for path, source in sources.items():
+            if source.problem:
+                raise AnsibleLookupError(f"E0750 {path} {source.problem}")
+        return [control_plane.user_file(entry, sources) for entry in terms]

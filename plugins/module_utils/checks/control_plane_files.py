@@ -1,0 +1,125 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of kube_control_plane_files, and of the files that the flags of control plane components name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ..core import paths
+from ..etcd import data_guard
+from ..etcd.data_directory import is_inside
+from ..inventory.model import Inventory, Source
+from ..kubeadm import control_plane_files, drift
+from ..kubeadm.control_plane_files import MAX_BYTES, RESTART, FileState
+from ..kubeadm.host_state import COMPLETE
+from ..plan import cluster, control_plane
+from ..plan.control_plane import VARIABLE
+from . import records
+from .common import Rule, about
+from .context import BUILD, UPGRADE, Context
+from .findings import Finding
+from .records import Field
+
+# A file's directory is mounted, so /etc/kubernetes itself would expose the kubeconfigs.
+_PATH = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}){2,}")
+_FIELDS = {
+    "path": Field(f"a file in a subdirectory of {paths.KUBERNETES}", _PATH, required=True),
+    "content": Field("a string; use the to_nice_yaml filter for a dict", records.STRING.accepts),
+    "src": records.STRING,
+    "mode": Field(
+        "a quoted octal mode without write access for group and others", records.matching("0?[4-7][0145]{2}")
+    ),
+    "secret": records.BOOLEAN,
+}
+_RESERVED = (
+    *(paths.MANIFESTS, paths.KUBEADM_SCRATCH, paths.MANAGED_FILES, paths.STACKED_ETCD_PKI),
+    *(data_guard.PATCHES, data_guard.LINK, *paths.ALL_FILES),
+)
+
+
+def check_entries(inventory: Inventory) -> Iterator[Finding]:
+    """Check that each entry describes one file that can be written."""
+    entries = inventory.records(VARIABLE)
+    for position, entry in enumerate(entries):
+        problems = list(records.problems(entry, _FIELDS)) or _conflicts(inventory, entry, entries[:position])
+        for problem, fix in problems:
+            yield about(inventory, "E0750", VARIABLE, problem, fix, observed=f"item {position + 1}")
+
+
+def _conflicts(
+    inventory: Inventory, entry: Mapping[str, object], earlier: Sequence[Mapping[str, object]]
+) -> Iterator[tuple[str, str]]:
+    file = control_plane.user_file(entry, inventory.sources)
+    path, others = file["path"], [str(other.get("path")) for other in earlier]
+    if ("src" in entry) == ("content" in entry):
+        yield "needs exactly one of content and src", "give the text in content, or a file on the controller in src"
+    elif problem := inventory.sources.get(str(entry.get("src")), Source()).problem:
+        yield (
+            f"has the src {entry['src']}, which {problem}",
+            "name a text file; its path may start with {{ inventory_dir }}",
+        )
+    if len(file["content"].encode(errors="replace")) > MAX_BYTES:
+        yield "is larger than 1 MiB", "distribute such a file with a playbook of your own"
+    if any(is_inside(path, reserved) for reserved in _RESERVED):
+        fix = f"use a subdirectory of your own in {paths.KUBERNETES}"
+        yield f"has the path {path}, which is reserved for kubeadm or this collection", fix
+    if any(is_inside(path, other) or is_inside(other, path) for other in filter(_PATH, others)):
+        yield f"has the path {path}, which conflicts with an earlier item", "list each path once"
+    if file["secret"] and not file["mode"].endswith("0"):
+        yield f"is secret, but its mode {file['mode']} grants access to all users", "use the mode '0600'"
+
+
+def check_manual_changes(context: Context) -> Iterator[Finding]:
+    """Check that the run overwrites no content that this collection did not write."""
+    files = control_plane.files(context.inventory) if context.purpose == BUILD else []
+    for host, facts in context.found(context.inventory.control_planes):
+        # The index lacks the files of an interrupted change.
+        for file in () if host in context.delegates or facts.running_config.unverified else files:
+            if control_plane_files.has_manual_change(file, (facts.files or {}).get(file["path"], FileState())):
+                problem = "was written or edited manually, and this run would overwrite it"
+                yield Finding("E1091", file["path"], "", problem, "put its content into the inventory", host)
+
+
+def check_mounted_files(context: Context) -> Iterator[Finding]:
+    """Check that the files that flags name, unless this run writes them, exist and are equal on all control planes."""
+    servers = {host: facts.files for host, facts in context.found(context.inventory.control_planes) if facts.files}
+    first = context.first_control_plane()
+    if context.purpose not in (BUILD, UPGRADE) or not servers:
+        return
+    if context.purpose == UPGRADE:  # kubeadm upgrade reads the stored configuration
+        configuration, written = first.stored_config if first else drift.Configuration(), set()
+    else:
+        configuration = drift.desired_configuration(context.plan["configuration"])
+        written = {file["path"] for file in control_plane.files(context.inventory)}
+    for name in paths.COMPONENTS:
+        by_flag = control_plane_files.files_by_flag(drift.component_settings(configuration.cluster, name))
+        for flag, path in by_flag.items():
+            fingerprints = {host: files[path].fingerprint for host, files in servers.items() if path in files}
+            yield from () if path in written else _file_findings(context, name, flag, path, fingerprints)
+
+
+def _file_findings(
+    context: Context, component: str, flag: str, path: str, fingerprints: Mapping[str, str]
+) -> Iterator[Finding]:
+    is_managed = any(file["path"] == path for file in control_plane.files(context.inventory))
+    fix = "run cluster.yml with the cluster's current kube_version" if is_managed else f"distribute it with {VARIABLE}"
+    for host in (host for host in fingerprints if not fingerprints[host]):
+        code = "E1092" if _starts(context, host, component) else "W1093"
+        yield Finding(code, path, "", f"does not exist, so {component} cannot start with --{flag}", fix, host)
+    versions = {fingerprint: host for host, fingerprint in reversed(list(fingerprints.items())) if fingerprint}
+    if len(versions) > 1:
+        problem = f"differs between {' and '.join(sorted(versions.values()))}, where {component} reads it for --{flag}"
+        yield Finding("W1093", path, "", problem, f"unless that is intended, {fix}")
+
+
+def _starts(context: Context, host: str, component: str) -> bool:
+    """Whether this run starts or restarts the component on the host."""
+    if context.purpose == UPGRADE:
+        return bool(cluster.older_kubelet(context.inventory, context.facts[host]))
+    restarting = {component, RESTART[component], drift.ETCD} & set(context.plan["changes"].get(host, ()))
+    return host not in context.delegates and (context.facts[host].state != COMPLETE or bool(restarting))
+
+
+RULES = (Rule("E0750", check_entries),)
+HOST_RULES = (Rule("E1091", check_manual_changes), Rule("E1092", check_mounted_files))

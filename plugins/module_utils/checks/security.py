@@ -1,0 +1,162 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of kube_oidc, kube_audit_policy and kube_hardening, and of the flags that conflict with them."""
+
+from __future__ import annotations
+
+import ssl
+from collections.abc import Iterator
+
+from ..inventory import cis
+from ..inventory.model import Inventory
+from ..kubeadm.control_plane_files import AUTHENTICATION_FLAG
+from ..kubeadm.drift import mappings_at
+from ..plan import addons, api_server_files, hardening
+from ..plan.api_server_files import ADMISSION_FLAG, AUDIT_FLAG
+from . import records, settings
+from .common import Rule, about, duplicates
+from .findings import Finding
+from .records import BOOLEAN, DICT, STRINGS, Field, list_of, matching, one_of
+
+OIDC, POLICY, SKIP = "kube_oidc", "kube_audit_policy", "kube_hardening_skip"
+MAX_ISSUERS = 64  # the API server's limit
+
+
+def _is_certificate(value: object) -> bool:
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(
+            cadata=str(value).encode("ascii", "ignore").decode()
+        )
+    except (ssl.SSLError, ValueError):
+        return False
+    return "PRIVATE KEY" not in str(value)
+
+
+def _are_audiences(value: object) -> bool:
+    return isinstance(value, list) and list_of(matching(".+"), 1)(value) and len(set(value)) == len(value)
+
+
+_CLAIM = Field("the name of a claim", matching(r"\S+"))
+_PREFIX = Field("a string that does not start with system:", matching("(?!system:).*"))
+_ISSUER_FIELDS = {
+    "url": Field(
+        "the https URL in the iss claim of the tokens",
+        matching(r"(?!.*/\.well-known/)https://([\w.-]+|\[[\w:]+\])(:\d+)?(/[^\s?#]*)?"),
+        required=True,
+    ),
+    "audiences": Field("a list of distinct client IDs, as strings", _are_audiences, required=True),
+    "ca": Field("the text of a PEM certificate, for example with the file lookup", _is_certificate),
+    "username_claim": _CLAIM,
+    "username_prefix": _PREFIX,
+    "groups_claim": _CLAIM,
+    "groups_prefix": _PREFIX,
+    "required_claims": Field(
+        "a dict of strings", lambda value: isinstance(value, dict) and STRINGS.accepts(list(value.values()))
+    ),
+}
+
+_STAGE = one_of(("RequestReceived", "ResponseStarted", "ResponseComplete", "Panic"))
+_OMISSIONS = {
+    "omitStages": Field(f"a list of {_STAGE.expected}", list_of(_STAGE.accepts)),
+    "omitManagedFields": BOOLEAN,
+}
+_POLICY_FIELDS = {
+    "apiVersion": one_of(["audit.k8s.io/v1"]),
+    "kind": one_of(["Policy"]),
+    "metadata": DICT,
+    "rules": Field("a list of at least one rule", list_of(DICT.accepts, 1), required=True),
+    **_OMISSIONS,
+}
+_RULE_FIELDS = {
+    "level": one_of(("None", "Metadata", "Request", "RequestResponse"), required=True),
+    **dict.fromkeys(("users", "userGroups", "verbs", "namespaces"), STRINGS),
+    "resources": Field("a list of dicts with group and resources", list_of(DICT.accepts)),
+    "nonResourceURLs": Field("a list of paths, each with * only at its end", list_of(matching(r"\*|/[^*]*\*?"))),
+    **_OMISSIONS,
+}
+_RESOURCE_FIELDS = {
+    "group": Field("an API group without a version", matching(r"\*|[a-z0-9.-]*")),
+    "resources": STRINGS,
+    "resourceNames": STRINGS,
+}
+
+
+def check_issuers(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the API server accepts each issuer."""
+    issuers = {f"item {number}": entry for number, entry in enumerate(inventory.records(OIDC), 1)}
+    if len(issuers) > MAX_ISSUERS:
+        yield about(inventory, "E0751", OIDC, f"has {len(issuers)} issuers", f"list at most {MAX_ISSUERS}", observed="")
+        return
+    for item, entry in issuers.items():
+        for problem, fix in records.problems(entry, _ISSUER_FIELDS):
+            yield about(inventory, "E0751", OIDC, problem, fix, observed=item)
+    default_issuer = f"https://kubernetes.default.svc.{inventory.text('kube_dns_domain')}"
+    urls = [("the service account issuer", hardening.user_flag(inventory, "service-account-issuer") or default_issuer)]
+    for item, other, _url in duplicates([*urls, *((item, str(one.get("url", ""))) for item, one in issuers.items())]):
+        fix = "list each issuer once, with all its audiences"
+        yield about(inventory, "E0751", OIDC, f"has the same url as {other}", fix, observed=item)
+    prefixes = (
+        (item, repr(one.get("username_prefix", api_server_files.DEFAULT_OIDC_PREFIX))) for item, one in issuers.items()
+    )
+    for item, other, _prefix in duplicates(prefixes):
+        problem = f"has the same username_prefix as {other}, so each issuer can log in the other's users"
+        fix = "give each issuer its own username_prefix and groups_prefix"
+        yield about(inventory, "W0755", OIDC, problem, fix, observed=item)
+
+
+def check_audit_policy(inventory: Inventory) -> Iterator[Finding]:
+    """Check the policy's fields. The API server ignores a misspelt one, which widens the rule to all requests."""
+    policy = inventory.mapping(POLICY)
+    found = [("", *problem) for problem in records.problems(policy, _POLICY_FIELDS)] if policy else []
+    for number, rule in enumerate(mappings_at(policy, ["rules"]), 1):
+        problems = list(records.problems(rule, _RULE_FIELDS))
+        for resources in mappings_at(rule, ["resources"]):
+            problems += records.problems(resources, _RESOURCE_FIELDS)
+        if rule.get("nonResourceURLs") and (rule.get("resources") or rule.get("namespaces")):
+            problems.append(("combines nonResourceURLs with resources or namespaces", "split it into two rules"))
+        found += [(f"rule {number}", *problem) for problem in problems]
+    for place, problem, fix in found:
+        yield about(inventory, "E0752", POLICY, problem, fix, observed=place)
+
+
+def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
+    """Check that no setting of the user disables a feature that the inventory also asks for."""
+    authentication = (AUTHENTICATION_FLAG, "oidc-issuer-url")
+    by_variable = {OIDC: authentication, POLICY: (AUDIT_FLAG,)}
+    by_item = {
+        cis.ANONYMOUS: (*authentication, "anonymous-auth"),
+        cis.POD_SECURITY: (ADMISSION_FLAG,),
+        cis.EVENT_RATE_LIMIT: (ADMISSION_FLAG,),
+    }
+    for name, flag in settings.control_plane_settings(inventory, cis.API_SERVER).items():
+        for variable in (one for one, flags in by_variable.items() if name in flags and inventory.value(one)):
+            yield flag.finding(inventory, "E0753", f"cannot be combined with {variable}", "use only one of the two")
+        if items := [one for one, flags in by_item.items() if name in flags and hardening.is_enabled(inventory, one)]:
+            fix = f"drop the flag, or list {' and '.join(items)} in {SKIP}"
+            yield flag.finding(inventory, "E0753", "conflicts with a file that kube_hardening generates", fix)
+    field = addons.SERVER_TLS_BOOTSTRAP
+    if field in hardening.kubelet_config(inventory) and inventory.mapping(settings.KUBELET_CONFIG).get(field) is False:
+        problem = "conflicts with kube_hardening, which makes API servers reject self-signed kubelet certificates"
+        fix = f"drop the setting, or list kubelet-certificates in {SKIP}"
+        yield about(inventory, "E0753", settings.KUBELET_CONFIG, problem, fix, observed=f"{field}: false")
+
+
+def check_unused_settings(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of settings for a feature that is off."""
+    if inventory.value(POLICY) and not hardening.is_enabled(inventory, cis.AUDIT):
+        yield about(
+            inventory, "W0754", POLICY, "has no effect without an audit log", "set kube_audit: true", observed=""
+        )
+    for name in (SKIP, "kube_hardening_pod_security"):
+        if inventory.deciding_host(name) and inventory.value(name) and inventory.text("kube_hardening") == "none":
+            yield about(
+                inventory, "W0754", name, "has no effect without a hardening profile", "set kube_hardening: cis"
+            )
+
+
+RULES = (
+    Rule("E0751", check_issuers),
+    Rule("E0752", check_audit_policy),
+    Rule("E0753", check_conflicts),
+    Rule("W0754", check_unused_settings),
+)

@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Change control plane files so that the change can be rolled back, also by a later run."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+
+from ..core.disk import Disk
+from . import control_plane_files
+from .control_plane_files import File
+from .journal import Journal
+
+
+class FileChange:
+    """The change of the files of one part. The journal has their previous content until the change ends."""
+
+    def __init__(self, disk: Disk, part: str) -> None:
+        self._disk = disk
+        self._part = part
+        self._journal = Journal(disk)
+
+    @property
+    def is_pending(self) -> bool:
+        return self._part in self._journal.unverified()
+
+    def begin(self, files: Sequence[File]) -> None:
+        """Save the current files, then write the new ones."""
+        if files:
+            previous = {file["path"]: control_plane_files.read(self._disk, file["path"]) for file in files}
+            self._journal.begin(self._part, json.dumps(previous))
+        for file in files:
+            control_plane_files.write(self._disk, file)
+
+    def current_files(self) -> list[File]:
+        """The files of the pending change, as they are on disk."""
+        return [file for path in self._previous() if (file := control_plane_files.read(self._disk, path))]
+
+    def commit(self) -> None:
+        """Keep the new files, and record them in the index."""
+        if self.is_pending:
+            control_plane_files.record(self._disk, self.current_files())
+            self.end()
+
+    def restore(self) -> None:
+        """Write the previous content. A file that did not exist stays, because a flag names it."""
+        previous = self._previous()
+        for file in filter(None, previous.values()):
+            control_plane_files.write(self._disk, file)
+        if created := [file for file in self.current_files() if not previous[file["path"]]]:
+            control_plane_files.record(self._disk, created)
+
+    def end(self) -> None:
+        """Delete the previous content."""
+        self._journal.end(self._part)
+
+    def _previous(self) -> dict[str, File | None]:
+        return dict(json.loads(self._journal.previous(self._part) or "{}"))

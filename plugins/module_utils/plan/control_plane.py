@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The files that control planes need, and the flags and mounts that the security features add to their components."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Mapping
+
+from ..core import paths
+from ..core.paths import API_SERVER
+from ..etcd.data_directory import is_inside
+from ..facts.model import HostFacts
+from ..inventory import cis
+from ..inventory.model import Inventory, Source
+from ..kubeadm import control_plane_files, drift, secret_encryption
+from ..kubeadm.control_plane_files import ENCRYPTION_FLAG, File, FileState
+from ..kubeadm.documents import Additions
+from . import api_server_files, hardening
+from .model import PodSecurity
+
+VARIABLE = "kube_control_plane_files"
+#: The variables from which the additions are derived, besides those of kubeadm's own settings.
+VARIABLES = (VARIABLE, "kube_audit", "kube_encrypt_secrets", "kube_hardening", "kube_hardening_skip", "kube_oidc")
+AUDIT_LOG = "/var/log/kubernetes/audit/audit.log"
+# The minimum of the CIS benchmark: 30 days, in up to 1.1 GB.
+_AUDIT_ROTATION = {"audit-log-maxage": "30", "audit-log-maxbackup": "10", "audit-log-maxsize": "100"}
+
+
+def user_file(entry: Mapping[str, object], sources: Mapping[str, Source]) -> File:
+    """An entry of kube_control_plane_files with its content. By default it is secret unless it is world-readable."""
+    content = sources.get(str(entry["src"]), Source()).text if "src" in entry else str(entry.get("content"))
+    mode = str(entry.get("mode", "0600"))
+    return File(
+        path=str(entry.get("path")), content=content, mode=mode, secret=bool(entry.get("secret", mode[-1:] == "0"))
+    )
+
+
+def files(inventory: Inventory) -> list[File]:
+    """The generated files and the user's. The EncryptionConfiguration is not among them: only hosts know its key."""
+    user_files = [user_file(entry, inventory.sources) for entry in inventory.records(VARIABLE)]
+    return [*api_server_files.by_flag(inventory).values(), *user_files]
+
+
+def additions(inventory: Inventory, component: str, has_encryption_key: bool = False) -> Additions:
+    """The flags and mounts that the features add to a component."""
+    flags = hardening.flags(inventory, component)
+    directories = dict.fromkeys(_user_directories(inventory, component), True)
+    if component != API_SERVER:
+        return Additions(flags, directories)
+    file_flags = {flag: file["path"] for flag, file in api_server_files.by_flag(inventory).items()}
+    if has_encryption_key:
+        file_flags.update({ENCRYPTION_FLAG: secret_encryption.PATH, f"{ENCRYPTION_FLAG}-automatic-reload": "true"})
+    if file_flags:
+        directories[paths.MANAGED_FILES] = True
+    if hardening.is_enabled(inventory, cis.AUDIT):
+        flags.update({"audit-log-path": AUDIT_LOG, **_AUDIT_ROTATION})
+        directories[posixpath.dirname(AUDIT_LOG)] = False
+    return Additions({**flags, **file_flags}, directories)
+
+
+def _user_directories(inventory: Inventory, component: str) -> list[str]:
+    """The directories of the user's files that a flag of the component points into. The API server gets the rest."""
+    directories = sorted({posixpath.dirname(str(entry.get("path"))) for entry in inventory.records(VARIABLE)})
+
+    def readers(directory: str) -> list[str]:
+        flags = {name: filter(drift.flag_name, hardening.user_settings(inventory, name)) for name in paths.COMPONENTS}
+        return [name for name in flags if any(f"={directory}/" in flag for flag in flags[name])] or [API_SERVER]
+
+    has_pki = component != cis.SCHEDULER  # kubeadm mounts it
+    return [one for one in directories if component in readers(one) and not (has_pki and is_inside(one, paths.PKI))]
+
+
+def paths_to_inspect(inventory: Inventory) -> list[str]:
+    """The files whose state kubeadm_info must report: the managed ones, and those that the user's flags name."""
+    found = [file["path"] for file in files(inventory)]
+    for name in paths.COMPONENTS:
+        mounts = [drift.mount(directory, directory, True) for directory in _user_directories(inventory, name)]
+        found += control_plane_files.files_by_flag([*mounts, *hardening.user_settings(inventory, name)]).values()
+    return sorted(set(found).difference(paths.ALL_FILES))
+
+
+def pod_security(inventory: Inventory, servers: Iterable[HostFacts]) -> PodSecurity:
+    """The level against which running pods must be checked, because no control plane in `servers` enforces it yet."""
+    flag = api_server_files.ADMISSION_FLAG
+    file = api_server_files.by_flag(inventory).get(flag)
+    is_new = False
+    if file and hardening.is_enabled(inventory, cis.POD_SECURITY):
+        active = [
+            (server.files or {}).get(drift.flag_value(server.api_server_settings, flag), FileState()).recorded
+            for server in servers
+        ]
+        is_new = bool(active) and control_plane_files.fingerprint(file["path"], file["content"]) not in active
+    level = inventory.text("kube_hardening_pod_security") if is_new else ""
+    return {"level": level, "exempt": list(api_server_files.EXEMPT_NAMESPACES)}

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The steps that remain to turn the encryption of Secrets on or off. They are derived from facts, so a run can resume.
+
+1. One control plane generates the key, and the others get a copy.
+2. The API servers restart with the key. They can now read encrypted Secrets, but do not write any.
+3. When all have loaded it, they switch to writing with it.
+4. The existing Secrets are rewritten.
+
+Turning encryption off repeats steps 3 and 4 the other way. The key and its flags stay, because backups need them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ..core.paths import API_SERVER
+from ..facts.model import HostFacts
+from ..inventory import cis
+from ..inventory.model import Inventory
+from ..kubeadm import drift, secret_encryption
+from ..kubeadm.control_plane_files import ENCRYPTION_FLAG
+from ..kubeadm.host_state import COMPLETE, NONE
+from . import hardening
+from .model import Encryption
+
+
+def is_requested(inventory: Inventory) -> bool:
+    """Whether the inventory asks for encryption with a generated key, rather than with the user's own file."""
+    return hardening.is_enabled(inventory, cis.ENCRYPTION) and not hardening.user_flag(inventory, ENCRYPTION_FLAG)
+
+
+def files_in_use(server: HostFacts) -> set[str]:
+    """The EncryptionConfiguration files in a control plane's manifest and in the stored ClusterConfiguration."""
+    settings = (server.api_server_settings, drift.component_settings(server.stored_config.cluster, API_SERVER))
+    return set(map(secret_encryption.configured_file, settings)) - {""}
+
+
+def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) -> Encryption:
+    """The remaining steps. `source` is empty if the cluster neither has nor needs a generated key."""
+    servers = {host: facts[host] for host in (first_host, *inventory.control_planes) if host in facts}
+    # A key on a host that is yet to join may be another cluster's. After a restore, no host has joined.
+    members = {host: server for host, server in servers.items() if server.state == COMPLETE} or servers
+    keys = {host: server.encryption for host, server in members.items() if server.encryption}
+    is_new, encrypt = all(server.state == NONE for server in servers.values()), is_requested(inventory)
+    is_in_use = any(secret_encryption.PATH in files_in_use(server) for server in members.values())
+    is_needed = encrypt or is_in_use or (bool(keys) and not is_new)
+    if not (servers and is_needed) or hardening.user_flag(inventory, ENCRYPTION_FLAG):
+        return {"encrypt": False, "source": "", "generate": False, "copy_to": [], "finish": ""}
+
+    source = next(iter(keys or members))
+    key_name = keys[source].key_name if keys else None
+    cluster = next(iter(members.values())).cluster
+    is_rewritten = cluster is not None and cluster.encryption == (key_name if encrypt else secret_encryption.IDENTITY)
+    is_switched = all(state.encrypts == encrypt for state in keys.values())
+    return {
+        "encrypt": encrypt,
+        "source": source,
+        "generate": not keys and not is_in_use,
+        "copy_to": [
+            host for host in servers if host != source and not (host in keys and keys[host].key_name == key_name)
+        ],
+        "finish": "record" if is_new and not keys else "" if is_switched and is_rewritten else "rewrite",
+    }

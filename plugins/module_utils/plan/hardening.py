@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which security features the inventory turns on. A setting of the user takes precedence over the profile."""
+
+from __future__ import annotations
+
+from ..inventory import cis
+from ..inventory.model import Inventory
+from ..kubeadm import drift, manual_changes
+
+_SWITCHES = {cis.AUDIT: "kube_audit", cis.ENCRYPTION: "kube_encrypt_secrets"}
+
+
+def is_enabled(inventory: Inventory, item: str) -> bool:
+    """Whether an item of the profile is on, by its own variable if that is set, or else by kube_hardening."""
+    if item in _SWITCHES and inventory.deciding_host(_SWITCHES[item]):
+        return inventory.flag(_SWITCHES[item])
+    return inventory.text("kube_hardening") == "cis" and item not in inventory.strings("kube_hardening_skip")
+
+
+def _items(inventory: Inventory) -> list[cis.Item]:
+    return [item for name, item in cis.ITEMS.items() if is_enabled(inventory, name)]
+
+
+def kubelet_config(inventory: Inventory) -> dict[str, object]:
+    return {field: value for item in _items(inventory) for field, value in item.kubelet.items()}
+
+
+def flags(inventory: Inventory, component: str) -> dict[str, str]:
+    """The profile's flags for a control plane component."""
+    items = _items(inventory)
+    found = {name: value for item in items for name, value in item.flags.get(component, {}).items()}
+    disabled = user_flag(inventory, "disable-admission-plugins").split(",")
+    plugins = [item.admission_plugin for item in items if item.admission_plugin not in ("", *disabled)]
+    if plugins and component == cis.API_SERVER:
+        found["enable-admission-plugins"] = ",".join(plugins)
+    return found
+
+
+def user_settings(inventory: Inventory, component: str) -> list[str]:
+    """The flags and mounts that the user has configured for a component, in the form of `drift.pod_settings`."""
+    (name,) = drift.COMPONENTS[component]
+    args = inventory.nested(manual_changes.CLUSTER_VARIABLE, f"{name}.{drift.ARGUMENTS}")
+    section = {
+        drift.ARGUMENTS: inventory.records(manual_changes.FLAG_VARIABLES[component]) if args is None else args,
+        drift.VOLUMES: inventory.nested(manual_changes.CLUSTER_VARIABLE, f"{name}.{drift.VOLUMES}"),
+    }
+    return drift.component_settings({name: section}, component)
+
+
+def user_flag(inventory: Inventory, name: str) -> str:
+    """The user's value of an API server flag, "" if there is none."""
+    return drift.flag_value(user_settings(inventory, cis.API_SERVER), name)

@@ -1,0 +1,233 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_encryption
+short_description: Turn the encryption of Secrets at rest on or off, step by step
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Manages C(/etc/kubernetes/quorum/encryption.yaml) on a control plane, and the Secrets that are stored with its key.
+  - Every step is idempotent. A step must succeed on all control planes before the next one starts.
+options:
+  step:
+    description:
+      - V(generate) creates the file with a new key unless it exists, and returns it. Run it on one control plane, with
+        C(no_log).
+      - V(export) only returns the file. Run it with C(no_log).
+      - V(install) writes O(content). An existing file with other content is kept under another name.
+      - V(verify) waits until this host's API server has loaded the file.
+      - V(switch) makes this host's API server write Secrets as O(encrypt) says, without a restart.
+      - V(rewrite) rewrites Secrets until etcd has all of them in that form. After encrypting, it compacts and
+        defragments etcd until no member's snapshot has an unencrypted Secret. Run it on one control plane.
+      - V(record) takes the place of the last three steps in a cluster that has encrypted since its installation.
+    type: str
+    choices: [generate, export, install, verify, switch, rewrite, record]
+    required: true
+  encrypt:
+    description: >-
+      Whether Secrets are written encrypted. For V(generate), set it only if the cluster has no API server yet.
+    type: bool
+    default: false
+  content:
+    description: The file from another control plane, for V(install).
+    type: str
+    default: ''
+  timeout:
+    description: Seconds to wait for the API server, which checks the file once a minute, and for etcd.
+    type: int
+    default: 300
+attributes:
+  check_mode:
+    support: partial
+    details: Reports the step as a change without querying the cluster, and returns no key.
+    description: Changes nothing.
+  diff_mode:
+    support: full
+    description: Lists what is done, never the key.
+seealso:
+  - module: quorum.kubernetes.kubeadm_config
+"""
+
+EXAMPLES = r"""
+- name: Encrypt new Secrets, now that all API servers have the key
+  quorum.kubernetes.kube_encryption:
+    step: switch
+    encrypt: true
+"""
+
+RETURN = r"""
+content:
+  description: The file, including the key.
+  returned: for the steps generate and export
+  type: str
+"""
+
+import json
+import posixpath
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TypedDict
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.api import config_reload
+from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core import log_lines, paths
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.etcd import client as etcd_client
+from ..module_utils.etcd import stored_secrets
+from ..module_utils.etcd.membership import Membership
+from ..module_utils.kubeadm import cluster_facts, control_plane_files, pod_manifest, secret_encryption
+from ..module_utils.kubeadm.secret_encryption import PATH, Config
+
+STEPS = ("generate", "export", "install", "verify", "switch", "rewrite", "record")
+REQUEST_SECONDS = 30
+BATCH_SIZE = 100
+REWRITE_PASSES = 3
+BACKUP_WARNING = (
+    "All Secrets in etcd are now encrypted. Run backup.yml to save the key."
+    " Earlier backups and snapshots still contain unencrypted Secrets."
+)
+
+
+class Params(TypedDict):
+    step: str
+    encrypt: bool
+    content: str
+    timeout: int
+
+
+@dataclass
+class Steps:
+    """One method for each value of the option `step`."""
+
+    params: Params
+    runner: Runner
+    disk: Disk
+
+    def generate(self) -> Result:
+        if self.disk.has_content(PATH):
+            return self.export()
+        secret_encryption.write(self.disk, Config(secret_encryption.new_key(), self.params["encrypt"]).text)
+        return {**self.export(), **self.planned()}
+
+    def export(self) -> Result:
+        return {"changed": False, "content": _parse(self.disk.read(PATH)).text}
+
+    def install(self) -> Result:
+        text, current = _parse(self.params["content"], "the option content").text, self.disk.read(PATH)
+        if current == text:
+            return changed([])
+        if current:
+            secret_encryption.write(self.disk, current, f"{PATH}.{control_plane_files.fingerprint(PATH, current)[:8]}")
+        secret_encryption.write(self.disk, text)
+        return self.planned()
+
+    def verify(self) -> Result:
+        flag, text = control_plane_files.ENCRYPTION_FLAG, self.disk.read(PATH)
+        config_reload.wait(self._kubectl, flag, text, self.disk.modified(PATH), self.params["timeout"])
+        return changed([])
+
+    def switch(self) -> Result:
+        config = _parse(self.disk.read(PATH))
+        if config.encrypts == self.params["encrypt"]:
+            return self.verify()
+        secret_encryption.record_provider(self._kubectl, "")
+        secret_encryption.write(self.disk, Config(config.key, self.params["encrypt"]).text)
+        return {**self.verify(), **self.planned()}
+
+    def rewrite(self) -> Result:
+        config = Config(_parse(self.disk.read(PATH)).key, self.params["encrypt"])
+        if secret_encryption.recorded_provider(self._kubectl) == config.provider:
+            return changed([])
+        manifest = self.disk.read(paths.API_SERVER_MANIFEST)
+        endpoints, credentials = etcd_client.api_server_connection(manifest) or ([], etcd_client.Credentials())
+        gateway = etcd_client.HttpGateway(credentials, REQUEST_SECONDS)
+        membership = Membership(gateway, endpoints, self.params["timeout"])
+        prefix = posixpath.join("/", pod_manifest.flags(manifest).get("etcd-prefix", "registry")).rstrip("/")
+        steps = [f"rewrite {self._rewrite_secrets(config, membership, prefix)} Secrets"]
+        if config.encrypts:
+            steps += stored_secrets.purge_plaintext(gateway, membership, prefix)
+        secret_encryption.record_provider(self._kubectl, config.provider)
+        return {**changed(steps), "warnings": [BACKUP_WARNING] if config.encrypts else []}
+
+    def record(self) -> Result:
+        provider = _parse(self.disk.read(PATH)).provider
+        if secret_encryption.recorded_provider(self._kubectl) == provider:
+            return changed([])
+        self.verify()
+        secret_encryption.record_provider(self._kubectl, provider)
+        return self.planned()
+
+    def planned(self) -> Result:
+        """The result of this step if it has something to do."""
+        form = "encrypted" if self.params["encrypt"] else "unencrypted"
+        steps = {
+            "generate": [f"generate a key in {PATH}"],
+            "install": [f"copy the key to {PATH}"],
+            "switch": [f"write new Secrets {form}"],
+            "record": [f"record that all Secrets are {form}"],
+            "rewrite": [f"store all Secrets {form}", *(["compact and defragment etcd"] * self.params["encrypt"])],
+        }
+        return changed(steps.get(self.params["step"], []))
+
+    @cached_property
+    def _kubectl(self) -> Kubectl:
+        return cluster_facts.own_api_server(self.runner, self.disk, REQUEST_SECONDS)
+
+    def _rewrite_secrets(self, config: Config, membership: Membership, prefix: str) -> int:
+        """Rewrite Secrets until etcd has none in the old form, and return their number."""
+
+        def outdated() -> list[str]:
+            endpoint = max(membership.query().members, key=lambda member: member.healthy).client_urls[0]
+            values = stored_secrets.read(membership.gateway, endpoint, prefix)
+            return [name for name, value in values if not config.is_current(value)]
+
+        remaining = initial = outdated()
+        for _pass in range(REWRITE_PASSES):
+            errors = [self._touch(remaining[at : at + BATCH_SIZE]) for at in range(0, len(remaining), BATCH_SIZE)]
+            remaining = remaining and outdated()
+            if not remaining:
+                return len(initial)
+        reason = log_lines.sanitized(next(filter(None, errors), "the API server reported no error"))
+        problem = f"{len(remaining)} Secrets could not be rewritten, such as {remaining[0]}: {reason}"
+        raise QuorumError("E2592", problem, "let admission webhooks and policies accept the update, then run again")
+
+    def _touch(self, names: list[str]) -> str:
+        """Send each Secret an empty patch, for which the API server rewrites it. Returns kubectl's error, if any."""
+        metadata = (dict(zip(("namespace", "name"), name.split("/"))) for name in names)
+        stubs = "\n".join(json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": one}) for one in metadata)
+        result = self._kubectl.run(["patch", "-f", "-", "--type=merge", "--patch={}"], stubs)
+        return "" if result.ok else result.reason()
+
+
+def _parse(text: str, source: str = PATH) -> Config:
+    config = secret_encryption.parse(text)
+    if config is None:
+        fix = "copy the file from another control plane, or restore it with restore.yml"
+        raise QuorumError("E2591", f"{source} is missing, or was not written by this collection", fix)
+    return config
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": list(STEPS), "required": True},
+            "encrypt": {"type": "bool", "default": False},
+            "content": {"type": "str", "default": "", "no_log": True},
+            "timeout": {"type": "int", "default": 300},
+        },
+        supports_check_mode=True,
+    )
+    steps = Steps(module.params, SubprocessRunner(), Disk())
+    finish(module, steps.planned if module.check_mode else getattr(steps, module.params["step"]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,34 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the files on the controller that kube_control_plane_files names. They may be encrypted with ansible-vault."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Mapping
+
+from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
+
+from ..module_utils.inventory.model import Source
+from ..module_utils.kubeadm.control_plane_files import MAX_BYTES
+
+
+def read(values: Iterable[object], loader: DataLoader) -> dict[str, Source]:
+    """The file of each `src` in these values of the variable. Malformed values are skipped: a check reports them."""
+    entries = (entry for value in values if isinstance(value, list) for entry in value)
+    sources = {str(entry["src"]) for entry in entries if isinstance(entry, Mapping) and "src" in entry}
+    return {path: _read(path, loader) for path in sources}
+
+
+def _read(path: str, loader: DataLoader) -> Source:
+    if not (os.path.isabs(path) and os.path.isfile(path)):
+        return Source(problem="is not the absolute path of a file on the controller")
+    if os.path.getsize(path) > MAX_BYTES:
+        return Source(problem="is larger than 1 MiB")
+    try:
+        return Source(loader.get_text_file_contents(path).encode().decode())
+    except UnicodeError:
+        return Source(problem="is not UTF-8 text")
+    except AnsibleError as error:
+        return Source(problem=f"cannot be read: {error}")

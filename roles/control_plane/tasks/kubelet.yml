@@ -1,0 +1,8 @@
+# The static pods keep running, so the control plane stays in service.
+---
+- name: Kubelet | Apply the kubelet settings
+  quorum.kubernetes.kubeadm_config:
+    documents: "{{ control_plane_documents }}"
+    kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+    part: kubelet
+    timeout: "{{ control_plane_gate_timeout }}"

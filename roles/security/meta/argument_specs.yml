@@ -1,0 +1,38 @@
+---
+argument_specs:
+  main:
+    short_description: Encrypt or decrypt the Secrets of a cluster whose API servers have the key
+    options:
+      security_encrypt:
+        type: bool
+        description: Whether Secrets are stored encrypted.
+      security_new_cluster: &new_cluster
+        type: bool
+        description: Whether this run installs the cluster, which then encrypts from its first write.
+      security_timeout:
+        type: int
+        default: 300
+        description: Seconds to wait for an API server to reload the key, and for etcd to be healthy.
+  key:
+    short_description: Put the encryption key on control planes
+    options:
+      security_key_source:
+        type: str
+        description: The control plane that has or generates the key. It must be in the play.
+      security_generate_key:
+        type: bool
+        description: Whether that host generates a key if it has none. Never set it for a cluster that has lost its key.
+      security_new_cluster: *new_cluster
+  pod_security:
+    short_description: Check running pods against a Pod Security level
+    options:
+      security_pod_level:
+        type: str
+        description: The level, C(baseline) or C(restricted).
+      security_pod_exempt:
+        type: list
+        elements: str
+        description: Namespaces that are not checked.
+      security_pod_allow_violations:
+        type: bool
+        description: Whether violations only cause warnings.

@@ -1,0 +1,21 @@
+# Each task must succeed on all control planes before the next one starts, so the play needs any_errors_fatal and no serial.
+---
+- name: Wait until every API server can read encrypted Secrets
+  quorum.kubernetes.kube_encryption:
+    step: verify
+    timeout: "{{ security_timeout }}"
+  when: not security_new_cluster | bool
+
+- name: Switch the provider that API servers write Secrets with
+  quorum.kubernetes.kube_encryption:
+    step: switch
+    encrypt: "{{ security_encrypt }}"
+    timeout: "{{ security_timeout }}"
+  when: not security_new_cluster | bool
+
+- name: Make sure that etcd stores all Secrets with that provider
+  quorum.kubernetes.kube_encryption:
+    step: "{{ 'record' if security_new_cluster | bool else 'rewrite' }}"
+    encrypt: "{{ security_encrypt }}"
+    timeout: "{{ security_timeout }}"
+  run_once: true

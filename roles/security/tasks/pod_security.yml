@@ -1,0 +1,6 @@
+---
+- name: Pod Security | List the pods that the new level would reject
+  quorum.kubernetes.pod_security_info:
+    level: "{{ security_pod_level }}"
+    exempt: "{{ security_pod_exempt }}"
+    fail: "{{ not security_pod_allow_violations | bool }}"

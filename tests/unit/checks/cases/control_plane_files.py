@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Cases of checks/control_plane_files.py."""
+
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import OWN_FILE, OWN_FLAG, with_own_file
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, fact, repaired, reset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+
+FILES = "kube_control_plane_files"
+FILE = {"path": OWN_FILE, "content": "text"}
+MANAGE = value(FILES, [FILE])
+
+
+def entry(text, *earlier, **keys):
+    return Case("E0750", value(FILES, [*earlier, {**FILE, **keys}]), FILES, text, fix=MANAGE)
+
+
+def on_disk(host, fingerprint, recorded=""):
+    return fact(host, "files", {OWN_FILE: {"fingerprint": fingerprint, "recorded": recorded}})
+
+
+def unreadable_source(site):
+    site.set(FILES, [{"path": OWN_FILE, "src": "/site/keys"}]).raw.sources["/site/keys"] = Source(
+        problem="is not UTF-8 text"
+    )
+
+
+WRONG = [
+    entry("subdirectory", path="/etc/kubernetes/audit.yaml"),
+    entry("in path", path="/etc/kubernetes/a/../admin.conf"),
+    entry("reserved", path="/etc/kubernetes/pki/ca.key"),
+    entry("manifests", path="/etc/kubernetes/manifests/pod.yaml"),
+    entry("src", src="/site/keys"),
+    entry("to_nice_yaml", content={"kind": "Policy"}),
+    entry("1 MiB", content="x" * (1 << 20) + "x"),
+    entry("octal", mode=384),
+    entry("0644", mode="0644", secret=True),
+    entry("item 2", FILE),
+    entry("earlier", FILE, path=f"{OWN_FILE}/below"),
+    Case("E0750", unreadable_source, FILES, "/site/keys", fix=MANAGE),
+    Case("E1091", both(MANAGE, on_disk("cp2", "edited", "written")), "cp2", OWN_FILE, living),
+    Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, living, MANAGE),
+    Case("E1092", both(reset("cp3"), on_disk("cp3", "")), "cp3", OWN_FILE, with_own_file, MANAGE),
+    Case("W1093", both(on_disk("cp1", "a"), on_disk("cp2", "b")), OWN_FILE, "cp1 and cp2", with_own_file, repaired),
+    Case("W1093", on_disk("cp2", ""), "cp2", OWN_FILE, with_own_file, MANAGE),
+]
+
+RIGHT = {"an empty world-readable file": lambda: world().set(FILES, [{**FILE, "content": "", "mode": "644"}])}

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+import json
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.secret_encryption import (
+    PATH,
+    Config,
+    new_key,
+    parse,
+)
+from ansible_collections.quorum.kubernetes.plugins.modules import kube_encryption as module
+from ansible_collections.quorum.kubernetes.tests.unit.api.test_config_reload import metrics
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+
+
+class ControlPlane:
+    """An API server that reloads at once, with 250 Secrets in etcd. A webhook rejects updates of `rejected`."""
+
+    def __init__(self, root, monkeypatch):
+        self.disk = Host(root).write(paths.API_SERVER_MANIFEST, "- --advertise-address=10.0.0.11").disk
+        self.etcd = {f"default/s{number}": b"k8s\0" for number in range(250)}
+        self.record, self.rejected = "", ""
+        self.runner = FakeRunner().on("/metrics", lambda *_call: metrics(self.disk.read(PATH)))
+        self.runner.on("get configmap", lambda *_call: Result(0, json.dumps({"data": {"provider": self.record}})))
+        self.runner.on("apply", self._apply).on("patch", self._patch)
+        view = SimpleNamespace(members=[SimpleNamespace(healthy=True, client_urls=[""])])
+        monkeypatch.setattr(module.Membership, "query", lambda _self: view)
+        monkeypatch.setattr(module.stored_secrets, "read", lambda *_call: self.etcd.items())
+        monkeypatch.setattr(module.stored_secrets, "purge_plaintext", lambda *_call: ["purge"])
+
+    def step(self, name, encrypt=False, content=""):
+        params = {"step": name, "encrypt": encrypt, "content": content, "timeout": 0}
+        return getattr(module.Steps(params, self.runner, self.disk), name)()
+
+    def _apply(self, _argv, stdin):
+        self.record = json.loads(stdin)["data"]["provider"]
+        return Result(0)
+
+    def _patch(self, _argv, stdin):
+        config = parse(self.disk.read(PATH))
+        names = {"{namespace}/{name}".format(**json.loads(line)["metadata"]) for line in stdin.splitlines()}
+        value = f"k8s:enc:secretbox:v1:{config.key_name}:".encode() if config.encrypts else b"k8s\0"
+        self.etcd.update(dict.fromkeys(names - {self.rejected}, value))
+        return Result(1, "", "denied by webhook") if self.rejected in names else Result(0)
+
+
+@pytest.fixture
+def server(tmp_path, monkeypatch):
+    return ControlPlane(tmp_path, monkeypatch)
+
+
+def test_a_key_is_generated_once_and_only_on_request(server):
+    with pytest.raises(QuorumError, match="E2591"):
+        server.step("export")
+    first = server.step("generate")
+    assert not parse(first["content"]).encrypts
+    assert server.step("generate", True) == {"changed": False, "content": first["content"]}
+
+
+def test_installing_a_key_keeps_the_one_that_it_replaces(server):
+    old, new = server.step("generate")["content"], Config(new_key(), True).text
+    assert [server.step("install", content=new)["changed"] for _run in range(2)] == [True, False]
+    assert [server.disk.read(f"{paths.MANAGED_FILES}/{name}") for name in server.disk.names(paths.MANAGED_FILES)] == [
+        new,
+        old,
+    ]
+
+
+def test_on_and_off_again(server):
+    key_name = parse(server.step("generate")["content"]).key_name
+    for encrypt, provider, start in ((True, key_name, b"k8s:"), (False, "identity", b"k8s\0")):
+        assert server.step("switch", encrypt)["changed"]
+        assert server.record == ""
+        assert ("purge" in server.step("rewrite", encrypt)["diff"]["prepared"]) is encrypt
+        assert (server.record, {value[:4] for value in server.etcd.values()}) == (provider, {start})
+        assert not any(server.step(name, encrypt)["changed"] for name in ("verify", "switch", "rewrite"))
+
+
+def test_a_rejected_secret_is_named_and_the_work_is_not_recorded_as_done(server):
+    server.rejected = "default/s7"
+    server.step("generate", True)
+    with pytest.raises(QuorumError, match=r"E2592 .*default/s7: denied by webhook"):
+        server.step("rewrite", True)
+    assert server.record == ""

@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+import json
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.modules import pod_security_info as module
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+
+WARNINGS = (
+    'Warning: existing pods in namespace "shop" violate the new PodSecurity enforce level\nWarning: web: privileged\n'
+)
+
+
+def run(fail, check_mode):
+    namespaces = [{"metadata": {"name": name}} for name in ("default", "kube-system", "shop")]
+    runner = FakeRunner().on("get namespaces", Result(0, json.dumps({"items": namespaces})))
+    runner.on("label default --dry-run=server").on("label shop --dry-run=server", Result(0, "", WARNINGS))
+    return module.run({"level": "baseline", "exempt": ["kube-system"], "fail": fail}, check_mode, kubectl_of(runner))
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_violations_are_listed_if_they_are_allowed_and_in_check_mode(check_mode):
+    result = run(check_mode, check_mode)
+    assert result["violations"] == {"shop": ["web: privileged"]}
+    assert ("E2594" in str(result["warnings"])) is check_mode
+
+
+def test_violations_stop_a_real_run():
+    with pytest.raises(QuorumError, match=r"E2594 .*shop"):
+        run(True, False)

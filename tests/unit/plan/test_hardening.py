@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import cis
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+
+
+def hardened():
+    return world().set("kube_hardening", "cis")
+
+
+def settings(site, component="kube-apiserver"):
+    return drift.component_settings(site.plan()["configuration"][0], component)
+
+
+def test_without_any_item_the_plan_is_the_default_one():
+    assert hardened().set("kube_hardening_skip", list(cis.ITEMS)).plan() == world().plan()
+
+
+@pytest.mark.parametrize("item", cis.ITEMS)
+def test_each_item_can_be_skipped(item):
+    assert hardened().set("kube_hardening_skip", [item]).plan() != hardened().plan()
+
+
+def test_the_users_settings_take_precedence():
+    site = hardened().set(API, line("profiling=true")).set("kube_audit", False)
+    assert [flag for flag in settings(site) if "profiling" in flag or "audit" in flag] == ["--profiling=true"]
+    assert site.set("kube_kubelet_config", {"podPidsLimit": 9}).plan()["configuration"][1]["podPidsLimit"] == 9
+
+
+def test_admission_plugins_are_merged():
+    flags = line("enable-admission-plugins=AlwaysPullImages disable-admission-plugins=EventRateLimit")
+    for site in (
+        hardened().set(API, flags),
+        hardened().set("kube_cluster_configuration", {"apiServer": {"extraArgs": flags}}),
+    ):
+        plugins = drift.flag_value(settings(site), "enable-admission-plugins")
+        assert plugins == "NodeRestriction,AlwaysPullImages,DenyServiceExternalIPs"
+
+
+def test_all_kubelets_change_before_api_servers_verify_them():
+    site = living().set("kube_hardening", "cis")
+    assert site.plan()["kubelet_canary"] == ["w1", "cp1", "cp2", "cp3", "w2"]
+    assert site.set("kube_hardening_skip", ["kubelet-certificates"]).plan()["kubelet_canary"] == ["w1"]
