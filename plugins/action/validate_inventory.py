@@ -1,6 +1,5 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Action plugin of quorum.kubernetes.validate_inventory."""
 
 from __future__ import annotations
 

@@ -97,7 +97,6 @@ class CallbackModule(CallbackBase):
         self.v2_playbook_on_task_start(task, False)
 
     def v2_runner_on_start(self, host: Host, task: Task) -> None:
-        """Record that a host has started a task."""
         self._timeline.begin(host.get_name(), _task_id(task))
 
     def v2_runner_on_ok(self, result: CallbackTaskResult) -> None:
@@ -110,17 +109,14 @@ class CallbackModule(CallbackBase):
             self._print([text.labelled(f"          {self.host_label(result)}: ", lines)])
 
     def v2_runner_on_skipped(self, result: CallbackTaskResult) -> None:
-        """Record a skipped task."""
         self._record_result(result, SKIPPED)
 
     def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
-        """Show the message of the failure."""
         self._record_result(result, OK if ignore_errors else FAILED)
         if not (result.task.loop and "results" in result.result):
             self._report_failure(result, FAILED)
 
     def v2_runner_on_unreachable(self, result: CallbackTaskResult) -> None:
-        """Show which host cannot be reached."""
         self._record_result(result, UNREACHABLE)
         self._report_failure(result, UNREACHABLE)
 
@@ -129,7 +125,6 @@ class CallbackModule(CallbackBase):
         self._report_failure(result, FAILED, f" (item {self._base_helper('_get_item_label', result.result)})")
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
-        """Show that a task will be retried."""
         remaining = result.result.get("retries", 0) - result.result.get("attempts", 0)
         self._print([f"          {self.host_label(result)}: retrying ({remaining} retries left)"], C.COLOR_DEBUG)
 

@@ -6,8 +6,6 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Connection options for etcd."""
-
     DOCUMENTATION = r"""
 options:
   ca_cert:

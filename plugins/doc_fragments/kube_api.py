@@ -6,8 +6,6 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Options for API access and for pod eviction."""
-
     DOCUMENTATION = r"""
 options:
   kubeconfig:

@@ -6,8 +6,6 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Shared kubeadm options."""
-
     DOCUMENTATION = r"""
 options:
   ignore_preflight_errors:

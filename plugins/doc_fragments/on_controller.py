@@ -6,8 +6,6 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Support for check mode and diff mode."""
-
     DOCUMENTATION = r"""
 attributes:
   check_mode:

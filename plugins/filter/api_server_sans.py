@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.api_server_sans."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -72,7 +70,6 @@ def api_server_sans(
     load_balancers: Sequence[sans.Host] = (),
     extra: Sequence[str] = (),
 ) -> list[str]:
-    """See DOCUMENTATION."""
     for name, value in (("control planes", control_planes), ("load_balancers", load_balancers)):
         if not isinstance(value, (list, tuple)) or not all(isinstance(host, dict) for host in value):
             raise AnsibleFilterError(f"quorum.kubernetes.api_server_sans expects a list of dicts as {name}")
@@ -80,8 +77,5 @@ def api_server_sans(
 
 
 class FilterModule:
-    """Registers the filter with Ansible."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
-        """Return the filters by name."""
         return {"api_server_sans": api_server_sans}

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.ca_cert_hash."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -42,7 +40,6 @@ from ..module_utils.host import x509
 
 
 def ca_cert_hash(pem: object) -> str:
-    """See DOCUMENTATION."""
     if not isinstance(pem, str):
         raise AnsibleFilterError(f"quorum.kubernetes.ca_cert_hash expects a PEM string, got {type(pem).__name__}")
     try:
@@ -52,7 +49,5 @@ def ca_cert_hash(pem: object) -> str:
 
 
 class FilterModule:
-    """Ansible's entry point."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
         return {"ca_cert_hash": ca_cert_hash}

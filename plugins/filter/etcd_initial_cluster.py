@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.etcd_initial_cluster."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -42,7 +40,6 @@ from ..module_utils.etcd.bootstrap import initial_cluster
 
 
 def etcd_initial_cluster(members: object) -> str:
-    """See DOCUMENTATION."""
     if not isinstance(members, (list, tuple)) or not all(isinstance(member, dict) for member in members):
         raise AnsibleFilterError("quorum.kubernetes.etcd_initial_cluster expects a list of dicts")
     try:
@@ -52,8 +49,5 @@ def etcd_initial_cluster(members: object) -> str:
 
 
 class FilterModule:
-    """Registers the filter with Ansible."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
-        """The filters by name."""
         return {"etcd_initial_cluster": etcd_initial_cluster}

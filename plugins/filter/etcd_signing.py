@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.etcd_signing."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -48,7 +46,6 @@ from ..module_utils.etcd.certificates import SigningPlan, signing_plan
 
 
 def etcd_signing(reports: object, candidates: object) -> SigningPlan:
-    """See DOCUMENTATION."""
     if not isinstance(reports, dict) or not all(isinstance(report, dict) for report in reports.values()):
         raise AnsibleFilterError("quorum.kubernetes.etcd_signing expects a dict of results by host")
     if not isinstance(candidates, (list, tuple)):
@@ -57,8 +54,5 @@ def etcd_signing(reports: object, candidates: object) -> SigningPlan:
 
 
 class FilterModule:
-    """Registers the filter with Ansible."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
-        """The filters by name."""
         return {"etcd_signing": etcd_signing}

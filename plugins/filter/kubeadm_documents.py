@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.kubeadm_documents."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -61,7 +59,6 @@ from ..module_utils.kubeadm import documents
 
 
 def kubeadm_documents(settings: object, kind: str) -> list[documents.Document]:
-    """See DOCUMENTATION."""
     if not isinstance(settings, dict):
         raise AnsibleFilterError(
             f"quorum.kubernetes.kubeadm_documents expects a dict of settings, got {type(settings).__name__}"
@@ -73,8 +70,5 @@ def kubeadm_documents(settings: object, kind: str) -> list[documents.Document]:
 
 
 class FilterModule:
-    """Registers the filter with Ansible."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
-        """Return the filters by name."""
         return {"kubeadm_documents": kubeadm_documents}

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.to_toml."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -39,7 +37,6 @@ from ..module_utils.host import toml
 
 
 def to_toml(document: object) -> str:
-    """See DOCUMENTATION."""
     if not isinstance(document, Mapping):
         raise AnsibleFilterError(f"quorum.kubernetes.to_toml expects a dict, got {type(document).__name__}")
     try:
@@ -49,7 +46,5 @@ def to_toml(document: object) -> str:
 
 
 class FilterModule:
-    """Ansible's entry point."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
         return {"to_toml": to_toml}

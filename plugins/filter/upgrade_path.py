@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.upgrade_path."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -45,7 +43,6 @@ from ..module_utils.core import versions
 
 
 def upgrade_path(current: object, target: object) -> list[str]:
-    """See DOCUMENTATION."""
     parsed = []
     for text in (current, target):
         version = versions.parse(text) if isinstance(text, str) else None
@@ -59,7 +56,5 @@ def upgrade_path(current: object, target: object) -> list[str]:
 
 
 class FilterModule:
-    """Ansible's entry point."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
         return {"upgrade_path": upgrade_path}

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Lookup quorum.kubernetes.after_variables."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -46,8 +44,6 @@ from ..plugin_utils.ansible_types import TaskVars
 
 
 class LookupModule(LookupBase):
-    """See DOCUMENTATION."""
-
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         workers.tune()  # called here because every playbook runs this lookup before its first task

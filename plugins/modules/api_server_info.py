@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.api_server_info."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -101,7 +99,6 @@ def run(
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "others": {"type": "list", "elements": "str", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install packages from signed repositories."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -186,7 +184,6 @@ from ..module_utils.host.package_manager import install
 
 
 def main() -> None:
-    """Run the module."""
     absent = {
         "name": {"type": "str", "required": True},
         "proof": {"type": "path", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.check_info."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -84,7 +82,6 @@ DEFAULT_PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "paths": {"type": "list", "elements": "path", "default": DEFAULT_PATHS},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.cluster_addons."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -198,7 +196,6 @@ def _wait_ready(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "addons": {"type": "dict", "default": {}},

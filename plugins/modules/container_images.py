@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pull images before they are needed."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -72,7 +70,6 @@ from ..module_utils.host.pulls import pull_missing
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(argument_spec=options.IMAGES, supports_check_mode=True)
     try:
         pulled = pull_missing(SubprocessRunner(), module.params, module.check_mode)

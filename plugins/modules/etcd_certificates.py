@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Manage the keys and certificates of external etcd."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -211,12 +209,10 @@ def sign_requests(module: AnsibleModule, pki: Pki) -> Result:
 
 
 def run(module: AnsibleModule, pki: Pki) -> Result:
-    """Request or sign certificates, depending on the state."""
     return request_certificates(module, pki) if module.params["state"] == "requested" else sign_requests(module, pki)
 
 
 def main() -> None:
-    """Run the module."""
     certificate = {
         "name": {"type": "str", "required": True},
         "common_name": {"type": "str", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Check whether etcd is healthy, and whether a membership change or restart is safe."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -194,7 +192,6 @@ def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     step = {
         "action": {"type": "str", "choices": list(ACTIONS), "required": True},
         "member": {"type": "str", "required": True},

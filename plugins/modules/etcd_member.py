@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Add, promote and remove etcd members, and move leadership."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -91,7 +89,6 @@ from ..module_utils.etcd.membership import Membership
 
 
 def run(module: AnsibleModule, membership: Membership) -> Result:
-    """Change the member and return the module's result."""
     params = module.params
     if params["state"] == "learner":
         require(params, "name", "peer_urls")
@@ -107,7 +104,6 @@ def run(module: AnsibleModule, membership: Membership) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **etcd_options.CONNECTION,

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install the etcd binaries from a release archive."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -170,7 +168,6 @@ def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) 
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
-    """Bring the host to the desired state and return the module's result."""
     params, changes = module.params, []
     data_dir, directory = params["data_directory"], params["directory"]
     if data_dir:
@@ -195,7 +192,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     url = "https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz"
     programs = list(etcd_release.PROGRAMS)
     module = AnsibleModule(

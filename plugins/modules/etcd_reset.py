@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Remove external etcd from a host."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -146,7 +144,6 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "leave_cluster": {"type": "bool", "default": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Restore an etcd snapshot on this host."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -115,8 +113,6 @@ from ..module_utils.etcd.snapshots import EtcdUtl
 
 
 class Params(TypedDict):
-    """The module's options."""
-
     snapshot: str
     expected: snapshots.SnapshotInfo
     verify_only: bool
@@ -165,7 +161,6 @@ def restore_member(params: Params, etcdutl: EtcdUtl) -> str:
 
 
 def run(params: Params, runner: Runner, check_mode: bool) -> Result:
-    """Verify, restore, and return the module's result."""
     etcdutl = EtcdUtl(runner, params["etcdutl"])
     etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
     status = snapshots.verify(
@@ -185,7 +180,6 @@ def run(params: Params, runner: Runner, check_mode: bool) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "snapshot": {"type": "path", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Start, join and restart the etcd member of this host."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -333,7 +331,6 @@ class LocalMember:
 
 
 def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:
-    """Start, join or restart the member, and return the module's result."""
     member, needs = LocalMember(module, membership, runner), ""
     if module.params["state"] == "started":
         needs = member.start()
@@ -352,7 +349,6 @@ def peer_endpoints(members: list[etcd_bootstrap.MemberSpec], local_name: str) ->
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **etcd_options.CONNECTION,

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Configure a host in one task."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -189,7 +187,6 @@ from ..module_utils.host.kernel import KernelView
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={**options.CONFIGURATION, "hidden": {**options.STRING_LIST, "no_log": True}},
         supports_check_mode=True,

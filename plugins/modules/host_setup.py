@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install packages, configure a host and pull images in one task."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -168,7 +166,6 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
 
 
 def main() -> None:
-    """Run the module."""
     url = {"type": "str", "default": "", "no_log": True}  # a proxy URL may contain a password
     proxy = {"http_proxy": url, "https_proxy": url, "no_proxy": {"type": "str", "default": ""}}
     module = Module(

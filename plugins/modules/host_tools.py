@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.host_tools."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -69,7 +67,6 @@ from ..module_utils.host import proxy
 
 
 def converge(module: AnsibleModule, disk: Disk) -> Result:
-    """Install or remove the tools."""
     if tools.is_unmanaged(disk):
         return {"changed": False, "theirs": True}
     if module.params["tools"]:
@@ -82,7 +79,6 @@ def converge(module: AnsibleModule, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "tools": {"type": "list", "elements": "str", "choices": ["helm"], "default": []},

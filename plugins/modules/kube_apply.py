@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_apply."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -160,7 +158,6 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "name": {"type": "str", "default": "objects"},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_drain."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -104,7 +102,6 @@ from ..module_utils.core.runner import SubprocessRunner
 
 
 def run(drainer: Drainer, state: str, own_only: bool) -> Result:
-    """Bring the node into the desired state and return the module's result."""
     pods: list[str] = []
     blockers: list[str] = []
     if state == "schedulable":
@@ -121,7 +118,6 @@ def run(drainer: Drainer, state: str, own_only: bool) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "node": {"type": "str", "required": True},

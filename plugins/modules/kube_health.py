@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_health."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -341,7 +339,6 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "api_ready": {"type": "bool", "default": False},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_node."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -126,7 +124,6 @@ def patch_node(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> No
 
 
 def main() -> None:
-    """Entry point."""
     node = {
         "name": {"type": "str", "required": True},
         "labels": {"type": "dict", "default": {}},

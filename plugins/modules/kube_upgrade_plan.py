@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_upgrade_plan."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -144,7 +142,6 @@ def refuse_forbidden_evictions(forbidden: dict[str, list[Blocker]]) -> None:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "version": {"type": "str", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_certificate_key."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -79,7 +77,6 @@ def upload(runner: Runner, kubectl: Kubectl, disk: Disk, kubeconfig: str, direct
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={"kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"}},
         supports_check_mode=True,

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_info."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -249,8 +247,6 @@ from ..module_utils.facts import gather
 
 
 class Params(gather.Options):
-    """The options of this module."""
-
     asked: float
     running_timeout: int
 
@@ -266,7 +262,6 @@ def run(params: Params, runner: Runner, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "node_name": {"type": "str", "default": ""},

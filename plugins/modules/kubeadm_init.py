@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_init."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -134,7 +132,6 @@ def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: L
 
 
 def main() -> None:
-    """Entry point."""
     options = {
         "documents": {"type": "list", "elements": "dict", "required": True},
         "clean": {"type": "bool", "default": False},

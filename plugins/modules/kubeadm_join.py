@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_join."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -262,7 +260,6 @@ def wait_for_earlier_joins(params: Params, long_command: LongCommand, configurat
 
 
 def main() -> None:
-    """Entry point."""
     options = {
         "documents": {"type": "list", "elements": "dict", "required": True},
         "token": {"type": "str", "default": "", "no_log": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_repair."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -85,7 +83,6 @@ class Params(TypedDict):
 
 
 def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
-    """Restore what is missing and return the module's result."""
     desired = drift.desired_configuration(params["documents"])
     repair = Repair(runner, disk, desired)
     restored = [ADMIN_BINDING] if repair.is_locked_out() else []
@@ -102,7 +99,6 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "documents": {"type": "list", "elements": "dict", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_reset."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -93,7 +91,6 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "leave_cluster": {"type": "bool", "default": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_token."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -122,7 +120,6 @@ def ttl_seconds(ttl: str) -> int:
 
 
 def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: float) -> Result:
-    """Create a token and return the module's result."""
     lifetime = ttl_seconds(params["ttl"])
     ca_cert_hash = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
     if check_mode:
@@ -163,7 +160,6 @@ def delete(kubectl: Kubectl, params: Params, check_mode: bool) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["present", "absent", "cleanup"], "default": "present"},

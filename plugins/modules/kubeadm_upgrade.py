@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_upgrade."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -232,7 +230,6 @@ def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:
 
 
 def main() -> None:
-    """Entry point."""
     options = {
         "version": {"type": "str", "required": True},
         "timeouts": {"type": "dict", "default": {}},

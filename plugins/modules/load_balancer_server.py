@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Drain an API server in haproxy, or re-enable it."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -140,7 +138,6 @@ def connect_and_run(params: Options, check_mode: bool) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "name": {"type": "str", "default": ""},

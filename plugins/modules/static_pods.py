@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.static_pods."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -70,7 +68,6 @@ class Params(TypedDict):
 
 
 def control_kubelet(runner: Runner, verb: str) -> None:
-    """Start or stop the kubelet."""
     run_checked(
         runner, ["systemctl", verb, "kubelet"], "E2360", "check the kubelet's log: journalctl -u kubelet", timeout=120
     )
@@ -93,7 +90,6 @@ def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
 
 
 def start(runner: Runner, check_mode: bool) -> list[str]:
-    """Start the kubelet."""
     if is_kubelet_active(runner):
         return []
     if not check_mode:
@@ -102,13 +98,11 @@ def start(runner: Runner, check_mode: bool) -> list[str]:
 
 
 def run(params: Params, runner: Runner, check_mode: bool) -> Result:
-    """Bring the host to the desired state and return the module's result."""
     steps = stop(params, runner, check_mode) if params["state"] == "stopped" else start(runner, check_mode)
     return {"changed": bool(steps), "steps": steps}
 
 
 def main() -> None:
-    """Run the module."""
     components = ["kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd"]
     module = AnsibleModule(
         argument_spec={

@@ -48,7 +48,6 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True) -> R
 
 
 def write(path: str, text: str) -> None:
-    """Write a report file."""
     try:
         with open(path, "w", encoding="utf-8") as stream:
             stream.write(text)

@@ -58,7 +58,6 @@ class StatusLine:
             self._paused = True
 
     def resume(self) -> None:
-        """Show the line again."""
         with self._lock:
             self._paused = False
         self._draw()

@@ -60,7 +60,6 @@ class Timeline:
 
     @property
     def phase(self) -> Phase | None:
-        """Return the current phase."""
         return self.phases[-1] if self.phases else None
 
     def elapsed(self) -> float:

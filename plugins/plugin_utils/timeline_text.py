@@ -130,7 +130,6 @@ def cluster_summary(summary: Summary) -> list[str]:
 
 
 def node_row(node: NodeSummary) -> tuple[str, str, str, str, str]:
-    """Return the columns of one node."""
     roles = node.get("roles") or ()
     return (
         str(node.get("name", "")),

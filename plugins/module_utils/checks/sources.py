@@ -12,7 +12,6 @@ from .findings import Finding
 
 
 def unread(raw: RawInventory) -> Iterator[Finding]:
-    """Report inventory sources that Ansible skipped or parsed incorrectly."""
     for part in raw.unread:
         place = f"{part.file} line {part.line}" if part.line else part.file
         yield Finding(part.code, place, "", part.wrong, part.fix, blocks=part.blocks)

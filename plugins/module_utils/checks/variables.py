@@ -264,7 +264,6 @@ def _mismatch_finding(inventory: Inventory, name: str, first: str, host: str) ->
 
 
 def check_minimums(inventory: Inventory) -> Iterator[Finding]:
-    """Check that numbers are at least their minimum."""
     for name, variable in VARIABLES.items():
         if (minimum := variable.minimum) is not None and inventory.number(name) < minimum:
             yield about(inventory, "E0912", name, f"must be at least {minimum}", f"set it to {minimum} or more")

@@ -21,7 +21,6 @@ def server_url(host: str, port: int | str) -> str:
 
 
 def etcd_client_url(address: str) -> str:
-    """The client URL of the etcd member at this address."""
     return server_url(address, ETCD_CLIENT_PORT)
 
 

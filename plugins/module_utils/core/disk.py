@@ -99,7 +99,6 @@ class Disk:
             os.remove(self.path(path))
 
     def remove_if_empty(self, directory: str) -> None:
-        """Remove a directory if it is empty."""
         with contextlib.suppress(OSError):
             os.rmdir(self.path(directory))
 

@@ -69,7 +69,6 @@ class SubprocessRunner:
         env: Mapping[str, str] | None = None,
         timeout: float | None = None,
     ) -> Result:
-        """Run argv; see Runner.run."""
         path = os.environ.get("PATH", "")
         environment = dict(os.environ, LC_ALL="C.UTF-8", PATH=f"{path}:{SYSTEM_PATH}" if path else SYSTEM_PATH)
         # Kubernetes tools must reach the API server without the host's proxy. apt is unaffected: it reads no_proxy.

@@ -136,7 +136,6 @@ class Pki:
         self.directory = directory
 
     def path(self, name: str) -> str:
-        """The path of a file in this directory."""
         return os.path.join(self.directory, name)
 
     def read(self, name: str) -> str:

@@ -99,7 +99,6 @@ class HttpGateway:
         self._context: ssl.SSLContext | None = None
 
     def call(self, endpoint: str, path: str, body: Mapping[str, object]) -> Any:
-        """Send one request; see Gateway."""
         with self._post(endpoint, path, body) as response:
             parsed = json.loads(response.read())
         if not isinstance(parsed, dict):
@@ -158,7 +157,6 @@ def split_endpoint(endpoint: str) -> tuple[str, int]:
 
 
 def unreachable(endpoint: str, reason: object) -> QuorumError:
-    """The error for a member that does not respond."""
     detail = str(reason) or type(reason).__name__
     return QuorumError("E2301", f"etcd at {endpoint} did not respond: {detail}", "check the member's log")
 

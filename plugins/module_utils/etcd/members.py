@@ -34,8 +34,6 @@ class MemberEntry(TypedDict, total=False):
 
 
 class ResponseHeader(TypedDict, total=False):
-    """The header of every response."""
-
     cluster_id: str
     member_id: str
     revision: str
@@ -307,7 +305,6 @@ def disagreements(cluster: ClusterView) -> list[str]:
 
 
 def _member_problems(member: Member) -> list[str]:
-    """The problems of a single member."""
     problems = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
         problems.append(f"{member.label} was added but has never started")

@@ -50,7 +50,6 @@ class Params(TypedDict):
 
 
 def gateway_of(params: Params) -> etcd_client.HttpGateway:
-    """Return the gateway that the options describe."""
     credentials = Credentials(params["ca_cert"], params["client_cert"], params["client_key"])
     return etcd_client.HttpGateway(credentials, params["request_timeout"])
 

@@ -25,7 +25,6 @@ PREINSTALLED = "# There before: "
 
 
 def sources_path(name: str) -> str:
-    """The sources file of a repository."""
     return f"/etc/apt/sources.list.d/{name}.sources"
 
 

@@ -45,7 +45,6 @@ class HostConfig:
         self._changed_paths: set[str] = set()
 
     def load_modules(self, names: list[str]) -> None:
-        """Load missing kernel modules."""
         for name in names:
             if self._kernel.has_module(name):
                 continue
@@ -91,7 +90,6 @@ class HostConfig:
             raise QuorumError("E2404", f"the new {file.path} failed validation: {reason}")
 
     def remove_files(self, paths: list[str]) -> None:
-        """Remove files that must not exist."""
         for path in paths:
             if not os.path.lexists(path):
                 continue

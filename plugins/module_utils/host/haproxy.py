@@ -148,7 +148,6 @@ class Server:
         return changed
 
     def would_drain(self) -> bool:
-        """Whether drain would change something."""
         this_server, other_servers = self.states()
         return not this_server.admin & DRAINED and any(state.serves for state in other_servers)
 

@@ -35,7 +35,6 @@ class State(TypedDict):
 
 
 def state(addresses: Sequence[Address], disk: Disk) -> State:
-    """The state of the overlay network on this node."""
     local = next((address for address in addresses if address["interface"] == INTERFACE), None)
     flags = {name: disk.read(f"/sys/class/net/{name}/flags").strip() for name in (INTERFACE, BRIDGE)}
     return {

@@ -97,7 +97,6 @@ def operating_system(disk: Disk) -> OperatingSystem:
 
 
 def machine(disk: Disk) -> Machine:
-    """Gather the hardware and kernel facts."""
     uname = platform.uname()
     return {
         "machine_id": disk.read("/etc/machine-id").strip(),

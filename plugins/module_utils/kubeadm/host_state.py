@@ -79,7 +79,6 @@ class State:
 
 
 def classify(observed: Observed) -> State:
-    """Derive the state of one host."""
     if not (observed.files or observed.etcd_data or known_manifests(observed.manifests)):
         return State(NONE)
     role = _role(observed)
