@@ -25,3 +25,26 @@ options:
     type: bool
     default: false
 """
+
+    ROLLOUT = r"""
+options:
+  timeout:
+    description: >-
+      Seconds without progress after which a rollout is rolled back. With V(0) the objects are applied without
+      a canary, and nothing is verified.
+    type: int
+    default: 300
+  verify_traffic:
+    description: >-
+      Whether to verify the canary of a C(hostNetwork) DaemonSet by starting a pod on its node and connecting to it from
+      this host. Disable it for a CNI change that interrupts traffic between nodes until all of them are updated.
+    type: bool
+    default: true
+attributes:
+  check_mode:
+    support: full
+    description: Runs C(kubectl diff). If no cluster exists yet, reports all objects as changed.
+  diff_mode:
+    support: full
+    description: Shows the output of C(kubectl diff).
+"""

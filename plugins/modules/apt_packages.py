@@ -17,6 +17,8 @@ description:
   - With O(absent) it purges packages and the dependencies that nothing else needs. If another package depends on one of
     them, the task fails (E2417) and changes nothing.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   repositories:
     description: Repositories that the packages come from.
@@ -118,10 +120,6 @@ options:
     type: list
     elements: str
     default: []
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   lock_timeout:
     description: Seconds to wait while another process holds an apt or dpkg lock.
     type: int

@@ -18,6 +18,7 @@ description:
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
+  - quorum.kubernetes.proxy
 options:
   addons:
     description:
@@ -35,10 +36,6 @@ options:
     description: URL prefix for manifest downloads.
     type: str
     default: "https:/"
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   measured:
     description: The nodes that an add-on's metrics API (C(measures)) must list. By default, all Ready nodes.
     type: list

@@ -16,6 +16,8 @@ description:
     Fails before any change if the directory contains other files or is a system directory, or if the host has an
     unmanaged service named C(etcd).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   version:
     description: The etcd version, as C(MAJOR.MINOR.PATCH).
@@ -39,10 +41,6 @@ options:
     description: Directory of the binaries.
     type: path
     default: /usr/local/bin
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   data_directory:
     description: Data directory, if a member will run on this host.
     type: path

@@ -261,14 +261,10 @@ class LocalMember:
             return
         self._check_version()
         self._wait_until_restart_is_safe()
-        if self._has_peers:
+        if len(self._params["members"]) > 1:
             self.steps += self._membership.follow(*self._identifiers).steps
         self._control_service("restart the member", "restart")
         self._wait_until_healthy()
-
-    @property
-    def _has_peers(self) -> bool:
-        return len(self._params["members"]) > 1
 
     def _decide_start(self) -> etcd_bootstrap.Start:
         all_members_empty = self._params["nobody_has_data"]

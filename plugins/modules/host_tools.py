@@ -14,6 +14,8 @@ description:
   - Sets up bash completion for helm and kubectl, which requires the package C(bash-completion).
   - Removes Helm and the completions if O(tools) is empty.
   - Changes nothing if C(/usr/local/bin/helm) exists and was not installed by this module.
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   tools:
     description: The tools to install.
@@ -29,10 +31,6 @@ options:
     description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
 attributes:
   check_mode:
     support: full

@@ -25,23 +25,13 @@ description:
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
+  - quorum.kubernetes.proxy
+  - quorum.kubernetes.kube_api.rollout
 options:
   name:
     description: Name of this set of objects, as a DNS label. An interrupted change is resumed under the same name.
     type: str
     default: objects
-  timeout:
-    description: >-
-      Seconds without progress after which a rollout is rolled back. With V(0) the objects are applied without
-      a canary, and nothing is verified.
-    type: int
-    default: 300
-  verify_traffic:
-    description: >-
-      Whether to verify the canary of a C(hostNetwork) DaemonSet by starting a pod on its node and connecting to it from
-      this host. Disable it for a CNI change that interrupts traffic between nodes until all of them are updated.
-    type: bool
-    default: true
   objects:
     description: Kubernetes objects as dictionaries.
     type: list
@@ -71,17 +61,6 @@ options:
       uses its own API server.
     type: bool
     default: false
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
-attributes:
-  check_mode:
-    support: full
-    description: Runs C(kubectl diff). If no cluster exists yet, reports all objects as changed.
-  diff_mode:
-    support: full
-    description: Shows the output of C(kubectl diff).
 """
 
 EXAMPLES = r"""

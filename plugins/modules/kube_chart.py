@@ -22,6 +22,8 @@ description:
     CustomResourceDefinitions, namespaces, volumes and Secrets are never deleted.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
+  - quorum.kubernetes.proxy
+  - quorum.kubernetes.kube_api.rollout
 options:
   name:
     description: Name of the release, which many charts use in names of objects.
@@ -55,35 +57,12 @@ options:
     description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
-  timeout:
-    description: >-
-      Seconds without progress after which a rollout is rolled back. With V(0) the objects are applied without
-      a canary, and nothing is verified.
-    type: int
-    default: 300
-  verify_traffic:
-    description: >-
-      Whether to verify the canary of a C(hostNetwork) DaemonSet by starting a pod on its node and connecting to it from
-      this host. Disable it for a CNI change that interrupts traffic between nodes until all of them are updated.
-    type: bool
-    default: true
   overwrite:
     description: >-
       Whether to change values in the ConfigMaps of a chart that another tool installed, such as
       C(helm install). If false, the module fails before any change and lists the keys that differ.
     type: bool
     default: true
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
-attributes:
-  check_mode:
-    support: full
-    description: Runs C(kubectl diff). If no cluster exists yet, reports all objects as changed.
-  diff_mode:
-    support: full
-    description: Shows the output of C(kubectl diff).
 """
 
 EXAMPLES = r"""

@@ -246,20 +246,20 @@ def describe(endpoints: Sequence[str], credentials: Credentials, timeout: float 
         return ClusterView((), error.problem).as_dict()
 
 
-def kubernetes_nodes(gateway: Gateway, endpoint: str, prefix: str = "/registry") -> list[str]:
+def kubernetes_nodes(gateway: Gateway, endpoint: str) -> list[str]:
     """The names of the Node objects in etcd. Reads only their keys."""
-    key_prefix = f"{prefix}/minions/"
+    key_prefix = "/registry/minions/"
     body = {"key": _base64(key_prefix), "range_end": _base64(key_prefix[:-1] + "0"), "keys_only": True}
     keys = [base64.b64decode(entry["key"]).decode() for entry in _range(gateway, endpoint, body)]
     return sorted(key[len(key_prefix) :] for key in keys)
 
 
-def cluster_uid(gateway: Gateway, endpoint: str, prefix: str = "/registry") -> str:
+def cluster_uid(gateway: Gateway, endpoint: str) -> str:
     """The UID of the namespace kube-system, which identifies the cluster. "" if it is missing or encrypted.
 
     The read is serializable, so it works without quorum. The first UID in the stored object is metadata.uid.
     """
-    body = {"key": _base64(f"{prefix}/namespaces/kube-system"), "serializable": True}
+    body = {"key": _base64("/registry/namespaces/kube-system"), "serializable": True}
     for entry in _range(gateway, endpoint, body):
         match = _UID.search(base64.b64decode(entry["value"]))
         return match.group().decode() if match else ""

@@ -12,6 +12,7 @@ from typing import TypedDict
 
 from ..core.disk import Disk
 from ..core.runner import Runner
+from . import tcp
 from .network import Address
 
 INTERFACE = "flannel.1"
@@ -58,15 +59,11 @@ def peers_to_probe(peers: list[str], local_addresses: list[str]) -> list[str]:
     return [*following, *(address for address in peers if address not in following)][:MAX_PEERS]
 
 
-def is_reachable(runner: Runner, address: str, port: int = CLOSED_PORT, seconds: float = TIMEOUT_SECONDS) -> bool:
+def is_reachable(runner: Runner, address: str, port: int = CLOSED_PORT) -> bool:
     """Whether the address is reachable by TCP or ICMP. A firewall may block one of them."""
-    try:
-        with socket.create_connection((address, port), timeout=seconds):
-            return True
-    except ConnectionRefusedError:
+    if tcp.connect(address, port, TIMEOUT_SECONDS) in ("", tcp.REFUSED):
         return True
-    except OSError:
-        return runner.run(["ping", "-c", "1", "-W", "1", address], timeout=5).ok
+    return runner.run(["ping", "-c", "1", "-W", "1", address], timeout=5).ok
 
 
 def passes_full_mtu(runner: Runner, address: str, mtu: int) -> bool:

@@ -25,10 +25,6 @@ class Runtime(NamedTuple):
         return f"unix://{self.socket}"
 
     @property
-    def config_directory(self) -> str:
-        return self.config.rpartition("/")[0]
-
-    @property
     def log_command(self) -> str:
         return f"journalctl -u {self.service}"
 

@@ -1,6 +1,6 @@
 ---
 argument_specs:
-  main: &begin
+  main:
     short_description: Cordon and drain a node
     options: &options
       maintenance_node_name:
