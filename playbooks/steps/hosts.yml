@@ -1,5 +1,6 @@
 ---
-# Sets `quorum_plan`, `quorum_host` and the `quorum_*` groups. `__purpose` is the purpose option of cluster_plan.
+# Sets `quorum_plan` (what this run will do), `quorum_host` (one host's part of it) and the `quorum_*` groups that later
+# plays target. The importing playbook sets `__purpose`: build, upgrade, maintain or restore.
 
 # With --tags inventory this play gets no hosts, because Ansible spends time on each host even if all tasks are skipped.
 # The `quorum_*` groups are then not created, so the later plays have no hosts either.

@@ -1,6 +1,8 @@
 ---
-# Runs before any host is contacted. `__confirmations` are variables that must come from the command line. `__warnings` says
-# whether warnings are printed. `__operation` decides which errors stop the playbook (module_utils/checks/scope.py).
+# Runs before any host is contacted. The importing playbook can set:
+#   __operation      its operation, which decides which errors stop it (module_utils/checks/scope.py)
+#   __confirmations  the kube_confirm_* variables that must come from the command line
+#   __warnings       whether warnings are printed
 
 # For speed the play targets a single host, because Ansible collects the variables of every host in a play. It falls back to
 # localhost so that an empty inventory is reported too. With --limit it targets all hosts, because any one may be excluded.

@@ -78,7 +78,7 @@ def run(
     """Return the module's result. Raises QuorumError if this remains the last ready API server."""
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
-        raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+        raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
     local_address, port = api
     peers = [peer for peer in module.params["others"] if peer != local_address]
     ca_path = disk.path(paths.CA_CERTIFICATE)

@@ -109,7 +109,7 @@ def refuse_active_member(gateway: Gateway) -> None:
     """Raise QuorumError if the local member responds and has peers, which may need it for quorum."""
     members = etcd_client.query_cluster(gateway, [LOCAL_ENDPOINT]).members
     if len(members) > 1:
-        fix = "remove the member first (etcd_member with state absent, on another host), or remove the whole cluster"
+        fix = "remove the member first (run etcd_member with state=absent on another host), or reset the whole cluster"
         raise QuorumError("E2337", f"etcd on this host is still one of {len(members)} members of its cluster", fix)
 
 

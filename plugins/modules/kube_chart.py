@@ -15,7 +15,7 @@ description:
   - Downloads helm and the chart, verifies their SHA-256 digests, and keeps both in C(/var/cache/quorum.kubernetes).
   - Skips the chart's hooks.
   - >-
-    Helm is given the cluster's API versions. If it cannot be rendered without the cluster, or if it generates Cilium's
+    Helm is given the cluster's API versions. If the chart cannot be rendered offline, or if it generates Cilium's
     certificates, it is rendered with C(--dry-run=server), so that C(lookup) works.
   - >-
     Lists the objects in the ConfigMap C(quorum-chart-NAME), and deletes those that the chart no longer renders.

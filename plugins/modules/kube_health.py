@@ -162,7 +162,7 @@ def requirements_from_params(module: AnsibleModule, disk: Disk) -> Requirements:
     if params["api_ready"]:
         local = disk_facts.read(disk).api
         if local is None:
-            raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+            raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
         apis.insert(0, join_host_port(*local))
     return Requirements(
         apis=tuple(dict.fromkeys(apis)),

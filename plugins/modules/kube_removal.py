@@ -96,7 +96,7 @@ def etcd_members(disk: Disk) -> list[MemberView]:
     """The etcd members, queried at the endpoints in the API server's manifest."""
     connection = etcd_client.api_server_connection(disk.read(paths.API_SERVER_MANIFEST))
     if connection is None:
-        raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
+        raise QuorumError("E2520", "this host has no API server", "run this task on a control plane")
     endpoints, credentials = connection
     view = etcd_client.query_cluster(etcd_client.HttpGateway(credentials), endpoints)
     if not view.members:
@@ -179,7 +179,7 @@ def main() -> None:
     def plan_removal() -> Result:
         on_disk = disk_facts.read(Disk())
         if on_disk.api is None:
-            raise QuorumError("E2520", "this host has no API server", "run this on a control plane")
+            raise QuorumError("E2520", "this host has no API server", "run this task on a control plane")
         members = etcd_members(Disk()) if module.params["local_etcd"] else []
         return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1])
 

@@ -126,7 +126,7 @@ def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: 
         return {"changed": True, "ca_cert_hash": ca_cert_hash}
     if not ca_cert_hash:
         raise QuorumError(
-            "E2154", f"{paths.CA_CERTIFICATE} is missing or not a valid certificate", "run this on a control plane"
+            "E2154", f"{paths.CA_CERTIFICATE} is missing or not a valid certificate", "run this task on a control plane"
         )
     token_id, secret = tokens.new_token()
     expires = tokens.expiration(now, lifetime)

@@ -22,7 +22,10 @@ def has_template(value: object) -> bool:
 
 
 class Expressions:
-    """Evaluates an expression once for hosts with equal inputs. Keys use id(), so values must outlive the cache."""
+    """Evaluates an expression only once for all hosts on which its variables have the same values.
+
+    Cache keys contain the id() of those values, so the caller must keep them alive while it uses the cache.
+    """
 
     def __init__(self) -> None:
         self._words: dict[int, frozenset[str]] = {}

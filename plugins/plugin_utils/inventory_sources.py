@@ -23,7 +23,7 @@ from ..module_utils.inventory.variables import GROUPS
 from . import inventory_ini, inventory_parser, inventory_yaml, skipped_variables
 from .ansible_types import TaskVars
 
-# File types. The first three are the names of Ansible's inventory plugins, the next two of Python's codecs.
+# File types. INI, TOML and YAML are also names of inventory plugins; UTF_8_BOM and UTF_16 are also Python codecs.
 INI, TOML, YAML, UTF_8_BOM, UTF_16, SCRIPT, BINARY = "ini", "toml", "yaml", "utf-8-sig", "utf-16", "script", "binary"
 
 _HEAD_BYTES = 1 << 16  # enough to detect the type; a backup next to the inventory may be very large
@@ -42,7 +42,7 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[SkippedSource, ...]
         problems = [problem for source in sources for problem in checker.check_source(source, sources)]
         if task_vars["groups"].get("all"):  # an empty source is harmless if another one has hosts
             problems = [
-                problem._replace(code="W0127") if problem.wrong == _NO_HOSTS else problem for problem in problems
+                problem._replace(code="W0127") if problem.message == _NO_HOSTS else problem for problem in problems
             ]
         for further_problems in (
             checker.invisible_characters(),
@@ -89,7 +89,7 @@ class _Checker:
             return
         files = [path for path in _files(source) if _first_entry(path)]
         if not files and not _only_provides_variables(source, sources):
-            yield SkippedSource(source, 0, _NO_HOSTS, "add hosts to it, or do not pass it", code="E0119")
+            yield SkippedSource(source, 0, _NO_HOSTS, "add hosts to it, or remove it from -i", code="E0119")
         for path in files:
             if os.path.isfile(path):  # a pipe cannot be read twice
                 yield from self._check_file(path, source)

@@ -91,7 +91,7 @@ class _Checker:
             else:
                 for variable, variable_value in value.value:
                     if variable.value in ("hosts", "children") and isinstance(variable_value, MappingNode):
-                        self._add(variable, f"has {variable.value}: under vars:", "indent it like vars:")
+                        self._add(variable, f"has {variable.value}: under vars:", "move it to the level of vars:")
 
     def _check_hosts(self, node: MappingNode) -> None:
         for name, key, value in self._entries(node):
@@ -103,7 +103,7 @@ class _Checker:
                         line = variable.start_mark.line + 1
                         self.problems += self._host_values.conflict(name, str(variable.value), child.value, line)
             elif value.value and value.tag != _NULL:
-                self._add(key, f"has a bare value for host {name}", f"use {name}: {{ansible_host: ADDRESS}}")
+                self._add(key, f"has a scalar value for host {name}", f"use {name}: {{ansible_host: ADDRESS}}")
 
     def _entries(self, node: MappingNode) -> list[tuple[str, Node, Node]]:
         """The name, key and value of each entry, with merge keys (`<<`) resolved."""

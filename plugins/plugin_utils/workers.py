@@ -11,7 +11,7 @@ from functools import cache
 from ansible.plugins.loader import filter_loader
 
 GC_THRESHOLD = 100_000
-"""Allocations between collections. With Python's defaults, garbage collection takes over 10 % of a run's CPU time."""
+"""Allocations between garbage collections. With Python's defaults they take over 10 % of a run's CPU time."""
 
 
 @cache

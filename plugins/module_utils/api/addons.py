@@ -89,7 +89,10 @@ def _is_default(annotations: Mapping[str, str]) -> bool:
 
 
 def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, measured: Sequence[str] = ()) -> list[str]:
-    """The reasons why an add-on is not ready. The nodes in `measured` (default: all Ready) must have metrics."""
+    """The reasons why an add-on is not ready.
+
+    If it serves a metrics API, that API must list the nodes in `measured` (default: all Ready nodes).
+    """
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
     all_nodes = kubectl.nodes()
     ready_nodes = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}

@@ -61,7 +61,7 @@ def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
     result = kubectl.run(["apply", "--dry-run=server", "-o", "json", *SERVER_SIDE], stdin=stream(items, []))
     if not result.ok:
         message = f"the API server rejected the dry run, so nothing was applied: {result.reason()}"
-        raise QuorumError("E2765", message, "correct the objects and run again")
+        raise QuorumError("E2765", message, "correct the manifest and run again")
     return of_kind(parse_output(result), Workload, "DaemonSet", "Deployment")
 
 
@@ -70,19 +70,19 @@ def apply(
     manifest: str,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
-    patience: float = SERVED_TIMEOUT,
+    retry_seconds: float = SERVED_TIMEOUT,
 ) -> list[str]:
     """Apply the objects; return kubectl's output, one line ``kind/name action`` for each object.
 
-    `patience` is how many seconds to retry while a CustomResourceDefinition or a webhook is not served yet.
+    `retry_seconds` is how many seconds to retry while a CustomResourceDefinition or a webhook is not served yet.
     """
-    deadline = clock() + patience
+    deadline = clock() + retry_seconds
     while True:
         result = kubectl.run(["apply", *SERVER_SIDE], stdin=manifest)
         if result.ok:
             return result.stdout.splitlines()
         if not _is_not_served_yet(result) or clock() + PAUSE_SECONDS > deadline:
-            raise QuorumError("E2202", f"kubectl apply failed: {result.reason()}", "correct the objects and run again")
+            raise QuorumError("E2202", f"kubectl apply failed: {result.reason()}", "correct the manifest and run again")
         sleep(PAUSE_SECONDS)
 
 

@@ -3,8 +3,8 @@
 
 """Tries a DaemonSet's new pod template on one node, a worker if possible, before any other node gets it.
 
-The caller holds the controller back with the update strategy OnDelete. A CNI's pod can be ready although its node has
-lost the pod network, so the canary must also start a pod sandbox that this host can reach.
+The caller pauses the rollout with the OnDelete update strategy. A CNI pod can be ready although its node has lost the
+pod network, so the canary node must also start a probe pod that this host can reach.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ def probe_pod(node: str) -> dict[str, object]:
 
 @dataclass(frozen=True)
 class Canary:
-    """The canary of one DaemonSet. `timeout` is as in `await_rollout`."""
+    """The canary of one DaemonSet. `timeout` is the number of seconds allowed without progress."""
 
     kubectl: Kubectl
     namespace: str
@@ -69,16 +69,18 @@ class Canary:
         """
         state = self._observe()
         pods = self._candidates(state)
-        # Only a pod in the host's network can break the node's.
-        probes = bool(pods and self.verify_traffic and state.workload["spec"]["template"]["spec"].get("hostNetwork"))
-        # Neither a broken pod nor the canary of an interrupted run shows whether the network worked.
-        untouched = sorted(pods, key=lambda pod: (not pod.ready, pod.updated))
-        failed_before = self.network_failure(untouched[0].node) if probes else ""
+        # Only a hostNetwork pod, such as a CNI agent, can break the pod network of its node.
+        should_probe = bool(
+            pods and self.verify_traffic and state.workload["spec"]["template"]["spec"].get("hostNetwork")
+        )
+        # Take the baseline on a node whose pod is ready and was not already updated by an interrupted run.
+        healthy_first = sorted(pods, key=lambda pod: (not pod.ready, pod.updated))
+        failed_before = self.network_failure(healthy_first[0].node) if should_probe else ""
         change()
         wait_until(self._observe, _unobserved, self.timeout, "E2762", "", 0.5, self.clock, self.sleep)
         broken_first = sorted(pods, key=lambda pod: (pod.ready, not pod.updated))
         node = next((pod.node for pod in broken_first if self._replace_pod(pod.node)), "")
-        if node and probes and not failed_before and (reason := self.network_failure(node)):
+        if node and should_probe and not failed_before and (reason := self.network_failure(node)):
             raise NetworkLostError(self, node, reason)
         warning = f"The pod network was not verified during the rollout of DaemonSet {self.name}, because its probe"
         return [f"{warning} failed before the change: {failed_before}"] if failed_before else []
@@ -132,7 +134,7 @@ class Canary:
         try:
             pod = self.kubectl.get("pod", PROBE_POD, PROBE_NAMESPACE)
             if pod is None:
-                apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, patience=0)
+                apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, retry_seconds=0)
         except QuorumError as error:
             return [error.problem]
         address = ((pod or {}).get("status") or {}).get("podIP")
@@ -147,7 +149,7 @@ class NetworkLostError(QuorumError):
 
     def __init__(self, canary: Canary, node: str, reason: str) -> None:
         problem = f"node {node} has no pod network with the new pod of DaemonSet {canary.name}: {reason}"
-        fix = "correct the setting; for a CNI change that needs all nodes, add -e network_verify_traffic=false"
+        fix = "revert the CNI change; if it only works once all nodes have it, add -e network_verify_traffic=false"
         super().__init__("E2769", problem, fix)
         self._canary, self._node = canary, node
 
@@ -158,4 +160,4 @@ class NetworkLostError(QuorumError):
 
 
 def _unobserved(state: rollout.State) -> list[str]:
-    return [] if state.observed else [f"the controller has not observed DaemonSet {state.workload['metadata']['name']}"]
+    return [] if state.observed else [f"the rollout of DaemonSet {state.workload['metadata']['name']} has not started"]

@@ -52,7 +52,10 @@ class Drainer:
     _expected_cordon: Cordon | None = None
 
     def cordon(self) -> None:
-        """Cordon the node. An existing cordon is replaced only if it has the same purpose or a killed run left it."""
+        """Cordon the node and record this drain as the owner of the cordon.
+
+        An existing cordon is taken over only if it has the same purpose, or if an interrupted run left it.
+        """
         if self.purpose == eviction.MAINTENANCE:
             self._refuse_second_control_plane()
         self._expected_cordon = self._read_cordon()

@@ -122,7 +122,7 @@ def _missing_heartbeats(required: Requirements, state: Observation) -> list[str]
     awaited = [name for name in required.nodes_changed if name not in state.renewed and name not in stale]
     return [
         *(f"{name} is Ready, but its kubelet has stopped renewing its Lease" for name in stale),
-        *(f"{name} has not renewed its Lease since it was changed" for name in awaited),
+        *(f"{name} has not renewed its Lease since it was reconfigured" for name in awaited),
     ]
 
 
@@ -191,7 +191,9 @@ def coredns(deployments: Sequence[Workload]) -> Workload | None:
 def coredns_missing(deployments: Sequence[Workload]) -> list[str]:
     """Why not all CoreDNS replicas are available."""
     deployment = coredns(deployments)
-    return ["there is no Deployment coredns"] if deployment is None else deployment_missing(deployment, "CoreDNS")
+    return (
+        ["the coredns Deployment does not exist"] if deployment is None else deployment_missing(deployment, "CoreDNS")
+    )
 
 
 def deployment_missing(deployment: Workload, name: str) -> list[str]:

@@ -39,7 +39,8 @@ class Monitor:
     def observe(self, nodes: Iterable[Node]) -> tuple[frozenset[str], frozenset[str]]:
         """Return the nodes without a recent heartbeat, and the nodes that sent one since the first observation.
 
-        A new heartbeat counts as recent whatever its timestamp, so clock skew can only delay the result.
+        A heartbeat that changed since the first observation is recent whatever its timestamp says. A node with a wrong
+        clock is therefore recognized as healthy at its next heartbeat.
         """
         leases, stale, renewed = _leases(self._kubectl), set(), set()
         for node in nodes:

@@ -172,7 +172,7 @@ class Kubectl:
         return {item["metadata"]["name"]: item for item in items}
 
     def get_all(self, objects: Sequence[Mapping[str, object]], managed: bool = False) -> builtins.list[Json]:
-        """Get objects of any kind in one call, and return the existing ones. `managed` is as in `get`."""
+        """Get objects of any kind in one call, and return the existing ones. `managed` includes managedFields."""
         arguments = ["get", "-f", "-", "-o", "json", "--ignore-not-found"]
         arguments += ["--show-managed-fields"] if managed else []
         stdin = json.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)})

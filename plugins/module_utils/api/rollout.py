@@ -65,7 +65,10 @@ class Replica:
 
 @dataclass(frozen=True)
 class State:
-    """A workload at one moment. `owner` creates its updated pods; `down` are the nodes that cannot run a pod."""
+    """A snapshot of a workload and its pods.
+
+    `owner` is the controller that creates the updated pods. `down` are the nodes that cannot run a pod.
+    """
 
     workload: Workload
     owner: Workload
@@ -182,7 +185,7 @@ def missing(state: State, available: Collection[str], ignored: Collection[str] =
     """Why the rollout is not complete. `available` names the pods that have been ready for minReadySeconds."""
     workload = state.workload
     if not state.observed:
-        return ["its controller has not observed the change"]
+        return ["the rollout has not started (observedGeneration is out of date)"]
     skipped = state.down | set(ignored)
     live = [pod for pod in state.pods if pod.node not in skipped]
     if workload["kind"] == DAEMON_SET:

@@ -163,7 +163,7 @@ class WorkloadStatus(TypedDict, total=False):
 
 
 class Workload(Object, total=False):
-    """A Deployment, DaemonSet or ReplicaSet, or a ControllerRevision, which alone has `revision`."""
+    """A Deployment, DaemonSet, ReplicaSet or ControllerRevision. Only a ControllerRevision has `revision`."""
 
     spec: WorkloadSpec
     status: WorkloadStatus

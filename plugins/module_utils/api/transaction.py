@@ -39,7 +39,10 @@ class Outcome(TypedDict, total=False):
 
 @contextlib.contextmanager
 def exclusive(kubeconfig: str) -> Iterator[None]:
-    """Lock the kubeconfig, to wait for a module of a killed run that may still be applying or rolling back."""
+    """Allow one transaction at a time on this host, using the kubeconfig as the lock file.
+
+    If ansible-playbook was killed, its module may still be applying or rolling back.
+    """
     with contextlib.ExitStack() as stack:
         with contextlib.suppress(OSError):  # kubectl reports a file that cannot be read
             fcntl.flock(stack.enter_context(open(kubeconfig, "rb")), fcntl.LOCK_EX)
@@ -57,15 +60,16 @@ def _with_canary_settings(desired: Workload, dry_run: Workload) -> Workload:
 class Transaction:
     """Applies one set of objects. `name` lets the next run find the journal if this one is killed.
 
-    `timeout` is as in `await_rollout`; with 0 nothing is verified. `patience` is as in `apply.apply`. `verify` gets the
-    workloads that have rolled out, and raises QuorumError if they do not work. `verify_traffic` is as in
-    `Canary`.
+    - `timeout`: seconds without progress after which the rollout is rolled back; with 0 nothing is verified
+    - `retry_seconds`: how long to retry while a CustomResourceDefinition or a webhook is not served yet
+    - `verify`: called with the workloads that have rolled out; raises QuorumError if they do not work
+    - `verify_traffic`: whether to test the pod network on the canary node
     """
 
     kubectl: Kubectl
     name: str
     timeout: float = TIMEOUT_SECONDS
-    patience: float = apply.SERVED_TIMEOUT
+    retry_seconds: float = apply.SERVED_TIMEOUT
     verify: Callable[[Sequence[Reference]], None] | None = None
     verify_traffic: bool = True
     clock: Callable[[], float] = time.monotonic
@@ -104,7 +108,7 @@ class Transaction:
             except QuorumError as cause:
                 raise self._roll_back(record, is_journal_saved, cause) from cause
         else:
-            applied = apply.apply(self.kubectl, manifest, self.clock, self.sleep, self.patience)
+            applied = apply.apply(self.kubectl, manifest, self.clock, self.sleep, self.retry_seconds)
         if is_journal_saved:
             journal.discard(self.kubectl, self.name)
         return applied
@@ -175,7 +179,7 @@ class Transaction:
             journal.restore(self.kubectl, record)
         except QuorumError as error:
             message = f"{cause.problem.rstrip('.')}. The rollback failed too: {error.problem}"
-            return QuorumError("E2764", message, "correct the change and run again")
+            return QuorumError("E2764", message, "correct the changed variable or manifest, then run again")
         if is_journal_saved:
             journal.discard(self.kubectl, self.name)
         try:
@@ -190,13 +194,13 @@ class Transaction:
         fix = (
             cause.fix
             if isinstance(cause, canary.NetworkLostError)
-            else "correct the setting that caused it and run again"
+            else "correct the changed variable or manifest, then run again"
         )
         return QuorumError("E2763", message, fix)
 
     def _apply(self, items: Sequence[Workload]) -> list[str]:
         text = apply.stream(items, [])
-        return apply.apply(self.kubectl, text, self.clock, self.sleep, self.patience) if text else []
+        return apply.apply(self.kubectl, text, self.clock, self.sleep, self.retry_seconds) if text else []
 
     def _canary(self, daemon_set: Reference) -> canary.Canary:
         namespace, name = daemon_set.namespace, daemon_set.name

@@ -130,7 +130,7 @@ def check_single_load_balancer(inventory: Inventory) -> Iterator[Finding]:
     """Check that only one controller assigns LoadBalancer IPs."""
     if LB_ADDON in addons.enabled_addons(inventory) and _cilium_assigns_ips(inventory):
         problem = "conflicts with Cilium, which kube_cilium_values also configures to assign LoadBalancer IPs"
-        yield about(inventory, "E0469", NAME, problem, "use only one of the two", observed=LB_ADDON)
+        yield about(inventory, "E0469", NAME, problem, "remove the add-on or those Cilium values", observed=LB_ADDON)
 
 
 def check_cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:

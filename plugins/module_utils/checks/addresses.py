@@ -77,7 +77,7 @@ def check_address_known(context: Context) -> Iterator[Finding]:
         if context.addresses(host) or (facts is None and (context.maintains or host not in servers)):
             continue
         assigned = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
-        problem = f"its addresses are {assigned}" if facts else "its facts were not gathered"
+        problem = f"the host has {assigned}" if facts else "its facts were not gathered"
         fix = "set kube_node_ip to the address at which other nodes reach it"
         yield Finding("E0210", "node address", "", f"cannot be determined: {problem}", fix, host)
 
@@ -153,7 +153,7 @@ def check_stable_endpoint(context: Context) -> Iterator[Finding]:
     is_first = context.purpose == BUILD and not context.existing()
     if is_first and inventory.control_planes and plan_endpoint.kind_of(inventory) == plan_endpoint.DIRECT:
         host = inventory.control_planes[0]
-        problem = "its address would be the API endpoint, so adding failover later requires moving the endpoint"
+        problem = "its address becomes the API endpoint, which must be changed to add high availability later"
         fix = "to avoid this, set kube_api_endpoint to a DNS name and port, such as api.example.com:6443, "
         fix += f"which resolves to {host} now and to a load balancer later"
         yield Finding("W0125", "", "", problem, fix, host)

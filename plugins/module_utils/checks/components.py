@@ -235,7 +235,7 @@ def check_leader_election(inventory: Inventory) -> Iterator[Finding]:
             problem = (
                 f"is not longer than {f'{factor} times ' if factor > 1 else ''}{shorter} ({durations[shorter]:g} s)"
             )
-            fix = "scale all three defaults (15s, 10s and 2s) by the same factor"
+            fix = "keep the default ratio of leaseDuration, renewDeadline and retryPeriod (15s, 10s and 2s)"
             yield about(inventory, "E0833", name, problem, fix, observed=f"{longer} ({durations[longer]:g} s)")
 
 

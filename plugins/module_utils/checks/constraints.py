@@ -4,7 +4,8 @@
 
 The tables follow the components' own validation: pkg/kubelet/apis/config/validation, pkg/kubelet/eviction,
 pkg/proxy/apis/config/validation, pkg/kubeapiserver/options, k8s.io/apiserver/pkg/server/options and etcd's embed.
-A name with dashes is a flag, one in camel case a field. Rules that depend on a feature gate are omitted.
+Names with dashes are command-line flags, and names in camel case are configuration fields. Rules that depend on a
+feature gate are omitted.
 """
 
 from __future__ import annotations
@@ -229,7 +230,7 @@ def _ordering_problems(configured: Settings) -> Iterator[_Problem]:
         above, below = ("at least", "at most") if order.may_equal else ("greater than", "less than")
         relation = above if high else below
         problem = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
-        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, problem, f"change it, or set {other} to match")
+        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, problem, f"change this value or {other}")
 
 
 def _admission_problems(configured: Settings) -> Iterator[_Problem]:

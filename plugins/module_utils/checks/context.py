@@ -38,7 +38,7 @@ class Context:
 
     @property
     def maintains(self) -> bool:
-        """Whether the playbook works on an existing cluster in any state and builds nothing."""
+        """Whether the playbook only operates on an existing cluster, like backup.yml, and joins no nodes."""
         return self.purpose in (MAINTAIN, RESTORE)
 
     @cached_property
@@ -47,7 +47,7 @@ class Context:
         return cluster.make(self.inventory, self.facts, delegates=self.delegates)
 
     def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, HostFacts]]:
-        """Those of `hosts` that have facts, with their facts."""
+        """Yield (host, facts) for each of these hosts whose facts were gathered."""
         return ((host, self.facts[host]) for host in hosts if host in self.facts)
 
     def joining(self) -> Iterator[tuple[str, HostFacts]]:

@@ -81,9 +81,7 @@ def check_old_addresses(context: Context) -> Iterator[Finding]:
         inventory, facts, new_endpoint.kind
     )
     if resolved:
-        problem = (
-            f"resolves to {', '.join(resolved)}, an old address that the load balancers must therefore keep serving"
-        )
+        problem = f"resolves to {', '.join(resolved)}, the previous address, so the load balancers keep serving it"
         fix = "change DNS or kube_api_endpoint to the new address and port, then run cluster.yml to remove the old one"
         yield Finding("W0441", _SUBJECT, "", problem, fix)
     elif uninspected and has_old:

@@ -109,7 +109,7 @@ def check_member_count(inventory: Inventory) -> Iterator[Finding]:
     if count > _MAX_MEMBERS:
         yield Finding("E0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
     elif count and count % 2 == 0:
-        problem = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
+        problem = f"give etcd the same fault tolerance ({(count - 1) // 2}) as {count - 1}"
         yield Finding("W0602", "etcd", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 

@@ -23,7 +23,7 @@ RESTORED = "quorum_restored"
 
 
 def _find_member(context: Context, view: HostFacts, host: str) -> MemberStatus | None:
-    """The entry of `host` in the etcd member list reported by the host with the facts `view`."""
+    """Find `host` in the etcd member list of another host, whose facts are `view`."""
     name = context.inventory.node_name(host)
     return next(
         (one for one in view.etcd_members if one["name"] == name or _runs_on_host(one, context.facts[host])), None
@@ -107,7 +107,7 @@ def check_rejoin_confirmed(context: Context) -> Iterator[Finding]:
     confirmed_hosts = split_list(context.inventory.text("kube_confirm_rejoin"))
     if len(non_members) > len(remaining) and not set(non_members) <= set(confirmed_hosts):
         source = ", ".join(remaining)
-        problem = f"have etcd data that would be replaced by that of {source}, whose etcd does not list them as members"
+        problem = f"are not members of the etcd cluster on {source}; joining it would replace their etcd data"
         fix = f"if {source} has the data that you need, run again with -e kube_confirm_rejoin={','.join(non_members)}; "
         fix += f"otherwise stop etcd on {source} and start it on these hosts"
         yield Finding("E1038", ", ".join(non_members), "", problem, fix)

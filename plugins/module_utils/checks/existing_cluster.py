@@ -44,7 +44,7 @@ def check_incomplete_control_planes(context: Context) -> Iterator[Finding]:
     partial = cluster.incomplete_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
-        problem = f"only parts of a cluster exist, and no control plane is complete ({_reasons(context, partial)})"
+        problem = f"kubeadm has run, but no control plane is fully set up ({_reasons(context, partial)})"
         fix = "repair one of these control planes, restore the cluster with restore.yml, or remove it with reset.yml"
         yield Finding("E1014", ", ".join(partial), "", problem, fix)
 
@@ -84,7 +84,7 @@ def check_etcd_data_present(context: Context) -> Iterator[Finding]:
         missing = predicates.missing_mounts(directory, facts.unmounted or ())
         is_listening = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # a running etcd has its data
         if missing and not is_listening and context.purpose != MAINTAIN:
-            problem = f"belongs on {missing[-1]}, which is listed in /etc/fstab or a mount unit but is not mounted"
+            problem = f"is unavailable: {missing[-1]} is in /etc/fstab or a mount unit, but is not mounted"
             yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
             yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOIN_FIX, host)
@@ -203,7 +203,7 @@ def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) 
             problem = (
                 "runs on the control planes outside kubeadm, as with Kubespray; such a cluster cannot be taken over"
             )
-            fix = "keep using that tool, or build a new cluster on other hosts and migrate the workloads"
+            fix = "keep using the tool that built it, or build a new cluster on other hosts and migrate the workloads"
         elif changes.has_unmanaged_etcd(inventory, configuration):
             problem = f"runs on {', '.join(sorted(etcd_addresses))} and is not managed by this collection"
             fix = "keep maintaining it yourself: no playbook backs it up, upgrades it or renews its certificates"
@@ -290,7 +290,7 @@ def _check_version_mismatch(
 ) -> Iterator[Finding]:
     joining = [host for host, _facts in context.joining()]
     for host in joining:
-        problem = f"would join with {desired} but the cluster is {current}"
+        problem = f"would join with Kubernetes {desired}, but the cluster runs {current}"
         fix = f"set kube_version to '{current}', or upgrade the cluster first with upgrade.yml"
         yield Finding("E0510", "", "", problem, fix, host, context.inventory.origin("kube_version"))
     if joining:
@@ -354,7 +354,7 @@ def check_nodes_ready(context: Context) -> Iterator[Finding]:
     skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
     for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
         if not node["ready"] and node["name"] not in skipped:
-            yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair the node, or remove it")
+            yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair it, or run remove_node.yml")
 
 
 def check_hosts_joined(context: Context) -> Iterator[Finding]:
@@ -393,7 +393,7 @@ def check_image_repository(context: Context) -> Iterator[Finding]:
     inventory = context.inventory
     current = configuration.get("imageRepository")
     if current and current != plan_images.repository(inventory):
-        fix = "set it to the value in the cluster, or change the cluster with kubeadm"
+        fix = "set it to the value in the cluster, or edit imageRepository in the kubeadm-config ConfigMap"
         yield about(
             inventory, "W1025", "kube_image_repository", f"differs from the cluster's imageRepository, {current}", fix
         )

@@ -227,8 +227,8 @@ def check_api_server_usable(inventory: Inventory) -> Iterator[Finding]:
 
 def _availability_problem(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
-        problem = "takes API servers out of service: the health checks of the kubelet and haproxy are anonymous"
-        return problem, "remove it, and list the anonymous paths in the file for authentication-config"
+        problem = "breaks the kubelet's and haproxy's health checks of the API server, which are anonymous"
+        return problem, "remove it; to restrict anonymous access, use the authentication-config flag"
     if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
         return "denies access to nodes and control plane components", "use Node,RBAC, followed by any other modes"
     address = parse_address(flag.text) if flag.name == "bind-address" else None
@@ -269,7 +269,7 @@ def check_reservations(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.nodes:
         args = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
         for key, problem, fix in _missing_reservations(configured, args):
-            fix = f"set {fix}, unless /etc/default/kubelet does"
+            fix = f"set {fix}, unless it is already set in /etc/default/kubelet"
             observed = f"{key} {show(configured[key])}"
             yield about(inventory, "W0838", KUBELET_CONFIG, problem, fix, host=host, observed=observed)
 

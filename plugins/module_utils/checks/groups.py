@@ -74,7 +74,7 @@ def check_control_plane_count(inventory: Inventory) -> Iterator[Finding]:
     elif count > _MAX_CONTROL_PLANES:
         yield Finding("E0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
     elif count % 2 == 0 and not inventory.etcd_hosts:
-        problem = f"tolerate no more failures ({(count - 1) // 2}) than {count - 1} would"
+        problem = f"give etcd the same fault tolerance ({(count - 1) // 2}) as {count - 1}"
         yield Finding("W0102", "kube_control_plane", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
 
 

@@ -1,6 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks of settings that replace a list of defaults. `kubeadm.defaults` keeps the defaults where it can."""
+"""Checks of settings that replace a whole list of defaults, such as enable-admission-plugins and evictionHard.
+
+Where possible, kubeadm/defaults.py adds the omitted defaults back.
+"""
 
 from __future__ import annotations
 

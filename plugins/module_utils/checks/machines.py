@@ -47,7 +47,12 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
             observed = f"runs {os['pretty'] or os['id']} on {arch}"
             yield Finding(
-                "E0809", "", observed, "(not supported)", f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})", host
+                "E0809",
+                "",
+                observed,
+                "and is not supported",
+                f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})",
+                host,
             )
 
 

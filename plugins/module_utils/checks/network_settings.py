@@ -124,7 +124,7 @@ def _check_kube_proxy_replacement(inventory: Inventory) -> Iterator[Finding]:
     if has_kube_proxy(inventory):
         return
     if as_text(cilium_value(inventory, "kubeProxyReplacement", True)) == "false":
-        problem = "leaves Services without an implementation, because kube_cluster_configuration disables kube-proxy"
+        problem = "would break all Services, because kube_cluster_configuration also disables kube-proxy"
         yield _finding(inventory, "E0454", "kubeProxyReplacement", problem, "delete this value, or enable kube-proxy")
     has_other_source = any(cilium_value(inventory, path) for path in ("k8sServiceHostRef.name", "k8s.apiServerURLs"))
     if cilium_value(inventory, "k8sServiceHost") == "" and not has_other_source:

@@ -44,7 +44,7 @@ def check_foreign_features(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> bool:
-    """Whether a kube_* variable in the advice already contains the value, for example through a template."""
+    """Whether the kube_* variable that would be recommended already has this value, for example through a template."""
     variable = (name for name in re.findall(r"kube_\w+", advice) if inventory.has(host, name))
     pattern = rf"(?<![\w.]){re.escape(str(value))}(?![\w.])"
     return isinstance(value, str) and any(re.search(pattern, inventory.text(name, host)) for name in variable)

@@ -25,7 +25,7 @@ def check_stored_confirmations(raw: RawInventory) -> Iterator[Finding]:
     """Check that no confirmation is stored in a file, where it would also confirm all later runs."""
     for host, found in raw.stored_confirmations.items():
         for name, file in found.items():
-            problem = "would confirm every run, not only this one"
+            problem = "is stored in a file, so it would also confirm every future run"
             fix = f"remove it from the file, and pass it with -e {name}={'true' if name == OVERWRITE else 'NAME'}"
             yield Finding("E0915", name, "", problem, fix, host, file)
 

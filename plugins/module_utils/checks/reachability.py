@@ -31,7 +31,7 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
             fix = f"make it reachable, or continue without it: --limit '!{host}'"
-            yield Finding("E1015", "", "", f"{context.lost[host]}; the run needs this host", fix, host)
+            yield Finding("E1015", "", "", f"{context.lost[host]}; the playbook cannot continue without it", fix, host)
 
 
 def check_cluster_wide_changes(context: Context) -> Iterator[Finding]:

@@ -32,13 +32,16 @@ def redact(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     values = {id(value): value for host_vars in inventory.values.values() for value in host_vars.values()}
     embedded = words(list(credentials.find(list(values.values()))))
     secret_words = {word for word in embedded.union(*by_variable.values()) if len(word) >= _MIN_SECRET_LENGTH}
-    if secret_words:  # the collection's own vocabulary appears in messages regardless of any secret
+    if secret_words:  # words that the collection's own messages contain do not reveal a secret
         secret_words -= words((codes.check_titles(), VARIABLES))
     return [_redacted(one) if _reveals(one, by_variable.get(one.subject), secret_words) else one for one in findings]
 
 
 def _reveals(finding: Finding, subject_words: frozenset[str] | None, secret_words: set[str]) -> bool:
-    """`subject_words` is None unless the finding is about a secret variable."""
+    """Whether the finding contains part of a secret.
+
+    If the finding is about a secret variable, `subject_words` has the words of its value. Otherwise it is None.
+    """
     printed = words((finding.observed, finding.problem, finding.fix))
     return bool(printed & secret_words or (subject_words is not None and (finding.observed or printed & subject_words)))
 

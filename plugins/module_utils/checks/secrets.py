@@ -30,7 +30,7 @@ def check_plain_text_secrets(raw: RawInventory) -> Iterator[Finding]:
     """Check that no secret is stored in plain text in a world-readable file."""
     for host, found in raw.exposed.items():
         for name, mode in found.items():
-            problem = f"(value not shown) is stored in plain text in a world-readable file (mode {mode})"
+            problem = f"is stored in plain text in a world-readable file (mode {mode}; value not shown)"
             file = raw.origins.get(host, {}).get(name, "")
             yield Finding("W0707", name, "", problem, "use ansible-vault, or chmod 600 the file", host, file)
 
@@ -102,7 +102,7 @@ def check_key_algorithm(context: Context) -> Iterator[Finding]:
 
 def check_passwords_in_urls(inventory: Inventory) -> Iterator[Finding]:
     """Check that no URL has a password, because URLs appear in files, logs and error messages."""
-    problem = "(value not shown) contains a URL with a password"
+    problem = "contains a URL with a password (value not shown)"
     fix = (
         "configure the server to accept your hosts without a password, or store the credentials in a file on the hosts"
     )

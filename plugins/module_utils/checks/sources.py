@@ -14,7 +14,7 @@ from .findings import Finding
 def unread(raw: RawInventory) -> Iterator[Finding]:
     for part in raw.unread:
         place = f"{part.file} line {part.line}" if part.line else part.file
-        yield Finding(part.code, place, "", part.wrong, part.fix, blocks=part.blocks)
+        yield Finding(part.code, place, "", part.message, part.fix, blocks=part.blocks)
 
 
 RULES = (Rule("E0118", unread),)

@@ -58,7 +58,7 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
             missing = [line for line in lines if not host or line not in common.get(name, ())]
             if missing:
                 problem = f"lacks settings that the cluster has, which this run would remove: {', '.join(missing)}"
-                fix = "add these settings to the variable; you can remove them again after this run"
+                fix = "add these settings to the variable; unwanted ones can be dropped in a later run"
                 yield about(context.inventory, "E1050", name, problem, fix, host, observed="")
 
 
@@ -148,7 +148,7 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
     if context.purpose == BUILD and directory != ETCD_DATA:
         problem = (
             f"is in {log_lines.sanitized(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
-            " remove_node.yml leave it there, and a member that joins can start without its data"
+            " remove_node.yml do not delete it, and new members are not prevented from starting without data"
         )
         fix = f"delete it yourself after a reset; or move it to {ETCD_DATA} on each control plane and change dataDir"
         yield Finding("W1074", "etcd data", "", problem, fix)

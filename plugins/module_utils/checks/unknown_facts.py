@@ -24,7 +24,7 @@ def check_failed_queries(context: Context) -> Iterator[Finding]:
         facts = context.facts[host]
         failed = facts.cluster.failed if facts.cluster else {}
         if not context.maintains and repair.is_locked_out(facts):
-            continue  # see deleted_objects
+            continue  # reported by check_deleted_objects
         needed = {} if context.maintains else {name: failed[name] for name in _REQUIRED_QUERIES if name in failed}
         if needed:
             problem = f"is ready, but the cluster's state is unknown: {_describe_failures(needed)}"
@@ -41,12 +41,12 @@ def check_failed_probes(context: Context) -> Iterator[Finding]:
 
 def _unknown_facts_warning(host: str, failed: Mapping[str, str]) -> Iterator[Finding]:
     if failed:
-        problem = f"are unknown, so checks and changes that depend on them are skipped: {_describe_failures(failed)}"
-        yield Finding("W1082", "facts", "", problem, "correct the cause, and run again", host)
+        problem = f"could not be gathered, so dependent checks and changes are skipped: {_describe_failures(failed)}"
+        yield Finding("W1082", "facts", "", problem, "resolve this error on the host, then run again", host)
 
 
 def _describe_failures(failed: Mapping[str, str]) -> str:
-    """The names with the first reason. Probes that fail together mostly have the same cause."""
+    """List the failed probes with the error of the first one. Probes that fail together usually share a cause."""
     return f"{', '.join(failed)} ({next(iter(failed.values())).rstrip('.')})"
 
 

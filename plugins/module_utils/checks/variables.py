@@ -60,7 +60,7 @@ def check_unknown_names(raw: RawInventory) -> Iterator[Finding]:
             file, suggestion = raw.origins.get(host, {}).get(name, ""), _suggestion(name)
             # kube_network_plugin_multus next to kube_network_plugin is not a typo.
             if suggestion and not (suggestion in values and name.startswith(f"{suggestion}_")):
-                fix = f"did you mean {suggestion}? If it is your own, list it in kube_own_variables"
+                fix = f"did you mean {suggestion}? If the name is intended, list it in kube_own_variables"
                 # An existing inventory may have used this name before the collection added the similar variable.
                 blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
                 yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
@@ -85,7 +85,7 @@ def check_misspelled_connection_variables(raw: RawInventory) -> Iterator[Finding
     for host, found in raw.misspelt.items():
         for name, intended in found.items():
             if name not in user_defined:
-                fix = f"did you mean {intended}? If it is your own, list it in kube_own_variables"
+                fix = f"did you mean {intended}? If the name is intended, list it in kube_own_variables"
                 file = raw.origins.get(host, {}).get(name, "")
                 yield Finding("E0941", name, "", "is not an Ansible variable", fix, host, file, UNLESS_CLUSTER_EXISTS)
 
@@ -156,7 +156,7 @@ def check_role_overrides(raw: RawInventory) -> Iterator[Finding]:
         for name, public in role_variables.NAMES.items():
             file = raw.origins.get(host, {}).get(name, "")
             if _needs_facts(name, raw.broken.get(host, {}).get(name, "")):
-                problem = "cannot be evaluated before hosts are queried, so the playbooks ignore it"
+                problem = "cannot be evaluated before facts are gathered, so the playbooks ignore it"
                 yield Finding("W0947", name, "", problem, "use a value that does not depend on facts", host, file)
             elif public in VERSIONS and name in values and values[name] != raw.values[host].get(public):
                 problem = f"is ignored: the playbooks install the version set in {public}"
@@ -208,7 +208,7 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
             fix = f"use a value such as {example[1] if example else variable.default}, in a YAML file"
         if name.endswith("_port"):
             return "E0403", show(value), "is not a port: a port must be 1-65535", fix
-        return "E0903", "", error.wrong, fix
+        return "E0903", "", error.message, fix
     other = invalid_choice(variable, converted)
     if other is not None:
         suggestion = closest(str(other), variable.choices, likeness=0.6)

@@ -34,7 +34,7 @@ def failed_probes(cluster: Cluster) -> Iterator[Fault]:
         if all(isinstance(get(one), Unknown) for one in views.values())
     }
     for host, facts in cluster.facts_of(cluster.hosts):
-        # ApiServersAreReady reports an API server that is not ready, and HostsAnswer the probes that timed out.
+        # Other conditions report an unready API server (ApiServersAreReady) and probes that timed out (HostsAnswer).
         queries = [name for name in QUERIES if name in facts.failed and not (facts.cluster and facts.cluster.api_error)]
         if queries:
             message = f"API queries failed for: {', '.join(QUERIES[name][0] for name in queries)}"
@@ -71,7 +71,7 @@ def deleted_objects(cluster: Cluster) -> Iterator[Fault]:
 CONDITIONS = (
     Condition(
         "ProbesSucceed",
-        "A component that could not be inspected may be broken without any other condition reporting it.",
+        "The report is incomplete: a component that could not be inspected may be broken.",
         "fix the reported error, and run check.yml again",
         failed_probes,
         (

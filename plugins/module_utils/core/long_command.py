@@ -214,7 +214,7 @@ def failure(title: str, outcome: Outcome, log_path: str, code: str) -> QuorumErr
     return QuorumError(
         code,
         f"{title} failed: {reason(outcome)}",
-        f"{'correct this and ' if outcome.result == EXIT_CODE_RESULT else ''}run again; "
+        f"{'resolve the error and ' if outcome.result == EXIT_CODE_RESULT else ''}run again; "
         f"the output is in {log_path} on this host",
     )
 

@@ -39,7 +39,8 @@ class Version(NamedTuple):
 class Components(NamedTuple):
     """kubeadm's image tags and version limits, valid from Kubernetes version ``since``.
 
-    ``external_etcd`` is the oldest supported external etcd. ``upgrade`` and ``kubelet_skew`` count minor versions.
+    ``external_etcd`` is the oldest supported external etcd. ``upgrade`` is how many minor versions one upgrade may
+    advance, and ``kubelet_skew`` how many a kubelet may be behind the API server.
     """
 
     since: Version

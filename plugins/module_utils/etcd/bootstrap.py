@@ -70,7 +70,7 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
     if nobody_has_data and in_use:
         raise QuorumError(
             "E2338",
-            "no etcd member has data, but the cluster still has control plane nodes, so an empty etcd is not started",
+            "refusing to bootstrap an empty etcd for an existing Kubernetes cluster: no etcd member has data",
             "mount the etcd data disks, or run restore.yml if the data is lost",
         )
     if nobody_has_data:
@@ -98,7 +98,7 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
 def environment(cluster: str, state: str, token: str) -> str:
     """The environment file for the first start of a member. The unit removes it afterwards."""
     return (
-        "# Only for the first start. With this file, a member that lost its data would start without them.\n"
+        "# Only for the first start. While this file exists, the member can start without data.\n"
         f'ETCD_INITIAL_CLUSTER="{cluster}"\n'
         f'ETCD_INITIAL_CLUSTER_STATE="{state}"\n'
         f'ETCD_INITIAL_CLUSTER_TOKEN="{token}"\n'

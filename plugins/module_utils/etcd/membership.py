@@ -200,7 +200,7 @@ def _matching_members(view: ClusterView, keys: Sequence[str]) -> list[Member]:
 def _require_member(view: ClusterView, keys: Sequence[str]) -> Member:
     found = _matching_members(view, keys)
     if not found:
-        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "check the member list")
+        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "compare with etcdctl member list")
     return found[0]
 
 

@@ -44,8 +44,10 @@ class _Format(NamedTuple):
 def json_format(key: str = "", probe: str = "", empty: object = None, requires: str = "") -> dict[str, _Format]:
     """Metadata for a dataclass field whose JSON differs from the default.
 
-    `key`: the JSON key (default: the field name). `probe`: the probe's name in `failed` (default: the key). `empty`:
-    the JSON value for `Unknown` and None. `requires`: the key of a flag that must be true for the probe to run.
+    - `key`: the JSON key (default: the field name)
+    - `probe`: the probe's name in `failed` (default: the key)
+    - `empty`: the JSON value for `Unknown` and None
+    - `requires`: the key of a flag that must be true for the probe to run
     """
     return {"json": _Format(key, probe, empty, requires)}
 

@@ -186,7 +186,7 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
         if host_files.has_unmanaged_config(host_files.read(entry["path"]).content or "", entry["pattern"]):
             if not files:
                 return
-            fix = "use another host, or move that file away if it is unused"
+            fix = "back up and remove that file if it is unused, or use another host"
             raise QuorumError(
                 "E2420", f"{entry['path']} contains unmanaged configuration that would be overwritten", fix
             )

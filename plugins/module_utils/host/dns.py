@@ -27,7 +27,7 @@ def query(name: str, query_id: int, qtype: int = IPV4) -> bytes:
 def response_error(response: bytes, query_id: int) -> str:
     """Why this response contains no address, or "" if it has one."""
     if len(response) < 12 or struct.unpack("!H", response[:2])[0] != query_id:
-        return "a response to another query"
+        return "the response does not match the query"
     flags, _questions, answers = struct.unpack("!3H", response[2:8])
     code = flags & 0xF
     return RESPONSE_CODES.get(code, f"error {code}") if code else "" if answers else NO_ADDRESS

@@ -48,63 +48,64 @@ class Options(TypedDict):
 
 
 class Probe(NamedTuple):
-    """`run` gets the time of the last change, and only accepts newer evidence.
+    """A health check of a host.
 
-    A host that fails a `vital` probe is out of service. `patience` is the time that the evidence takes on a healthy
-    host, in seconds.
+    - `run`: takes the time of the last change, so that it can ignore older heartbeats, and returns the error or ""
+    - `vital`: whether a host that fails this probe is out of service
+    - `extra_seconds`: added to the timeout if even a healthy host needs time to pass, as for a Lease renewal
     """
 
     name: str
     run: Callable[[float], str]
     vital: bool = False
-    patience: float = 0.0
+    extra_seconds: float = 0.0
 
 
-def _timeless(name: str, check: Callable[[], str], vital: bool = False) -> Probe:
+def _probe(name: str, check: Callable[[], str], vital: bool = False) -> Probe:
     return Probe(name, lambda _since: check(), vital)
 
 
 def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]) -> list[Probe]:
     """The probes of this host, the cheapest first. `changed` are the paths that change."""
-    found = []
-    # Before any sandbox, because the CNI plugin bridge turns forwarding on again and would hide the fault.
+    probes = []
+    # Check forwarding first: starting a sandbox makes the bridge CNI plugin re-enable it, which would hide the fault.
     for family, path in FORWARDING.items() if rollout["node_name"] else ():
         if disk.read(path).strip() == "1":
-            found.append(_timeless(f"{family} forwarding", partial(forwarding, disk, path)))
+            probes.append(_probe(f"{family} forwarding", partial(forwarding, disk, path)))
     if rollout["cri_socket"]:
         crictl = images.crictl(rollout["cri_socket"])
-        found.append(_timeless("container runtime", partial(runtime, runner, crictl), vital=True))
-        found.append(_timeless("pod sandbox", partial(sandbox, runner, crictl, pod_probe.is_supported(disk))))
+        probes.append(_probe("container runtime", partial(runtime, runner, crictl), vital=True))
+        probes.append(_probe("pod sandbox", partial(sandbox, runner, crictl, pod_probe.is_supported(disk))))
         if rollout["image"] and any(path.startswith("/etc/containerd/") for path in changed):
-            found.append(_timeless("image pull", partial(pull, runner, crictl, rollout["image"])))
+            probes.append(_probe("image pull", partial(pull, runner, crictl, rollout["image"])))
         if rollout["node_name"]:
-            found.append(_timeless("running pods", partial(keeps_pods, runner, crictl, set())))
+            probes.append(_probe("running pods", partial(keeps_pods, runner, crictl, set())))
     if rollout["load_balancer"]:
-        found.append(_timeless(HAPROXY, partial(haproxy, disk), vital=True))
+        probes.append(_probe(HAPROXY, partial(haproxy, disk), vital=True))
         if disk.exists(balancer_files.KEEPALIVED):
-            found.append(_timeless("keepalived", partial(keepalived, runner), vital=True))
+            probes.append(_probe("keepalived", partial(keepalived, runner), vital=True))
     if rollout["api_server"]:
-        found.append(_timeless(API_SERVER, partial(api_ready, rollout["api_server"]), vital=True))
+        probes.append(_probe(API_SERVER, partial(api_ready, rollout["api_server"]), vital=True))
     for address in rollout["services"]:
-        found.append(_timeless(f"Service {address}", partial(service, runner, disk, address)))
+        probes.append(_probe(f"Service {address}", partial(service, runner, disk, address)))
     if rollout["node_name"]:
-        found.append(Probe("node Lease", partial(lease, runner, rollout["node_name"]), True, LEASE_SECONDS))
-    return found
+        probes.append(Probe("node Lease", partial(lease, runner, rollout["node_name"]), True, LEASE_SECONDS))
+    return probes
 
 
 def forwarding(disk: Disk, path: str) -> str:
-    """The kernel forwards packets, without which pods reach nothing outside their node."""
+    """Check that IP forwarding is on. Without it, pods reach nothing outside their node."""
     return "" if disk.read(path).strip() == "1" else f"{path} is not 1"
 
 
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
-    """containerd serves the CRI. It also starts if its CRI plugin does not load, and only its log says why."""
+    """Check that containerd serves the CRI. If its CRI plugin fails to load, containerd runs and only logs why."""
     result = runner.run([*crictl, "version"], timeout=15)
     if result.ok:
         return ""
     log = ["journalctl", "_SYSTEMD_UNIT=containerd.service", "--lines=200", "--output=cat", "--quiet"]
     since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()
-    # Plugins that depend on the broken one fail after it.
+    # The first failure is the cause. Plugins that depend on it fail afterwards.
     cause = next((line for line in since_start if "failed to load plugin" in line and ".cri" in line), "")
     logged = cause.partition('error="')[2].rpartition('" id=')[0].replace("\\", "") or log_lines.exit_reason(
         since_start
@@ -113,7 +114,10 @@ def runtime(runner: Runner, crictl: Sequence[str]) -> str:
 
 
 def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
-    """The runtime starts a pod sandbox. Without `pod_network` it uses the host's, as some CNIs only serve real pods."""
+    """Check that the runtime can start a pod sandbox.
+
+    Without `pod_network` the sandbox uses the host network, because some CNIs reject a pod that is not in the API.
+    """
     options = {} if pod_network else {"network": _HOST_NETWORK}
     pod = {
         "metadata": {"name": SANDBOX, "namespace": "kube-system", "uid": str(uuid.uuid4())},
@@ -123,32 +127,35 @@ def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
         json.dump(pod, file)
         file.flush()
         started = runner.run([*crictl, "runp", "--cancel-timeout=20s", file.name], timeout=30)
-    # The kubelet removes sandboxes that it does not know, so none stays if this process is killed.
+    # If this process is killed here, the kubelet garbage-collects the sandbox.
     if started.ok:
         runner.run([*crictl, "rmp", "--force", started.stdout.strip()], timeout=30)
     return "" if started.ok else log_lines.sanitized(started.reason())
 
 
 def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
-    """The runtime still knows pods that it had `before`, which the first call fills. Another `root` orphans them."""
+    """Check that containerd still lists its pods. It loses them if its `root` directory changes.
+
+    The first call stores the pod IDs in `before`, and later calls compare with them.
+    """
     listed = runner.run([*crictl, "pods", "--quiet"], timeout=15)
     if not listed.ok:
         return listed.reason()
     now = set(listed.stdout.split())
     if before and not before & now:
-        return f"containerd has lost all {len(before)} pods; reset the node before you move its storage"
+        return f"containerd has lost all {len(before)} pods; reset the node before you change containerd's root"
     before.update(() if before else now)
     return ""
 
 
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
-    """Mirrors, proxy and credentials work. The image is present, so only its manifest is fetched."""
+    """Check mirrors, proxy and credentials with a pull. The image is present, so only its manifest is fetched."""
     pulled = runner.run([*crictl, "pull", image], timeout=20)
     return "" if pulled.ok else log_lines.sanitized(pulled.reason())
 
 
 def service(runner: Runner, disk: Disk, address: str) -> str:
-    """A Service accepts connections from a pod's network, or from the host where the CNI only serves real pods."""
+    """Check that a Service accepts connections: from the pod network if the CNI allows a probe, else from the host."""
     if not pod_probe.is_supported(disk):
         return _connect(address)
     try:
@@ -173,7 +180,7 @@ def parse_renew_time(text: str) -> float:
 
 
 def lease(runner: Runner, node: str, since: float) -> str:
-    """The kubelet has renewed its Lease. It writes the time of this host's clock there."""
+    """Check that the kubelet renewed its Lease after `since`. Both times come from this host's clock."""
     kubectl = ["kubectl", f"--kubeconfig={paths.KUBELET_CONF}", "--request-timeout=5s", "--namespace=kube-node-lease"]
     result = runner.run([*kubectl, "get", "lease", node, "--output=jsonpath={.spec.renewTime}"], timeout=30)
     if not result.ok:
@@ -186,27 +193,27 @@ def lease(runner: Runner, node: str, since: float) -> str:
 
 
 def haproxy(disk: Disk) -> str:
-    """haproxy forwards to a ready API server on every address in its configuration."""
+    """Check that haproxy forwards to a ready API server on every address in its configuration."""
     binds = balancer_files.read(disk)["binds"]
     if not binds:
         return "its configuration has no frontend written by this collection"
-    addresses = (join_host_port(_local(bind.rpartition(":")[0]), bind.rpartition(":")[2]) for bind in binds)
+    addresses = (join_host_port(_connect_address(bind.rpartition(":")[0]), bind.rpartition(":")[2]) for bind in binds)
     return next(filter(None, map(api_ready, addresses)), "")
 
 
-def _local(address: str) -> str:
+def _connect_address(address: str) -> str:
     return {"*": "127.0.0.1", "[::]": "::1"}.get(address, address.strip("[]"))
 
 
 def keepalived(runner: Runner) -> str:
-    """keepalived still runs after it has read its configuration: a reload only sends it a signal."""
+    """Check that keepalived survived its reload. systemctl only sends a signal, and cannot report a bad config."""
     time.sleep(RELOAD_SECONDS)
     is_active = runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok
     return "" if is_active else f"it is not running: {services.log_tail(runner, 'keepalived')}"
 
 
 def api_ready(address: str) -> str:
-    """An API server is ready at ``host:port``. Load balancers do not have the CA, and no secret is sent."""
+    """Check /readyz at ``host:port``. TLS is not verified: load balancers lack the CA, and no secret is sent."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

@@ -99,7 +99,7 @@ class Rollout:
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"not changed: this host has the last healthy {name}. Waiting for another one {error.problem}",
+                    f"refusing to change the host with the last healthy {name}; waiting for a peer {error.problem}",
                     f"repair the {name} on another host, or remove the failed hosts from the inventory, then run again",
                 ) from error
 
@@ -115,9 +115,9 @@ class Rollout:
         since = self.now()
         for probe in probes:
             try:
-                self._wait(partial(probe.run, since), timeout + probe.patience)
+                self._wait(partial(probe.run, since), timeout + probe.extra_seconds)
             except QuorumError as error:
-                fix = "correct the setting and run again; on a slow host, raise host_rollout_timeout"
+                fix = "correct the changed variable and run again; on a slow host, raise host_rollout_timeout"
                 raise QuorumError("E2440", f"the probe '{probe.name}' {error.problem}", fix) from error
 
     def _wait(self, check: Callable[[], str], timeout: float) -> None:
@@ -138,7 +138,7 @@ class Rollout:
                 "repair this host, then run again to retry the rollback",
             )
         change.commit()
-        fix = cause.fix or "correct the setting and run again"
+        fix = cause.fix or "correct the changed variable and run again"
         return QuorumError(cause.code, f"{problem}. The change was rolled back, and the host works as before", fix)
 
     def await_recovery(self, probes: Sequence[Probe]) -> list[str]:

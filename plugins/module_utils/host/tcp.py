@@ -17,5 +17,5 @@ def connect(address: str, port: int, timeout: float = 2.0) -> str:
     except ConnectionRefusedError:
         return REFUSED
     except OSError as error:
-        return str(error)
+        return str(error) or type(error).__name__
     return ""

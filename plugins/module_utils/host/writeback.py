@@ -21,7 +21,7 @@ from ..core.runner import Runner
 BATCH_KIB = 4096
 POLL_SECONDS = 0.05
 SYNC_SECONDS = 60.0
-# The pause after a flush. Dirty pages are counted host-wide, so a busy database would otherwise cause constant flushes.
+# Pause after each flush: dirty pages are counted host-wide, so a busy database would otherwise cause constant flushes.
 PAUSE_SECONDS = 0.2
 
 _DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)

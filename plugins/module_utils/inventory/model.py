@@ -18,8 +18,9 @@ from .variables import HOST, VARIABLES, default_of
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
-# When an error stops a run. Some settings are rejected for a new cluster but accepted in a running one.
-# Without facts it is unknown whether a cluster exists: UNLESS_CLUSTER_EXISTS then stops, IF_CLUSTER_IS_NEW does not.
+# The values of `Finding.blocks`, which says when an error stops a run. Some settings are rejected for a new cluster but
+# tolerated in a running one. The last two values differ only if no facts were gathered, so that it is unknown whether a
+# cluster exists: UNLESS_CLUSTER_EXISTS then stops the run, and IF_CLUSTER_IS_NEW does not.
 ALWAYS = "always"
 UNLESS_CLUSTER_EXISTS = "unless the cluster exists"
 IF_CLUSTER_IS_NEW = "if the cluster is new"
@@ -63,11 +64,11 @@ def parse_networks(text: str) -> tuple[IPNetwork, ...]:
 
 
 class SkippedSource(NamedTuple):
-    """A part of the inventory that Ansible skipped. `line` is 0 for a whole file, and `wrong` states the problem."""
+    """A part of the inventory that Ansible skipped. `line` is 0 for a whole file."""
 
     file: str
     line: int
-    wrong: str
+    message: str
     fix: str
     code: str = "E0118"
     blocks: str = ALWAYS
@@ -215,7 +216,7 @@ class Inventory:
         return self.value(name, host) is True
 
     def holders(self, name: str) -> tuple[str, ...]:
-        """The `host` arguments that cover all values of a variable: every node, or "" if it is cluster-wide."""
+        """The hosts on which to check a variable: every node, or only "" (the cluster) if it is cluster-wide."""
         return self.nodes if VARIABLES[name].scope == HOST else ("",)
 
     def strings(self, name: str, host: str = "") -> list[str]:

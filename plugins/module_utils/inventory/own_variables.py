@@ -1,6 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Handles kube_own_variables, which lets users keep a variable whose name a later release also defines."""
+"""Handles kube_own_variables, the list of kube_* names that an inventory uses for its own purposes.
+
+If a later release of this collection defines a listed name, the user's variable is not mistaken for that setting.
+"""
 
 from __future__ import annotations
 

@@ -23,7 +23,10 @@ _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Misread(str):
-    """Source text that YAML parses as a date or an unexpected number, `read`. For example, 06443 is octal 3363."""
+    """The source text of a value that YAML parses as a date or as an unexpected number.
+
+    `read` is the parsed number. For example, YAML reads 06443 as octal, which is 3363.
+    """
 
     read: int | float | None
 
@@ -34,11 +37,11 @@ class Misread(str):
 
 
 class WrongType(Exception):
-    """A value of the wrong type: `wrong` states the problem, and `fix` the correction."""
+    """A value of the wrong type, with the text for the error message."""
 
-    def __init__(self, wrong: str, fix: str) -> None:
-        super().__init__(wrong)
-        self.wrong = wrong
+    def __init__(self, message: str, fix: str) -> None:
+        super().__init__(message)
+        self.message = message
         self.fix = fix
 
 

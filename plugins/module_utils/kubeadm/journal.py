@@ -20,7 +20,10 @@ APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
 
 
 class Journal:
-    """Stores the applied settings, and a backup of each part (such as a manifest) until its change is verified."""
+    """Stores the applied settings, and a backup of each part until its change is verified.
+
+    A part is a unit of configuration that changes on its own, such as a static pod manifest or kube-proxy's ConfigMap.
+    """
 
     def __init__(self, disk: Disk) -> None:
         self._disk = disk

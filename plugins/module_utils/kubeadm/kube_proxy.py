@@ -78,9 +78,7 @@ class KubeProxy:
             except QuorumError as rollback_error:
                 message = f"{error.problem}; the rollback failed too: {rollback_error.problem}"
                 raise QuorumError("E2579", message, "run cluster.yml again, which repeats the rollback") from error
-            fix = (
-                "correct the setting and run again (the previous configuration was restored, and kube-proxy is running)"
-            )
+            fix = "correct the kube-proxy settings and run again (the previous configuration was restored)"
             raise QuorumError(error.code, error.problem, fix) from error
         self._finish()
 

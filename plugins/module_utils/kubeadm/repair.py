@@ -40,7 +40,7 @@ class Repair:
         self._desired = desired
         on_disk = disk_facts.read(disk)
         if on_disk.api is None:
-            raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+            raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
         # If this process is killed, the next LongCommand deletes its leftover run-* files.
         self._private_file = partial(private_file, disk.path(RUN_DIRECTORY), "run-repair-")
         self._server = server_url(*on_disk.api)

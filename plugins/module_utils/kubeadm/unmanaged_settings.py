@@ -3,7 +3,7 @@
 
 """Find the settings of an adopted cluster that are missing from the inventory.
 
-`drift` removes every setting that the inventory lacks. In the first run on a cluster that was built without this
+A run removes every setting that the inventory lacks. In the first run on a cluster that was built without this
 collection, that would discard what its administrators had configured.
 """
 

@@ -41,7 +41,10 @@ class Target:
 
 @dataclass(frozen=True)
 class HostStep:
-    """One host's remaining work. `kind`: DONE, CONTROL_PLANE or WORKER. `drain`: another node can take its pods."""
+    """One host's remaining work.
+
+    `kind` is DONE, CONTROL_PLANE or WORKER. `drain` is true if another node can take the host's pods.
+    """
 
     host: str
     node: str

@@ -75,7 +75,10 @@ def settings(
     previous_listeners: dict[str, Listeners],
     unneeded_services: dict[str, list[str]],
 ) -> LoadBalancer:
-    """The haproxy and keepalived settings. The last two arguments are left over from an old API endpoint."""
+    """The haproxy and keepalived settings.
+
+    The last two arguments describe a previous API endpoint: the listeners to keep, and the services to stop.
+    """
     kind, vip = endpoint.kind_of(inventory), inventory.text("kube_api_vip")
     return {
         "hosts": hosts(inventory, kind),

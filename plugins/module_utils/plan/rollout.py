@@ -67,7 +67,7 @@ class Rollout:
         )
 
     def host(self, host: str) -> dict[str, object]:
-        """The step of a host, its tier, and the options for its probes."""
+        """A host's rollout settings: its step (see `step`), the group that it rolls out with, and its probe options."""
         if not self.in_service(host):
             return {"step": "none", "tier": "", "probes": {}, "keeps_runtime": False}
         probes: dict[str, object] = {"load_balancer": host in self.haproxy_hosts}

@@ -1,4 +1,5 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 check_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
 check_service: "{{ kube_check_service }}"
 check_backup_directory: "{{ kube_backup_directory }}"

@@ -1,4 +1,5 @@
 ---
+# quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 etcd_is_member: "{{ 'etcd' in quorum_host.roles | default(['etcd']) }}"
 etcd_start: true
 etcd_leave_cluster: true

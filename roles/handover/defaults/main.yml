@@ -1,4 +1,5 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 handover_nodes: "{{ quorum_plan.nodes | default([]) }}"
 handover_dns_disabled: "{{ kube_cluster_configuration.dns.disabled | default(false) }}"
 handover_endpoint: "{{ quorum_plan.endpoint | default('') }}"

@@ -40,7 +40,7 @@ __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
 __kube_packages_settings: "{{ __kube_packages_desired | combine(__kube_packages_timeouts) }}"
 
-# A package is removed only if its sources file exists (`proof`), which shows that this role installed it.
+# A package is removed only if its sources file exists (the `proof` option of apt_packages), which shows that this role installed it.
 # The file also lists the packages that were installed beforehand; those are never removed.
 __kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
 __kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources

@@ -1,4 +1,5 @@
 ---
+# quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 load_balancer_backends: "{{ quorum_plan.load_balancer.backends | default([]) }}"
 load_balancer_bind_addresses: "{{ [quorum_plan.load_balancer.bind_address | default('')] | select }}"
 load_balancer_port: "{{ quorum_plan.load_balancer.bind_port | default(kube_load_balancer_port) }}"

@@ -1,4 +1,5 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 repair_control_plane: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 repair_documents: "{{ quorum_plan.configuration | default([]) }}"
 repair_unmanaged_network: "{{ quorum_plan.repair.unmanaged_network | default(false) }}"

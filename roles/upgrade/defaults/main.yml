@@ -1,4 +1,5 @@
 ---
+# quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 upgrade_node_name: "{{ quorum_host.node_name | default(inventory_hostname) }}"
 upgrade_speaker: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 upgrade_hosts: {}

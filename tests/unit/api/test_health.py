@@ -98,7 +98,7 @@ NETWORK = "container runtime network not ready:\n  cni plugin not initialized"
         (Requirements(coredns=True), seen(coredns(available=1)), ["CoreDNS has 1 of 2 replicas available"]),
         (Requirements(coredns=True), seen(coredns(updated=1)), ["CoreDNS has 1 of 2 replicas available"]),
         (Requirements(coredns=True), seen(coredns(observed=2)), ["the rollout of CoreDNS has not started yet"]),
-        (Requirements(coredns=True), seen(), ["there is no Deployment coredns"]),
+        (Requirements(coredns=True), seen(), ["the coredns Deployment does not exist"]),
         (Requirements(daemon_sets=("a/net",)), seen(daemon_set()), []),
         (Requirements(daemon_sets=("a/net",)), seen(), []),
         (

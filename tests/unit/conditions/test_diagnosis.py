@@ -255,7 +255,7 @@ def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond(
 
 def test_addons_that_the_inventory_turns_off_are_not_missed() -> None:
     world = World().on_control_planes("missing", ADDONS)
-    world.facts["cp1"]["cluster"]["objects"]["coredns"] = ["there is no Deployment coredns"]
+    world.facts["cp1"]["cluster"]["objects"]["coredns"] = ["the coredns Deployment does not exist"]
     assert diagnosis.diagnose(replace(world.cluster, disabled_addons=(COREDNS, KUBE_PROXY))) == []
 
 

@@ -36,7 +36,7 @@ def test_nodes_and_dns_as_the_api_server_knows_them() -> None:
     assert (found.needs_upgrade, found.removed_apis) == (False, [])
     assert (found.nodes[0]["ready"], found.nodes[0]["pressure"]) == (True, ["DiskPressure: no room"])
     assert (found.coredns_problems, health_api.pod_problems(Kubectl(runner))) == (
-        ["there is no Deployment coredns"],
+        ["the coredns Deployment does not exist"],
         [],
     )
     assert (found.scaled_to_zero, found.stale_leases, found.unavailable_apis) == ([], [], [])

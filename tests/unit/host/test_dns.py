@@ -61,4 +61,4 @@ def test_name_with_only_an_ipv6_address_resolves() -> None:
 
 def test_timeouts_and_malformed_responses_are_errors() -> None:
     assert answering(lambda _question: b"", tries=2) == "no response"
-    assert answering(lambda _question: b"??") == "a response to another query"
+    assert answering(lambda _question: b"??") == "the response does not match the query"

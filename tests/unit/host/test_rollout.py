@@ -85,7 +85,9 @@ def test_one_failure_before_the_change_does_not_excuse_a_probe():
 def test_evidence_has_to_be_newer_than_the_change():
     host = Host()
     renewed = host.clock() - 1
-    lease = Probe("node Lease", lambda since: "" if renewed >= since or host.state != "new" else "stale", patience=40)
+    lease = Probe(
+        "node Lease", lambda since: "" if renewed >= since or host.state != "new" else "stale", extra_seconds=40
+    )
     assert host.error(lease).code == "E2440"
     assert sum(host.clock.slept) == 55
 

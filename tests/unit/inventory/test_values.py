@@ -53,7 +53,7 @@ def test_a_value_is_read_in_the_type_of_its_variable(kind: str, written: object,
 def test_a_value_of_another_type_is_refused_with_what_to_write(kind: str, written: object) -> None:
     with pytest.raises(values.WrongType) as refused:
         values.typed(Variable("x", kind, None, ""), written)
-    assert refused.value.wrong and refused.value.fix
+    assert refused.value.message and refused.value.fix
 
 
 @pytest.mark.parametrize(

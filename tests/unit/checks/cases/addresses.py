@@ -101,7 +101,7 @@ WRONG = [
         "E0210",
         both(value("ansible_host", "w1.example.com", "w1"), interface("w1", "eth1", "192.168.7.1", 24)),
         "w1 node address",
-        "its addresses are 10.0.0.21, 192.168.7.1",
+        "the host has 10.0.0.21, 192.168.7.1",
         fix=value("kube_node_ip", "10.0.0.21", "w1"),
     ),
     Case(

@@ -118,7 +118,7 @@ WRONG = [
         "E0510",
         both(joins("w9"), value("kube_version", "1.36.4")),
         "w9",
-        "would join with 1.36.4 but the cluster is 1.37.1. Fix: set kube_version to '1.37.1'",
+        "would join with Kubernetes 1.36.4, but the cluster runs 1.37.1. Fix: set kube_version to '1.37.1'",
         living,
     ),
     Case("E0511", value("kube_version", "1.37.2"), "kube_version", "use upgrade.yml", living),
@@ -231,7 +231,7 @@ WRONG = [
             fact("cp2", "kubeadm", {"state": "partial", "role": "control_plane"}),
         ),
         "cp1, cp2",
-        "no control plane is complete (cp1: admin.conf is missing; cp2: not finished)",
+        "no control plane is fully set up (cp1: admin.conf is missing; cp2: not finished)",
         fix=reset("cp1", "cp2"),
     ),
     Case(

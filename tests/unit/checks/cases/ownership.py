@@ -74,7 +74,7 @@ WRONG = [
         "E0915",
         lambda w: w.raw.stored_confirmations.update({"cp1": {"kube_confirm_reset": FILE}}),
         "kube_confirm_reset",
-        "would confirm every run",
+        "every future run",
         fix=lambda w: w.raw.stored_confirmations.clear(),
     ),
 ]

@@ -28,7 +28,7 @@ def delete_addons(world: World) -> None:
     """CoreDNS and kube-proxy are deleted. One node still gets a reply from a terminating pod."""
     world.on_control_planes("missing", ADDONS)
     for host in CONTROL_PLANES:
-        world.facts[host]["cluster"]["objects"]["coredns"] = ["there is no Deployment coredns"]
+        world.facts[host]["cluster"]["objects"]["coredns"] = ["the coredns Deployment does not exist"]
     for host in NODES:
         world.facts[host].update(dns="refused", outside={"pods": "refused", "silent": [], "answered": 1})
     world.facts["w1"].update(dns="", pod={"wrong": "", "dns": "refused", "unreached": []})
