@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A program for control planes that approves the certificates with which kubelets serve, also when they renew them.
+"""A service for control planes that approves the kubelets' serving certificate signing requests (CSRs).
 
-Kubernetes signs them only if somebody says that the names in them belong to the node. A file on this host says it: what
-a node tells about itself does not count, because the same CA signs the certificates of API servers. The role addons
-installs this text, so it imports nothing of the collection.
+Kubernetes does not approve these CSRs itself. Their SANs are compared with a list of nodes that cluster.yml writes to
+this host. The addresses that a node reports are not trusted, because the same CA signs the API server certificates.
+
+The addons role installs this file as a standalone script, so it must not import anything from the collection.
 """
 
 from __future__ import annotations
@@ -26,11 +27,11 @@ PROGRAM, SERVED_NODES = (f"/usr/local/lib/quorum-kubelet-certificates.{ending}" 
 UNITS = "/etc/systemd/system"
 SERVICE = f"{UNITS}/quorum-kubelet-certificates.service"
 FILES = (PROGRAM, SERVED_NODES, f"{UNITS}/multi-user.target.wants/quorum-kubelet-certificates.service", SERVICE)
-"""What the role installs. Without its file the program ends by itself."""
+"""The files that the role installs. The service exits when PROGRAM is deleted."""
 
 ADMIN = "/etc/kubernetes/admin.conf"
 REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
-# Each watch begins with all requests that there are, so one that had to wait is looked at again.
+# Each watch starts by listing all CSRs, so a pending one is evaluated again.
 WATCH = f"{REQUESTS}?watch=true&timeoutSeconds=120&fieldSelector=spec.signerName%3Dkubernetes.io%2Fkubelet-serving"
 PAUSE_SECONDS = 5.0
 
@@ -44,8 +45,8 @@ DNS_NAME, IP_ADDRESS = 0x82, 0x87
 BOOLEAN, INTEGER, BITS, OCTETS, IDENTIFIER, SEQUENCE, SET, ATTRIBUTES = 0x01, 0x02, 0x03, 0x04, 0x06, 0x30, 0x31, 0xA0
 UTF8_STRING, PRINTABLE_STRING = 0x0C, 0x13
 
-# Kubernetes signs what Go's parsers read. They skip text around a PEM block and surplus elements of a sequence. So only
-# the exact form of a kubelet's request is accepted here, which no two parsers read differently.
+# The signer's Go parsers skip text around a PEM block and extra elements in a sequence. To rule out that they read a
+# CSR differently than this script, only the exact structure of a kubelet's CSR is accepted.
 PEM = re.compile(r"-----BEGIN CERTIFICATE REQUEST-----\n((?:[A-Za-z0-9+/=]+\n)+)-----END CERTIFICATE REQUEST-----\n?")
 
 
@@ -72,8 +73,8 @@ def fields(der: bytes, *shapes: Sequence[int]) -> list[bytes]:
     return [content for _tag, content in found]
 
 
-def asked(pem: str) -> tuple[dict[bytes, str], list[str]]:
-    """The subject and the names of a certificate request. Raises ValueError if it asks for anything else."""
+def parse_csr(pem: str) -> tuple[dict[bytes, str], list[str]]:
+    """The subject and the SANs of a CSR. Raises ValueError if it requests anything else."""
     block = PEM.fullmatch(pem)
     if not block:
         raise ValueError("it is not exactly one PEM block")
@@ -86,7 +87,7 @@ def asked(pem: str) -> tuple[dict[bytes, str], list[str]]:
     (extension,) = fields(extensions, [SEQUENCE])
     inner, *_critical, value = fields(extension, [IDENTIFIER, OCTETS], [IDENTIFIER, BOOLEAN, OCTETS])
     if (kind, inner) != (EXTENSIONS, ALTERNATIVE_NAMES):
-        raise ValueError("it has other extensions than names")
+        raise ValueError("it has an extension other than subjectAltName")
     (names,) = fields(value, [SEQUENCE])
     return _subject(subject), [_name(tag, name) for tag, name in elements(names)]
 
@@ -99,7 +100,7 @@ def _subject(der: bytes) -> dict[bytes, str]:
         if tag != SET:
             raise ValueError("its subject is malformed")
         if identifier in subject:
-            raise ValueError("its subject has a part twice")
+            raise ValueError("its subject has a duplicate attribute")
         subject[identifier] = text.decode()
     return subject
 
@@ -108,42 +109,42 @@ def _name(tag: int, name: bytes) -> str:
     if tag == IP_ADDRESS:
         return str(ipaddress.ip_address(name))
     if tag != DNS_NAME:
-        raise ValueError("it has names that are neither DNS names nor addresses")
+        raise ValueError("it has a SAN that is neither a DNS name nor an IP address")
     return name.decode("ascii")
 
 
 def refusal(spec: Mapping[str, Any], nodes: Mapping[str, Sequence[str]]) -> str:
-    """Why a request must not be approved, "" if it may be. `nodes` has the addresses of each node by its name."""
+    """Why a CSR must not be approved, or "" if it may be. `nodes` maps each node name to its addresses."""
     user = str(spec.get("username"))
     name = user[len(NODE) :]
     if not user.startswith(NODE) or NODES not in spec.get("groups", ()):
-        return "only kubelets may ask for such a certificate"
+        return "only kubelets may request a serving certificate"
     if name not in nodes:
-        return "cluster.yml has not seen this node yet"
+        return "the node is unknown; add it to the inventory and run cluster.yml"
     usages = set(spec.get("usages", ()))
     if not {"server auth"} <= usages <= USAGES:
-        return f"it is also for {', '.join(sorted(usages - USAGES)) or 'something else than serving'}"
+        return f"it has invalid key usages: {', '.join(sorted(usages - USAGES)) or 'server auth is missing'}"
     try:
-        subject, names = asked(base64.b64decode(spec["request"]).decode())
+        subject, names = parse_csr(base64.b64decode(spec["request"]).decode())
     except (ValueError, KeyError) as error:
-        return f"it is not what a kubelet asks for: {error}"
+        return f"it is not a valid kubelet CSR: {error}"
     if subject != {ORGANIZATION: NODES, COMMON_NAME: user}:
-        return "its subject is not this node"
+        return "its subject does not match the requesting node"
     others = set(names) - {name, *(str(ipaddress.ip_address(one)) for one in nodes[name])}
-    return f"it has names of others: {', '.join(sorted(others))}" if others or not names else ""
+    return f"its SANs do not match the node: {', '.join(sorted(others))}" if others or not names else ""
 
 
 def consider(request: dict[str, Any], nodes: Mapping[str, Sequence[str]]) -> str:
-    """Approve a request if that is right and nobody has decided yet; what to note about it."""
+    """Approve a CSR if it is valid and still pending. Return the line to log, or ""."""
     if (request.get("status") or {}).get("conditions"):
         return ""
     about = f"{request['metadata']['name']} of {request['spec'].get('username')}"
     reason = refusal(request["spec"], nodes)
     if reason:
         return f"did not approve {about}: {reason}"
-    message = "The names in it are those of the node that asks."
+    message = "All SANs belong to the requesting node."
     approved = {"type": "Approved", "status": "True", "reason": "OwnNames", "message": message}
-    # With the version of the object that was read, so another one of this name is not approved.
+    # The update includes the resourceVersion, so it cannot approve a different CSR with the same name.
     path = f"{REQUESTS}/{request['metadata']['name']}/approval"
     document = json.dumps({**request, "status": {"conditions": [approved]}})
     argv = ["kubectl", "--kubeconfig", ADMIN, "replace", "--raw", path, "-f", "-"]
@@ -156,7 +157,7 @@ def consider(request: dict[str, Any], nodes: Mapping[str, Sequence[str]]) -> str
 
 
 def watch() -> None:
-    """Look at all requests for two minutes."""
+    """Watch CSRs for two minutes, and approve the valid ones."""
     argv = ["kubectl", "--kubeconfig", ADMIN, "get", "--raw", WATCH]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True) as events:
         for line in events.stdout or ():
@@ -165,18 +166,18 @@ def watch() -> None:
                 with open(SERVED_NODES, encoding="utf-8") as file:
                     note = consider(event["object"], json.load(file))
                 if note:
-                    say(note)
+                    log_once(note)
 
 
 @lru_cache(maxsize=1000)
-def say(note: str) -> None:
-    """Write to the journal, but not the same again: each watch begins with all requests."""
+def log_once(note: str) -> None:
+    """Log a line to the journal. The cache suppresses repeats, because each watch lists all CSRs again."""
     sys.stdout.write(f"{note}\n")
     sys.stdout.flush()
 
 
 def main() -> None:
-    """Work until the program is removed. Before there is a cluster, wait for it."""
+    """Run until this script is deleted. Wait while the host has no admin.conf yet."""
     while os.path.exists(PROGRAM):
         if os.path.exists(ADMIN):
             watch()

@@ -53,12 +53,12 @@ def test_its_own_name_and_addresses_are_approved(spec: Spec) -> None:
 @pytest.mark.parametrize(
     ("names", "reason"),
     [
-        (f"{NAMES},IP:10.0.0.11", "it has names of others: 10.0.0.11"),
-        ("DNS:w1,DNS:kubernetes.default,IP:10.96.0.1", "it has names of others: 10.96.0.1, kubernetes.default"),
-        ("DNS:cp1", "it has names of others: cp1"),
-        (f"{NAMES},URI:spiffe://w1", "neither DNS names nor addresses"),
-        (f"{NAMES},email:root@w1", "neither DNS names nor addresses"),
-        ("", "it is not what a kubelet asks for"),
+        (f"{NAMES},IP:10.0.0.11", "its SANs do not match the node: 10.0.0.11"),
+        ("DNS:w1,DNS:kubernetes.default,IP:10.96.0.1", "its SANs do not match the node: 10.96.0.1, kubernetes.default"),
+        ("DNS:cp1", "its SANs do not match the node: cp1"),
+        (f"{NAMES},URI:spiffe://w1", "neither a DNS name nor an IP address"),
+        (f"{NAMES},email:root@w1", "neither a DNS name nor an IP address"),
+        ("", "it is not a valid kubelet CSR"),
     ],
 )
 def test_names_of_others_are_refused(spec: Spec, names: str, reason: str) -> None:
@@ -67,18 +67,23 @@ def test_names_of_others_are_refused(spec: Spec, names: str, reason: str) -> Non
 
 def test_another_subject_or_another_purpose_is_refused(spec: Spec) -> None:
     for subject in ("/O=system:nodes/CN=system:node:cp1", "/O=system:masters/CN=system:node:w1", "/CN=system:node:w1"):
-        assert refusal(spec(NAMES, subject), NODES) == "its subject is not this node"
+        assert refusal(spec(NAMES, subject), NODES) == "its subject does not match the requesting node"
     own = "/O=system:nodes/CN=system:node:w1"
-    assert "its subject has a part twice" in refusal(spec(NAMES, f"/O=system:masters{own}"), NODES)
-    assert "is not what a kubelet asks for" in refusal(spec(NAMES, own, "basicConstraints=CA:TRUE"), NODES)
-    assert refusal({**spec(), "usages": ["server auth", "client auth"]}, NODES) == "it is also for client auth"
-    assert refusal({**spec(), "usages": ["digital signature"]}, NODES) == "it is also for something else than serving"
+    assert "its subject has a duplicate attribute" in refusal(spec(NAMES, f"/O=system:masters{own}"), NODES)
+    assert "is not a valid kubelet CSR" in refusal(spec(NAMES, own, "basicConstraints=CA:TRUE"), NODES)
+    assert (
+        refusal({**spec(), "usages": ["server auth", "client auth"]}, NODES) == "it has invalid key usages: client auth"
+    )
+    assert (
+        refusal({**spec(), "usages": ["digital signature"]}, NODES)
+        == "it has invalid key usages: server auth is missing"
+    )
 
 
 def test_who_is_no_kubelet_or_not_known_is_refused(spec: Spec) -> None:
     for who in ({"username": "system:serviceaccount:default:w1"}, {"groups": ["system:authenticated"]}):
-        assert refusal({**spec(), **who}, NODES) == "only kubelets may ask for such a certificate"
-    assert refusal(spec(), {"cp1": ["10.0.0.11"]}) == "cluster.yml has not seen this node yet"
+        assert refusal({**spec(), **who}, NODES) == "only kubelets may request a serving certificate"
+    assert refusal(spec(), {"cp1": ["10.0.0.11"]}) == "the node is unknown; add it to the inventory and run cluster.yml"
 
 
 @pytest.mark.parametrize(
@@ -86,7 +91,7 @@ def test_who_is_no_kubelet_or_not_known_is_refused(spec: Spec) -> None:
 )
 def test_a_damaged_request_is_refused(spec: Spec, text: str) -> None:
     damaged = {**spec(), "request": base64.b64encode(text.encode()).decode()}
-    assert refusal(damaged, NODES).startswith("it is not what a kubelet asks for")
+    assert refusal(damaged, NODES).startswith("it is not a valid kubelet CSR")
 
 
 def test_a_cut_request_is_refused_wherever_it_ends(spec: Spec) -> None:
@@ -184,7 +189,7 @@ def test_an_approval_is_for_the_object_that_was_read(
 
 def test_what_is_decided_or_wrong_is_left_alone(spec: Spec) -> None:
     request = {"metadata": {"name": "csr-1"}, "spec": spec("DNS:cp1"), "status": {}}
-    assert consider(request, NODES) == "did not approve csr-1 of system:node:w1: it has names of others: cp1"
+    assert consider(request, NODES) == "did not approve csr-1 of system:node:w1: its SANs do not match the node: cp1"
     request["status"] = {"conditions": [{"type": "Denied"}]}
     assert consider(request, NODES) == ""
 
