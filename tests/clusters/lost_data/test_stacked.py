@@ -63,7 +63,7 @@ def test_a_disk_that_is_not_mounted_is_asked_for_and_nothing_is_changed(site: Si
     finally:
         remote.output(host, mount)
     assert (outcome.rc != 0, outcome.changed) == (True, {})
-    assert f"belongs on {STACKED}" in site.last_log()
+    assert f"is unavailable: {STACKED}" in site.last_log()
     seconds = site.wait_whole()
     figure(
         f"disk not mounted: refused after {outcome.seconds:.0f} s, nothing changed; whole {seconds:.0f} s after mount"

@@ -57,7 +57,7 @@ WRONG = [
         "has w1 under children:, which is a group without hosts",
         "list a host under hosts:, or define an empty group as w1: {hosts: {}}",
     ),
-    reported("W0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or do not pass it"),
+    reported("W0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or remove it from -i"),
     reported(
         "W0128",
         "inventory",
