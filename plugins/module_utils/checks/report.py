@@ -159,7 +159,7 @@ def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]
 def _crash_finding(code: str, error: Exception) -> Finding:
     problem = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
     return Finding(
-        "E0999", f"check {number(code)}", "", problem, "report the bug, with your inventory minus its secrets"
+        "E0999", f"check {number(code)}", "", problem, "report the bug, and attach your inventory without its secrets"
     )
 
 

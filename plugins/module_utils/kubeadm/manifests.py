@@ -30,7 +30,7 @@ WAIT_SECONDS, INTERVAL = 15.0, 0.2
 CLEANUP_SECONDS = 2.0
 
 # Kubernetes ignores generateName if an object has a name, but the field changes the UID that the kubelet computes.
-_STAND_IN_LINE = "generateName: quorum-{}-  # for a moment; if it is left, the next change of this pod removes it"
+_STAND_IN_LINE = "generateName: quorum-{}-  # temporary; the next change of this pod removes it"
 _LEFTOVER_LINE = re.compile(r"^ +generateName: quorum-\d+-.*\n", re.MULTILINE)
 _METADATA = re.compile(r"^metadata: *\n(?=( +)\w)", re.MULTILINE)
 
