@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.api_server_info."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -80,7 +78,7 @@ def run(
     """Return the module's result. Raises QuorumError if this remains the last ready API server."""
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
-        raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+        raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
     local_address, port = api
     peers = [peer for peer in module.params["others"] if peer != local_address]
     ca_path = disk.path(paths.CA_CERTIFICATE)
@@ -101,7 +99,6 @@ def run(
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "others": {"type": "list", "elements": "str", "required": True},

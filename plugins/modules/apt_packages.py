@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install packages from signed repositories."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -19,6 +17,8 @@ description:
   - With O(absent) it purges packages and the dependencies that nothing else needs. If another package depends on one of
     them, the task fails (E2417) and changes nothing.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   repositories:
     description: Repositories that the packages come from.
@@ -120,10 +120,6 @@ options:
     type: list
     elements: str
     default: []
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   lock_timeout:
     description: Seconds to wait while another process holds an apt or dpkg lock.
     type: int
@@ -186,7 +182,6 @@ from ..module_utils.host.package_manager import install
 
 
 def main() -> None:
-    """Run the module."""
     absent = {
         "name": {"type": "str", "required": True},
         "proof": {"type": "path", "required": True},

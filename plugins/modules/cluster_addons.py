@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.cluster_addons."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -20,6 +18,7 @@ description:
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
+  - quorum.kubernetes.proxy
 options:
   addons:
     description:
@@ -37,10 +36,6 @@ options:
     description: URL prefix for manifest downloads.
     type: str
     default: "https:/"
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   measured:
     description: The nodes that an add-on's metrics API (C(measures)) must list. By default, all Ready nodes.
     type: list
@@ -198,7 +193,6 @@ def _wait_ready(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "addons": {"type": "dict", "default": {}},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Install the etcd binaries from a release archive."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -18,6 +16,8 @@ description:
     Fails before any change if the directory contains other files or is a system directory, or if the host has an
     unmanaged service named C(etcd).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   version:
     description: The etcd version, as C(MAJOR.MINOR.PATCH).
@@ -41,10 +41,6 @@ options:
     description: Directory of the binaries.
     type: path
     default: /usr/local/bin
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
   data_directory:
     description: Data directory, if a member will run on this host.
     type: path
@@ -170,7 +166,6 @@ def create_user_and_directory(runner: Runner, directory: str, check_mode: bool) 
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
-    """Bring the host to the desired state and return the module's result."""
     params, changes = module.params, []
     data_dir, directory = params["data_directory"], params["directory"]
     if data_dir:
@@ -195,7 +190,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     url = "https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz"
     programs = list(etcd_release.PROGRAMS)
     module = AnsibleModule(

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Start, join and restart the etcd member of this host."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -263,14 +261,10 @@ class LocalMember:
             return
         self._check_version()
         self._wait_until_restart_is_safe()
-        if self._has_peers:
+        if len(self._params["members"]) > 1:
             self.steps += self._membership.follow(*self._identifiers).steps
         self._control_service("restart the member", "restart")
         self._wait_until_healthy()
-
-    @property
-    def _has_peers(self) -> bool:
-        return len(self._params["members"]) > 1
 
     def _decide_start(self) -> etcd_bootstrap.Start:
         all_members_empty = self._params["nobody_has_data"]
@@ -333,7 +327,6 @@ class LocalMember:
 
 
 def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:
-    """Start, join or restart the member, and return the module's result."""
     member, needs = LocalMember(module, membership, runner), ""
     if module.params["state"] == "started":
         needs = member.start()
@@ -352,7 +345,6 @@ def peer_endpoints(members: list[etcd_bootstrap.MemberSpec], local_name: str) ->
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **etcd_options.CONNECTION,

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.host_tools."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -16,6 +14,8 @@ description:
   - Sets up bash completion for helm and kubectl, which requires the package C(bash-completion).
   - Removes Helm and the completions if O(tools) is empty.
   - Changes nothing if C(/usr/local/bin/helm) exists and was not installed by this module.
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
 options:
   tools:
     description: The tools to install.
@@ -31,10 +31,6 @@ options:
     description: Checksum of this archive as C(sha256:HEX). Optional for releases with a built-in checksum.
     type: str
     default: ""
-  proxy:
-    description: Proxy settings for downloads, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
-    type: dict
-    default: {}
 attributes:
   check_mode:
     support: full
@@ -69,7 +65,6 @@ from ..module_utils.host import proxy
 
 
 def converge(module: AnsibleModule, disk: Disk) -> Result:
-    """Install or remove the tools."""
     if tools.is_unmanaged(disk):
         return {"changed": False, "theirs": True}
     if module.params["tools"]:
@@ -82,7 +77,6 @@ def converge(module: AnsibleModule, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "tools": {"type": "list", "elements": "str", "choices": ["helm"], "default": []},

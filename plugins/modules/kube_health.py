@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_health."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -164,7 +162,7 @@ def requirements_from_params(module: AnsibleModule, disk: Disk) -> Requirements:
     if params["api_ready"]:
         local = disk_facts.read(disk).api
         if local is None:
-            raise QuorumError("E2210", "this host has no API server", "run this on a control plane")
+            raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
         apis.insert(0, join_host_port(*local))
     return Requirements(
         apis=tuple(dict.fromkeys(apis)),
@@ -341,7 +339,6 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "api_ready": {"type": "bool", "default": False},

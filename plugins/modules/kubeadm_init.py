@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_init."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -96,7 +94,7 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
     """Initialize this host as the first control plane, unless it is already initialized."""
     init, cluster = (documents.find(params["documents"], f"{kind}Configuration") for kind in ("Init", "Cluster"))
     if init is None or cluster is None:
-        raise QuorumError("E2151", "documents must contain an InitConfiguration and a ClusterConfiguration")
+        raise QuorumError("E2151", "the documents option must contain an InitConfiguration and a ClusterConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     host_status = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])
@@ -134,7 +132,6 @@ def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: L
 
 
 def main() -> None:
-    """Entry point."""
     options = {
         "documents": {"type": "list", "elements": "dict", "required": True},
         "clean": {"type": "bool", "default": False},

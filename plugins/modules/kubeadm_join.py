@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_join."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -159,7 +157,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     """Join this host to the cluster, unless it has already joined."""
     document = documents.find(params["documents"], "JoinConfiguration")
     if document is None:
-        raise QuorumError("E2151", "documents must contain a JoinConfiguration")
+        raise QuorumError("E2151", "the documents option must contain a JoinConfiguration")
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     host_status = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])
@@ -262,7 +260,6 @@ def wait_for_earlier_joins(params: Params, long_command: LongCommand, configurat
 
 
 def main() -> None:
-    """Entry point."""
     options = {
         "documents": {"type": "list", "elements": "dict", "required": True},
         "token": {"type": "str", "default": "", "no_log": True},

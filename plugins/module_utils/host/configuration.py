@@ -45,7 +45,6 @@ class HostConfig:
         self._changed_paths: set[str] = set()
 
     def load_modules(self, names: list[str]) -> None:
-        """Load missing kernel modules."""
         for name in names:
             if self._kernel.has_module(name):
                 continue
@@ -91,7 +90,6 @@ class HostConfig:
             raise QuorumError("E2404", f"the new {file.path} failed validation: {reason}")
 
     def remove_files(self, paths: list[str]) -> None:
-        """Remove files that must not exist."""
         for path in paths:
             if not os.path.lexists(path):
                 continue
@@ -188,7 +186,7 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
         if host_files.has_unmanaged_config(host_files.read(entry["path"]).content or "", entry["pattern"]):
             if not files:
                 return
-            fix = "use another host, or move that file away if it is unused"
+            fix = "back up and remove that file if it is unused, or use another host"
             raise QuorumError(
                 "E2420", f"{entry['path']} contains unmanaged configuration that would be overwritten", fix
             )
