@@ -6,8 +6,6 @@
 from __future__ import annotations
 
 import base64
-import os
-import tempfile
 from pathlib import Path
 
 from ansible.plugins.action import ActionBase
@@ -15,9 +13,8 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.core import paths
 from ..module_utils.core.module import Result
 from ..module_utils.kubeadm import kubeconfigs
+from ..plugin_utils import kubeconfig_files
 from ..plugin_utils.ansible_types import TaskVars
-
-PRIVATE_MODE = 0o600
 
 
 class ActionModule(ActionBase):
@@ -37,9 +34,7 @@ class ActionModule(ActionBase):
             }
         )
         dest, url = Path(arguments["path"]), f"https://{arguments['server']}"
-        readable = dest.is_file() and os.access(dest, os.R_OK)
-        current = dest.read_text(encoding="utf-8", errors="replace") if readable else ""
-        is_private = bool(current) and dest.stat().st_mode & 0o777 == PRIVATE_MODE
+        current, is_private = kubeconfig_files.read(dest), kubeconfig_files.is_private(dest)
         same_identity = arguments["identity"] and arguments["identity"] == kubeconfigs.identity(current)
         if is_private and same_identity and kubeconfigs.server(current) == url:
             return {**result, "changed": False, "skipped": True, "exists": True}
@@ -52,21 +47,8 @@ class ActionModule(ActionBase):
         changed = not is_private or current != desired
         if changed and not self._task.check_mode:
             try:
-                _write(dest, desired)
+                kubeconfig_files.write(dest, desired)
             except OSError as error:
                 fix = "make its directory writable, or choose another path"
                 return {**result, "failed": True, "msg": f"{dest} cannot be written: {error.strerror}. Fix: {fix}"}
         return {**result, "changed": changed, "exists": True}
-
-
-def _write(path: Path, text: str) -> None:
-    """Replace the file atomically. It is never readable by other users."""
-    path = path.resolve()  # preserve a symlink
-    descriptor, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
-    try:
-        with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
-            stream.write(text)
-        os.replace(name, path)
-    except BaseException:
-        os.unlink(name)
-        raise

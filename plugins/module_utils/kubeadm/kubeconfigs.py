@@ -46,6 +46,11 @@ def certificate_data(kubeconfig: str) -> str:
     return _field(kubeconfig, "client-certificate-data")
 
 
+def ca_data(kubeconfig: str) -> str:
+    """The embedded CA certificates in base64, or ""."""
+    return _field(kubeconfig, "certificate-authority-data")
+
+
 def node_name(kubeconfig: str) -> str:
     """The node name in the context of a kubelet's kubeconfig, or ""."""
     match = _NODE_CONTEXT.search(kubeconfig)

@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Action plugin of quorum.kubernetes.user_kubeconfig: keeps the private key and the file on the controller."""
+
+from __future__ import annotations
+
+import os
+import re
+import secrets
+from pathlib import Path
+from typing import cast
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.api import users
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, require
+from ..module_utils.kubeadm import kubeconfigs
+from ..plugin_utils import kubeconfig_files
+from ..plugin_utils.ansible_types import TaskVars
+
+MODULE = "quorum.kubernetes.user_kubeconfig"
+FILE_FIX = "make its directory writable, or choose another path"
+
+
+class ActionModule(ActionBase):
+    """The action `quorum.kubernetes.user_kubeconfig`."""
+
+    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        """See ActionBase.run."""
+        super().run(tmp, task_vars)
+        try:
+            return self._dispatch(task_vars)
+        except QuorumError as error:
+            return {"failed": True, "msg": str(error), "code": error.code}
+        finally:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+
+    def _dispatch(self, task_vars: TaskVars | None) -> Result:
+        state, user, path = self._option("state"), self._option("user"), Path(self._option("path")).expanduser()
+        if state not in ("present", "absent"):
+            return self._call(task_vars)[0]
+        if not users.NAME.fullmatch(user):
+            raise QuorumError("E2651", f"{user!r} is not a valid user name", "use up to 40 letters, digits and . _ @ -")
+        try:
+            return self._issue(user, path, task_vars) if state == "present" else self._revoke(user, path, task_vars)
+        except OSError as error:
+            raise QuorumError("E2654", f"{path} cannot be changed: {error.strerror}", FILE_FIX) from error
+
+    def _issue(self, user: str, path: Path, task_vars: TaskVars | None) -> Result:
+        require({"path": self._option("path")}, "path")
+        current = kubeconfig_files.read(path)
+        current_username = _username(current, user)
+        # Check the file first, because the module revokes the previous kubeconfig.
+        if path.exists() and not current_username:
+            raise QuorumError("E2654", f"{path} exists and is not a personal kubeconfig of {user}", "move it away")
+        if not os.access(path.resolve().parent, os.W_OK):
+            raise QuorumError("E2654", f"{path} cannot be written", FILE_FIX)
+        username = f"{users.PREFIX}{user}:{secrets.token_hex(5)}"
+        key, request = kubeconfig_files.key_and_request(username)
+        result, parts = self._call(task_vars, request=request, username=username, current_username=current_username)
+        if result.get("failed"):
+            return result
+        if parts["certificate"]:
+            cluster = self._option("cluster") or "kubernetes"
+            context = {"cluster": cluster, "user": username, "namespace": self._option("namespace") or "default"}
+            desired = kubeconfig_files.render(f"{user}@{cluster}", context, parts, key)
+        else:
+            desired = kubeconfigs.with_server(current, parts["server"])
+        if desired == current and kubeconfig_files.is_private(path):
+            return result
+        if not self._task.check_mode:
+            kubeconfig_files.write(path, desired)
+        return {**result, "changed": True}
+
+    def _revoke(self, user: str, path: Path, task_vars: TaskVars | None) -> Result:
+        result = self._call(task_vars)[0]
+        if result.get("failed") or not _username(kubeconfig_files.read(path), user):
+            return result
+        if not self._task.check_mode:
+            path.unlink()
+        return {**result, "changed": True}
+
+    def _call(self, task_vars: TaskVars | None, **more: str) -> tuple[Result, dict[str, str]]:
+        result = dict(self._execute_module(MODULE, {**self._task.args, **more}, task_vars=task_vars))
+        return result, cast("dict[str, str]", result.pop("parts", {}))
+
+    def _option(self, name: str) -> str:
+        return str(self._task.args.get(name) or "")
+
+
+def _username(kubeconfig: str, user: str) -> str:
+    """The username in a personal kubeconfig of this user. "" for any other file, including a merged kubeconfig."""
+    match = re.search(rf"{re.escape(users.PREFIX + user)}:[0-9a-f]+", kubeconfig)
+    return match[0] if match and kubeconfig.count(" server:") == 1 else ""

@@ -1,0 +1,227 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Module quorum.kubernetes.user_kubeconfig."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: user_kubeconfig
+short_description: Issue, list and revoke personal kubeconfigs
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs on a control plane, and writes a kubeconfig with a short-lived client certificate on the controller.
+  - The private key is generated on the controller and never leaves it.
+  - A user has one kubeconfig. Issuing a new one revokes the previous one.
+options:
+  state:
+    description:
+      - V(present) issues a kubeconfig, unless the file gives the same access and has over half of its lifetime left.
+      - V(absent) deletes the user's RBAC binding and the file. V(listed) changes nothing.
+    type: str
+    choices: [present, absent, listed]
+    default: listed
+  user:
+    description: The person's name. With O(state=listed) it is optional, and filters the list.
+    type: str
+    default: ''
+  role:
+    description: The ClusterRole to grant. Required with O(state=present).
+    type: str
+    default: ''
+  namespace:
+    description: The namespace in which the role applies. If empty, it applies cluster-wide.
+    type: str
+    default: ''
+  lifetime:
+    description: Validity of the certificate in minutes, hours or days, from V(10m) to V(365d).
+    type: str
+    default: 24h
+  path:
+    description: The file on the controller. Required with O(state=present). Its directory must exist.
+    type: str
+    default: ''
+  cluster:
+    description: The cluster's name in the kubeconfig.
+    type: str
+    default: kubernetes
+  kubeconfig:
+    description: The admin kubeconfig on the host.
+    type: path
+    default: /etc/kubernetes/admin.conf
+  timeout:
+    description: Seconds to wait for the signed certificate.
+    type: int
+    default: 60
+  request:
+    description: The certificate request in PEM format. Set by the action plugin.
+    type: str
+    default: ''
+  username:
+    description: The common name in O(request). Set by the action plugin.
+    type: str
+    default: ''
+  current_username:
+    description: The username in the existing file. Set by the action plugin.
+    type: str
+    default: ''
+attributes:
+  check_mode:
+    support: full
+    description: Reports what would be issued and revoked.
+  diff_mode:
+    support: full
+    description: Shows the access that is granted and revoked, never the file.
+  action:
+    support: full
+    description: The action plugin generates the key and writes the file.
+"""
+
+EXAMPLES = r"""
+- name: Give Alice read access for a day
+  quorum.kubernetes.user_kubeconfig:
+    state: present
+    user: alice
+    role: view
+    path: "{{ inventory_dir }}/alice.kubeconfig"
+"""
+
+RETURN = r"""
+users:
+  description: The kubeconfigs, with C(user), C(username), C(role), C(namespace), C(lifetime) and C(expires).
+  returned: success
+  type: list
+  elements: dict
+report:
+  description: The changes and the kubeconfigs as lines of text.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import time
+from dataclasses import asdict, replace
+from typing import TypedDict
+from urllib.parse import urlsplit
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.api import users
+from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core import paths
+from ..module_utils.core.addresses import server_url
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, changed, finish, require
+from ..module_utils.core.run_lock import format_time
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.host import x509
+from ..module_utils.kubeadm import kubeconfigs, pod_manifest
+
+RETRY_SECONDS = 5  # short, because the playbook tries the next control plane
+
+
+class Params(TypedDict):
+    state: str
+    user: str
+    role: str
+    namespace: str
+    lifetime: str
+    kubeconfig: str
+    timeout: int
+    request: str
+    username: str
+    current_username: str
+
+
+def servers(admin_conf: str, manifest: str) -> tuple[str, str]:
+    """The URL of this host's API server, and the URL for users, who cannot reach a node-local haproxy."""
+    endpoint, api = kubeconfigs.server(admin_conf), pod_manifest.api_address(manifest)
+    local = server_url(*api) if api else endpoint
+    return local, local if urlsplit(endpoint).hostname in ("localhost", "127.0.0.1", "::1") else endpoint
+
+
+def desired_grant(params: Params) -> users.Grant:
+    require(params, "role", "request", "username")
+    lifetime = users.lifetime_seconds(params["lifetime"])
+    if lifetime is None:
+        raise QuorumError("E2651", f"{params['lifetime']!r} is not a lifetime from 10m to 365d", "use one such as 8h")
+    return users.Grant(params["username"], params["role"], params["namespace"], lifetime)
+
+
+def describe(grant: users.Grant, now: float) -> str:
+    expiry = format_time(grant.expires) if grant.expires else "at an unknown time"
+    return f"{grant}, {'expired' if grant.has_expired(now) else 'expires'} {expiry} ({grant.username})"
+
+
+def reconcile(params: Params, check_mode: bool, kubectl: Kubectl, now: float) -> tuple[Result, str]:
+    """Return the module's result, and the certificate if one was issued."""
+    state, user = params["state"], params["user"]
+    grants = users.grants(kubectl)
+    obsolete = [one for one in grants if one.user == user and state != "listed"]
+    steps, certificate = [], ""
+    if state == "present":
+        desired = desired_grant(params)
+        users.check_references(kubectl, desired)
+        current = [one for one in obsolete if one.username == params["current_username"]]
+        if current and current[0].satisfies(desired, now):
+            obsolete.remove(current[0])
+        else:
+            steps.append(f"issue {desired}")
+            obsolete += [one for one in grants if one.user != user and one.has_expired(now)]
+            if not check_mode:
+                certificate = users.sign(kubectl, desired, params["request"], params["timeout"])
+                grants.append(replace(desired, expires=int(x509.not_after(certificate))))
+                users.bind(kubectl, grants[-1])
+    for grant in obsolete:
+        steps.append(f"revoke {grant}")
+        if not check_mode:
+            users.revoke(kubectl, grant)
+            grants.remove(grant)
+    shown = [one for one in grants if state != "listed" or user in ("", one.user)]
+    result = {
+        **changed(steps),
+        "users": [{"user": one.user, **asdict(one)} for one in shown],
+        "report": [*steps, *(describe(one, now) for one in shown)],
+        "warnings": [f"{user} has no kubeconfig, so nothing was revoked"] if state == "absent" and not obsolete else [],
+    }
+    return result, certificate
+
+
+def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
+    """The result includes the public parts of the kubeconfig, which the action plugin removes."""
+    admin_conf = disk.read(params["kubeconfig"])
+    if not admin_conf:
+        raise QuorumError("E2650", f"{params['kubeconfig']} is missing", "build the cluster with cluster.yml")
+    local, public = servers(admin_conf, disk.read(paths.API_SERVER_MANIFEST))
+    kubectl = Kubectl(runner, params["kubeconfig"], local, retry_seconds=RETRY_SECONDS)
+    result, certificate = reconcile(params, check_mode, kubectl, time.time())
+    return {**result, "parts": {"server": public, "ca": kubeconfigs.ca_data(admin_conf), "certificate": certificate}}
+
+
+def main() -> None:
+    """Entry point."""
+    module = AnsibleModule(
+        argument_spec={
+            "state": {"type": "str", "choices": ["present", "absent", "listed"], "default": "listed"},
+            "user": {"type": "str", "default": ""},
+            "role": {"type": "str", "default": ""},
+            "namespace": {"type": "str", "default": ""},
+            "lifetime": {"type": "str", "default": "24h"},
+            "path": {"type": "str", "default": ""},
+            "cluster": {"type": "str", "default": "kubernetes"},
+            "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
+            "timeout": {"type": "int", "default": 60},
+            "request": {"type": "str", "default": ""},
+            "username": {"type": "str", "default": ""},
+            "current_username": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    finish(module, lambda: run(module.params, module.check_mode, SubprocessRunner(), Disk()))
+
+
+if __name__ == "__main__":
+    main()

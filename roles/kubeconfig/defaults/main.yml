@@ -1,0 +1,10 @@
+---
+kubeconfig_control_planes: ["{{ inventory_hostname }}"]
+kubeconfig_admin_conf: /etc/kubernetes/admin.conf
+kubeconfig_cluster_name: "{{ kube_cluster_name }}"
+kubeconfig_user_name: "{{ kube_user }}"
+kubeconfig_user_role: "{{ kube_user_role }}"
+kubeconfig_user_namespace: "{{ kube_user_namespace }}"
+kubeconfig_user_lifetime: "{{ kube_user_lifetime }}"
+kubeconfig_user_revoke: "{{ kube_user_revoke }}"
+kubeconfig_user_directory: "{{ kube_kubeconfig_path | default(inventory_dir ~ '/') | dirname }}"

@@ -1,0 +1,34 @@
+---
+# Inside the loop, the registered variable holds the result of the previous item.
+- name: Issue, list or revoke kubeconfigs
+  quorum.kubernetes.user_kubeconfig:
+    state: "{{ __kubeconfig_state }}"
+    user: "{{ kubeconfig_user_name }}"
+    role: "{{ kubeconfig_user_role }}"
+    namespace: "{{ kubeconfig_user_namespace }}"
+    lifetime: "{{ kubeconfig_user_lifetime }}"
+    path: "{{ __kubeconfig_file }}"
+    cluster: "{{ kubeconfig_cluster_name }}"
+    kubeconfig: "{{ kubeconfig_admin_conf }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ kubeconfig_control_planes }}"
+  register: __kubeconfig_attempt
+  when: >-
+    item == kubeconfig_control_planes[0] or __kubeconfig_attempt is not defined or __kubeconfig_attempt is unreachable
+    or __kubeconfig_attempt.code | default('') in __kubeconfig_host_errors
+  failed_when: false  # the next tasks report the last attempt
+  ignore_unreachable: true
+
+- name: Fail if no control plane is available
+  ansible.builtin.fail:
+    msg: "E2650 no control plane is available, and {{ __kubeconfig_result.item }} is unreachable. Fix: run check.yml"
+  when: __kubeconfig_result is unreachable
+
+- name: Fail if the last attempt failed
+  ansible.builtin.fail:
+    msg: "{{ __kubeconfig_result.msg }}"
+  when: __kubeconfig_result.report is not defined
+
+- name: Show the kubeconfigs
+  ansible.builtin.debug:
+    msg: "{{ __kubeconfig_lines }}"
