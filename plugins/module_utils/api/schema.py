@@ -205,7 +205,7 @@ class Service(Object, total=False):
 EndpointConditions = TypedDict("EndpointConditions", {"ready": bool}, total=False)
 Endpoint = TypedDict("Endpoint", {"addresses": list[str], "conditions": EndpointConditions}, total=False)
 NetworkPolicySpec = TypedDict("NetworkPolicySpec", {"podSelector": Selector}, total=False)
-LeaseSpec = TypedDict("LeaseSpec", {"renewTime": str, "leaseDurationSeconds": int}, total=False)
+LeaseSpec = TypedDict("LeaseSpec", {"holderIdentity": str, "renewTime": str, "leaseDurationSeconds": int}, total=False)
 ObjectReference = TypedDict("ObjectReference", {"kind": str, "namespace": str, "name": str}, total=False)
 WebhookService = TypedDict("WebhookService", {"namespace": str, "name": str, "port": int}, total=False)
 WebhookClient = TypedDict("WebhookClient", {"service": WebhookService}, total=False)

@@ -19,6 +19,8 @@ from .errors import QuorumError
 from .long_command import RUN_DIRECTORY, remove_files, write_private
 
 FILE = "lock.json"
+#: The run ID of a timer is this prefix and its node name. Its lock expires after TIMER_SECONDS.
+TIMER_PREFIX, TIMER_SECONDS = "timer/", 900
 
 
 @dataclass(frozen=True)
@@ -29,20 +31,29 @@ class Lock:
     who: str
     since: float
     expires: float
+    shared: bool = False  # also recorded in the Lease of api/cluster_lock.py
+
+    @property
+    def is_timer(self) -> bool:
+        return self.run_id.startswith(TIMER_PREFIX)
+
+    def blocks(self, run_id: str, now: float) -> bool:
+        return self.run_id != run_id and self.expires > now
 
 
 def parse(text: str) -> Lock | None:
     """Parse a lock file. None if it is empty or corrupt."""
     try:
         stored = json.loads(text)
-        return Lock(str(stored["run_id"]), str(stored["who"]), float(stored["since"]), float(stored["expires"]))
+        since, expires = float(stored["since"]), float(stored["expires"])
+        return Lock(str(stored["run_id"]), str(stored["who"]), since, expires, bool(stored.get("shared")))
     except (ValueError, KeyError, TypeError):
         return None
 
 
 def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> QuorumError | None:
     """The error if another run holds the lock. None if it is free, expired, or held by `run_id` or `dead_run`."""
-    if held is None or held.run_id in (run_id, dead_run) or held.expires <= now:
+    if held is None or held.run_id == dead_run or not held.blocks(run_id, now):
         return None
     return QuorumError(
         "E2251",

@@ -11,9 +11,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.cluster_lock import LockLease
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import run_lock
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_lock
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import run_identity
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of
 
 PARAMS: dict[str, Any] = {"state": "present", "lease": 100, "run_id": "r1", "who": "ann@a", "dead_run": ""}
 
@@ -75,3 +77,13 @@ def test_local_run_is_alive_while_its_process_exists() -> None:
     assert not run_identity.is_gone(":".join([host, "another boot", "[1]", pid, later]))
     assert not run_identity.is_gone(":".join([host, boot, "-", pid, later]))
     assert not run_identity.is_gone("damaged")
+
+
+@pytest.mark.parametrize("has_timer", [False, True])
+def test_lock_waits_for_a_local_timer_and_needs_no_api(tmp_path: Path, has_timer: bool) -> None:
+    runner, clock, file = FakeRunner(), FakeClock(), run_lock.LockFile(str(tmp_path))
+    file.take(run_lock.Lock("timer/cp1", "timer", clock(), clock() + 30), None)
+    module = SimpleNamespace(params={**PARAMS, "shared": False}, check_mode=False)
+    result = kube_lock.run(module, file, LockLease(kubectl_of(runner)), has_timer, clock, clock.sleep)
+    assert (file.held().run_id, sum(clock.slept)) == ("r1", 30)
+    assert bool(runner.calls) == ("warnings" in result) == has_timer
