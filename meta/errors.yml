@@ -440,6 +440,26 @@ Secrets and certificates:
   E0714:
     title: The host's OpenSSL does not support this key algorithm
     explanation: Use another algorithm, or an operating system with a newer OpenSSL.
+  E0740:
+    title: The user name is missing or invalid
+    explanation: >-
+      It starts with a letter or digit, and has at most 40 letters, digits and `. _ @ -`.
+  E0741:
+    title: The user's role or namespace is not a valid name
+    explanation: >-
+      A personal kubeconfig has one ClusterRole, and at most one namespace.
+  E0742:
+    title: The lifetime of a personal kubeconfig is invalid
+    explanation: >-
+      Use a whole number with `m`, `h` or `d`, from `10m` to `365d`.
+  E0745:
+    title: The renewal schedule is invalid
+    explanation: >-
+      Use the `OnCalendar` syntax of systemd.time(7).
+  E0746:
+    title: The renewal timer would let certificates expire
+    explanation: >-
+      `kube_renew_days` must be longer than the interval of the schedule.
 
 Networking, components and operating system:
   E0801:
@@ -1392,6 +1412,18 @@ Renewing certificates:
   E2543:
     title: A component did not restart with its new certificate in time
     explanation: Check `journalctl -u kubelet` and `crictl ps -a` on that host, then run again.
+  E2544:
+    title: A scheduled renewal did not release the cluster lock in time
+    explanation: >-
+      Read `journalctl -u quorum-renew-certs` on the host in the message.
+  E2545:
+    title: A scheduled renewal could not be verified
+    explanation: >-
+      The files are renewed. Run `check.yml`. `renew_certs.yml` restarts a server that has not reloaded them.
+  E2546:
+    title: A scheduled renewal is not safe now
+    explanation: >-
+      Nothing was changed. Repair the component in the message; the timer retries at its next run.
 
 Upgrades:
   E2550:
@@ -1443,6 +1475,28 @@ Changing settings:
   E2580:
     title: The last ready API server is not restarted
     explanation: No other API server became ready in time. Repair another control plane node first; check.yml shows what is wrong.
+
+Personal kubeconfigs:
+  E2650:
+    title: No control plane is available for personal kubeconfigs
+    explanation: >-
+      One control plane must be reachable and have `admin.conf`. Run `check.yml`.
+  E2651:
+    title: An option of user_kubeconfig is invalid
+    explanation: >-
+      Correct the user name or the lifetime.
+  E2652:
+    title: The user's ClusterRole or namespace does not exist
+    explanation: >-
+      Create it, or correct its name. Nothing was changed.
+  E2653:
+    title: The user's certificate was not signed
+    explanation: >-
+      kube-controller-manager must run and have the CA key. A previous kubeconfig stays valid.
+  E2654:
+    title: The personal kubeconfig cannot be written
+    explanation: >-
+      Its directory on the controller must be writable. An unrelated file is never overwritten.
 
 Checking a cluster:
   E2700:

@@ -93,6 +93,9 @@
 - name: Schedule etcd snapshots
   ansible.builtin.import_playbook: steps/snapshots.yml
 
+- name: Schedule certificate renewal
+  ansible.builtin.import_playbook: steps/renewal.yml
+
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 

@@ -54,7 +54,7 @@ _DATE = rf"({_NUMBERS}-)?{_NUMBERS}[-~]{_NUMBERS}"
 _TIME = rf"{_NUMBERS}:{_NUMBERS}(:{_NUMBERS})?"
 _ZONE = r"(UTC|[A-Z]\w+(/[\w+-]+)+)"
 _SHORTHAND = r"minutely|hourly|daily|weekly|monthly|quarterly|semiannually|yearly|annually"
-_CALENDAR_EVENT = re.compile(
+CALENDAR_EVENT = re.compile(
     rf"(?i:(?=\S)({_DAY}((,|\.\.){_DAY})* ?)?({_DATE} ?)?({_TIME})?(?<! )|{_SHORTHAND})( {_ZONE})?"
 )
 
@@ -141,7 +141,7 @@ def check_retention(inventory: Inventory) -> Iterator[Finding]:
 def check_snapshot_schedule(inventory: Inventory) -> Iterator[Finding]:
     """Check that the snapshot schedule is a systemd calendar event."""
     text = inventory.text("kube_etcd_snapshot_schedule")
-    if text and not _CALENDAR_EVENT.fullmatch(text):
+    if text and not CALENDAR_EVENT.fullmatch(text):
         fix = "use a schedule such as daily or '*-*-* 00/4:00', and test it with systemd-analyze calendar"
         yield about(inventory, "E0613", "kube_etcd_snapshot_schedule", "is not a systemd calendar event", fix)
 

@@ -41,11 +41,13 @@ from . import (
     reachability,
     redaction,
     releases,
+    renewal,
     scope,
     secrets,
     sources,
     takeover,
     unknown_facts,
+    users,
 )
 from . import variables as checks_variables
 from .common import Rule
@@ -75,6 +77,8 @@ RULES: tuple[Rule[Inventory], ...] = (
     *containerd.RULES,
     *checks_variables.RULES,
     *other_tools.RULES,
+    *users.RULES,
+    *renewal.RULES,
     *ownership.RULES,
     *addons.RULES,
     *network_settings.RULES,

@@ -45,6 +45,7 @@ class Scope:
     used_variables: frozenset[str] = frozenset()
     templated_variables: frozenset[str] = frozenset()
     ignored_prefixes: tuple[str, ...] = ()
+    used_prefixes: tuple[str, ...] = ()  # like used_variables, but includes misspelt names
     only_servers: bool = False
     stops_at: tuple[str, ...] = (ALWAYS,)
 
@@ -59,6 +60,7 @@ class Scope:
         return (
             finding.code in self.codes
             or is_used
+            or name.startswith(self.used_prefixes)
             or (finding.code in _UNDEFINED_VALUE_ERRORS and name in self.templated_variables)
         )
 
@@ -91,7 +93,7 @@ _RESTORE = Scope(
     _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
     only_servers=True,
 )
-_OTHER_PLAYBOOK_PREFIXES = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot"
+_OTHER_PLAYBOOK_PREFIXES = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user"
 _REBUILD = Scope(
     ignored_prefixes=tuple(_variables(_OTHER_PLAYBOOK_PREFIXES, "backup_fetch_directory backup_keep backup_passphrase"))
 )
@@ -119,6 +121,10 @@ SCOPES: dict[str, Scope] = {
         _codes(_GROUP_ERRORS, _HOST_ERRORS, "E0615"),  # E0615: it would delete the backups
         _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages"),
         _variables("api_endpoint api_vip"),
+    ),
+    # A misspelt kube_user_namespace must not result in cluster-wide access.
+    "kubeconfig": Scope(
+        MAINTAIN, _codes(_GROUP_ERRORS), _variables("cluster_name kubeconfig_path user"), used_prefixes=("kube_user_",)
     ),
     "maintenance": Scope(
         MAINTAIN,
@@ -169,7 +175,7 @@ def downgrade_errors(findings: Iterable[Finding], scope: Scope, inventory: Inven
     def reason(one: Finding) -> str:
         if one.severity != ERROR:
             return ""
-        if one.blocks not in scope.stops_at:
+        if one.blocks not in scope.stops_at and not one.subject.startswith(scope.used_prefixes):
             return "This is an error only before the first build."
         return "" if replace(one, host="") in relevant else "This does not stop this playbook, but stops cluster.yml."
 

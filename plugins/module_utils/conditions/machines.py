@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import chain
 
+from ..core.paths import RENEWAL_UNIT
 from ..facts import predicates
 from ..facts.records import Unknown
 from ..kubeadm import disk_limits
@@ -180,6 +181,16 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
             yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
 
 
+def failed_renewals(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts on which the last run of the renewal timer failed."""
+    name = RENEWAL_UNIT
+    fix = f"read journalctl -u {name}, fix the cause, and run systemctl start {name}"
+    for host, facts in cluster.facts_of(cluster.hosts):
+        unit = (facts.services or {}).get(name)
+        if unit and unit.last_log:
+            yield Fault("the scheduled renewal failed", (host,), WARNING, unit.last_log, fix=fix, harmless=True)
+
+
 def duration(seconds: float) -> str:
     """A duration in the largest unit that fits at least twice."""
     for unit, size in (("days", DAY), ("hours", 3600.0), ("minutes", 60.0)):
@@ -248,7 +259,9 @@ CONDITIONS = (
         "CertificatesAreValid",
         "Components reject each other's connections when a certificate has expired or a key does not match.",
         "run renew_certs.yml, which also works while the API is down",
-        lambda cluster: chain(expiring_certificates(cluster), mismatched_signing_keys(cluster)),
+        lambda cluster: chain(
+            expiring_certificates(cluster), mismatched_signing_keys(cluster), failed_renewals(cluster)
+        ),
         ("ClocksAgree",),
     ),
     Condition(

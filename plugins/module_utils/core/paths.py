@@ -28,6 +28,8 @@ CA_CERTIFICATE = f"{PKI}/ca.crt"
 
 SNAPSHOT_TIMER = "/etc/systemd/system/quorum-etcd-snapshot.timer"
 TOOLS = "/usr/local/lib/quorum-tools"
+RENEWAL_UNIT = "quorum-renew-certs"
+RENEWAL_TIMER = f"/etc/systemd/system/{RENEWAL_UNIT}.timer"
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 
 API_SERVER = "kube-apiserver"

@@ -67,7 +67,7 @@ from .health_model import (
 )
 from .records import NOT_REPORTED
 
-UNITS = (CONTAINERD.service, "kubelet", "haproxy", "keepalived", "etcd")
+UNITS = (CONTAINERD.service, "kubelet", "haproxy", "keepalived", "etcd", paths.RENEWAL_UNIT)
 #: The time budget of the whole module. Probes that exceed it are reported as timed out.
 BUDGET_SECONDS = 20.0
 MIN_PROBE_SECONDS = 6.0
@@ -241,7 +241,8 @@ def units(runner: Runner) -> dict[str, Unit]:
     for name, text in zip(UNITS, output.split("\n\n")):
         unit = services.parse_show(text, services.boot_time())
         if unit.exists:
-            last_log = "" if unit.ready or "Result=success" in text else services.log_tail(runner, name)
+            has_failed = not (unit.ready or "Result=success" in text)
+            last_log = (services.log_tail(runner, name) or "no log output") if has_failed else ""
             states[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
     return states
 

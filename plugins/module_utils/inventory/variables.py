@@ -513,8 +513,15 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_renew_days",
             "int",
             90,
-            "renew_certs.yml renews certificates that expire within this many days.",
+            "renew_certs.yml and the renewal timer renew certificates that expire within this many days.",
             minimum=0,
+        ),
+        Variable(
+            "kube_renew_schedule",
+            "str",
+            "",
+            "When control planes renew certificates that are due, as a systemd `OnCalendar` value such as `daily`.",
+            needed_by="control_planes",
         ),
         Variable("kube_check_accept", "str", "", "Comma-separated conditions that check.yml does not report."),
         Variable("kube_check_strict", "bool", False, "Make check.yml fail on warnings too."),
@@ -591,6 +598,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Name of the cluster that restore.yml may roll back. Pass it with `-e`.",
             needed_by=None,
         ),
+    ),
+    "Personal kubeconfigs": (
+        Variable("kube_user", "str", "", "User whose kubeconfig kubeconfig.yml issues or revokes.", needed_by=None),
+        Variable("kube_user_role", "str", "", "ClusterRole to grant, such as `view` or `edit`.", needed_by=None),
+        Variable("kube_user_namespace", "str", "", "Limits the role to this namespace.", needed_by=None),
+        Variable("kube_user_lifetime", "str", "24h", "Validity of the kubeconfig, `10m` to `365d`.", needed_by=None),
+        Variable("kube_user_revoke", "bool", False, "Revoke the kubeconfig of `kube_user`.", needed_by=None),
     ),
     "Your own variables and groups": (
         Variable(

@@ -17,7 +17,7 @@ from ..inventory.model import Inventory, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair
+from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, renewal, repair
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
@@ -290,6 +290,7 @@ class _Planner:
             "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints,
+            "renewal": renewal.settings(inventory),
             "admin_endpoint": str(
                 plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
             ),
@@ -394,6 +395,7 @@ class _Planner:
             **addons.groups(self.inventory, host, host_facts, host == self.first_host),
             "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
             "old_endpoint": self.is_build and host in self.stale_listeners,
+            "renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
             "replaced": self.is_build and host in self.replaced,
             "join_together": self.is_build and self._joins_in_parallel(action),
             "repair": self.needs_repair and host_facts is not None,

@@ -100,6 +100,13 @@ class Node(TypedDict, total=False):
     control_plane_taint: bool  # Whether a control plane is tainted. Not set for workers.
 
 
+class Renewal(TypedDict):
+    schedule: str  # Empty if there is no timer.
+    days: int  # Certificates with fewer days left are renewed.
+    validity: str  # The inventory's certificateValidityPeriod, or empty.
+    algorithm: str  # The inventory's encryptionAlgorithm, or empty.
+
+
 class Handover(TypedDict, total=False):
     """The final steps that a run needs."""
 
@@ -190,6 +197,7 @@ class Plan(TypedDict):
     endpoint: str  # API endpoint, as C(host:port).
     endpoint_kind: str  # V(user), V(vip), V(load_balancer), V(local) or V(direct).
     former_endpoints: list[str]  # Old API endpoints that the cluster still refers to.
+    renewal: Renewal  # Settings of the certificate renewal timer.
     admin_endpoint: str  # API endpoint in the admin kubeconfig.
     admin_host: str  # The control plane from which the admin kubeconfig is fetched.
     api_server_sans: list[str]  # Additional SANs of the API server certificates.

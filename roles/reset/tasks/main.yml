@@ -44,6 +44,11 @@
     state: absent
   when: reset_node | bool or reset_etcd | bool
 
+- name: Remove the certificate renewal timer
+  quorum.kubernetes.kubeadm_certs_timer:
+    schedule: ""
+  when: reset_node | bool
+
 - name: Remove the administrator's kubeconfig
   ansible.builtin.file:
     path: "{{ reset_kubeconfig_path }}"

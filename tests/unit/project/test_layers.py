@@ -28,6 +28,9 @@ TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {
 WITHOUT_TESTS = {
     "api/schema": "types",
     "kubeadm/command": "shared options, which the tests of kubeadm_init, kubeadm_join and kubeadm_upgrade use",
+    "api/cluster_lock": "tested against a real API server in tests/control_plane",
+    "kubeadm/renewal": "tested through modules/kubeadm_certs, and in tests/control_plane",
+    "kubeadm/renewal_timer": "a unit file, which the tests of modules/kubeadm_certs_timer install and run",
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/codes": "a table, which project/test_errors_page.py compares with the page generated from it",

@@ -21,7 +21,7 @@ CALLS = {
 }
 #: Of Disk, HostConfig, pathlib and the like.
 METHODS = {"clear", "empty", "create_for", "remove", "remove_files", "remove_leftovers", "unlink", "write_text"}
-NO_FILES = {"self._membership.remove", "required.remove"}
+NO_FILES = {"self._membership.remove", "required.remove", "obsolete.remove", "grants.remove"}
 COMMANDS = {"delete", "purge", "reset", "rmp", "swapoff", "umount", "useradd"}
 ACTIONS = re.compile(
     r"ansible\.builtin\.(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
@@ -82,9 +82,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/apt_removal.py Removal.apply: clear, open, remove",
         "modules/apt_packages.py main: remove",
     ),
-    "The copy of the administrator's kubeconfig, whose name the inventory knows.": (
-        "action/admin_kubeconfig.py _write: os.replace, os.unlink",
+    "The admin kubeconfig that the inventory names, or a file with the user's personal kubeconfig.": (
+        "plugin_utils/kubeconfig_files.py write: os.replace, os.unlink",
+        "action/user_kubeconfig.py ActionModule._revoke: unlink",
     ),
+    "The CertificateSigningRequest that this call created.": ("module_utils/api/users.py sign: delete",),
     "Files whose names carry the cluster's and a time, and directories whose names begin with .quorum-.": (
         "module_utils/etcd/backups.py bundle: open",
         "module_utils/etcd/snapshots.py trial_restore: remove_leftovers, shutil.rmtree",
@@ -132,6 +134,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "modules/kubeadm_reset.py reset: remove, remove_files",
         "module_utils/api/tools.py install: os.chmod, remove",
         "module_utils/api/tools.py remove: remove",
+        "modules/kubeadm_certs_timer.py run: remove",
         "modules/host_tools.py converge: remove",
     ),
     "The keys of a cluster that is lost, to where the backup found them.": (

@@ -33,10 +33,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     ranges,
     reachability,
     releases,
+    renewal,
     secrets,
     sources,
     takeover,
     unknown_facts,
+    users,
     variables,
 )
 
@@ -72,6 +74,8 @@ FILES = (
     other_tools,
     ownership,
     sources,
+    users,
+    renewal,
     addons,
     network_settings,
 )

@@ -58,6 +58,7 @@ def copy(world: World) -> None:
 
 CASES = (
     Case("CertificatesAreValid", "cp2", "signing key", resign),
+    Case("CertificatesAreValid", "cp3", "signal 15", stop("cp3", "quorum-renew-certs"), WARNING),
     Case("HostsAreNodes", "w1 w2", "machine ID", copy, WARNING),
     Case(
         "KubeletRuns",
