@@ -67,6 +67,14 @@ plan:
     endpoint: {type: str, description: "API endpoint, as C(host:port)."}
     endpoint_kind: {type: str, description: "V(user), V(vip), V(load_balancer), V(local) or V(direct)."}
     former_endpoints: {type: list, elements: str, description: "Old API endpoints that the cluster still refers to."}
+    renewal:
+      type: dict
+      description: "Settings of the certificate renewal timer."
+      contains:
+        schedule: {type: str, description: "Empty if there is no timer."}
+        days: {type: int, description: "Certificates with fewer days left are renewed."}
+        validity: {type: str, description: "The inventory's certificateValidityPeriod, or empty."}
+        algorithm: {type: str, description: "The inventory's encryptionAlgorithm, or empty."}
     admin_endpoint: {type: str, description: "API endpoint in the admin kubeconfig."}
     admin_host: {type: str, description: "The control plane from which the admin kubeconfig is fetched."}
     api_server_sans: {type: list, elements: str, description: "Additional SANs of the API server certificates."}

@@ -94,6 +94,7 @@ kube_upgrade_snapshot: true
 kube_maintenance_hosts: ''
 kube_remove_hosts: ''
 kube_renew_days: 90
+kube_renew_schedule: ''
 kube_check_accept: ''
 kube_check_strict: false
 kube_check_json: ''
@@ -108,6 +109,11 @@ kube_restore_backup: ''
 kube_restore_snapshot: ''
 kube_restore_keep_etcd: false
 kube_confirm_restore: ''
+kube_user: ''
+kube_user_role: ''
+kube_user_namespace: ''
+kube_user_lifetime: 24h
+kube_user_revoke: false
 kube_own_variables: []
 kube_own_groups: []
 kube_overwrite_manual_changes: false
