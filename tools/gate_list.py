@@ -137,6 +137,14 @@ GATES: tuple[Gate, ...] = (
         expensive=True,
         attempts=2,
     ),
+    Gate(
+        "control-plane",
+        "long",
+        "personal kubeconfigs and scheduled renewals work with real control plane binaries",
+        (PYTHON, "-m", "pytest", "tests/control_plane", "-q"),
+        10,
+        expensive=True,
+    ),
     *(_scenario(name, "long", *about) for name, about in LONG.items()),
     Gate(
         "releases",

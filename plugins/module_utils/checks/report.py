@@ -44,12 +44,14 @@ from . import (
     reachability,
     redaction,
     releases,
+    renewal,
     scope,
     secrets,
     security,
     sources,
     takeover,
     unknown_facts,
+    users,
 )
 from . import variables as checks_variables
 from .common import Rule
@@ -79,6 +81,8 @@ RULES: tuple[Rule[Inventory], ...] = (
     *containerd.RULES,
     *checks_variables.RULES,
     *other_tools.RULES,
+    *users.RULES,
+    *renewal.RULES,
     *ownership.RULES,
     *addons.RULES,
     *network_settings.RULES,

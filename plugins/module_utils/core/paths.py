@@ -34,6 +34,8 @@ FILE_INDEX = f"{MANAGED_FILES}/files.json"
 SNAPSHOT_TIMER = "/etc/systemd/system/quorum-etcd-snapshot.timer"
 KUBELET_PERMISSIONS = "/etc/systemd/system/kubelet.service.d/file-permissions.conf"
 TOOLS = "/usr/local/lib/quorum-tools"
+RENEWAL_UNIT = "quorum-renew-certs"
+RENEWAL_TIMER = f"/etc/systemd/system/{RENEWAL_UNIT}.timer"
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 
 API_SERVER = "kube-apiserver"

@@ -31,6 +31,7 @@ from . import (
     load_balancer,
     packages,
     proxy,
+    renewal,
     repair,
 )
 from . import changes as plan_changes
@@ -310,6 +311,7 @@ class _Planner:
             "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints,
+            "renewal": renewal.settings(inventory),
             "admin_endpoint": str(
                 plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
             ),
@@ -418,6 +420,7 @@ class _Planner:
             **addons.groups(self.inventory, host, host_facts, host == self.first_host),
             "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
             "old_endpoint": self.is_build and host in self.stale_listeners,
+            "renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
             "replaced": self.is_build and host in self.replaced,
             "join_together": self.is_build and self._joins_in_parallel(action),
             "repair": self.needs_repair and host_facts is not None,

@@ -35,11 +35,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     ranges,
     reachability,
     releases,
+    renewal,
     secrets,
     security,
     sources,
     takeover,
     unknown_facts,
+    users,
     variables,
 )
 
@@ -75,6 +77,8 @@ FILES = (
     other_tools,
     ownership,
     sources,
+    users,
+    renewal,
     addons,
     network_settings,
     control_plane_files,
