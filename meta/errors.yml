@@ -440,6 +440,21 @@ Secrets and certificates:
   E0714:
     title: The host's OpenSSL does not support this key algorithm
     explanation: Use another algorithm, or an operating system with a newer OpenSSL.
+  E0720:
+    title: Invalid registry name
+    explanation: A key of `kube_registries` is the host and optional port, as in an image name or a mirror URL.
+  E0721:
+    title: A registry has an unknown, empty or missing key
+    explanation: An entry takes `username` with `password`, `ca`, and `client_cert` with `client_key`. All are strings.
+  E0722:
+    title: Invalid registry username or password
+    explanation: Basic authentication allows no colon in the username. An encrypted password needs the YAML tag `!vault`.
+  E0723:
+    title: Invalid registry certificate or key
+    explanation: They must be PEM text. The key must match the client certificate and have no passphrase.
+  W0724:
+    title: A private registry is a mirror with an http URL
+    explanation: Credentials are sent only over https, so pulls from this mirror are anonymous.
 
 Networking, components and operating system:
   E0801:
@@ -1297,13 +1312,22 @@ Packages and images:
     explanation: crictl could not list the images. Read `journalctl -u containerd`.
   E2422:
     title: Images cannot be pulled
-    explanation: Check `kube_image_repository`, `kube_registry_mirrors` and the host's network.
+    explanation: Check `kube_image_repository`, `kube_registry_mirrors`, `kube_registries` and the host's network.
   E2423:
     title: The output of crictl images cannot be parsed
     explanation: Run `crictl images --output json` on the host, and read `journalctl -u containerd`.
   E2424:
     title: An apt sources entry combines a managed repository with others
     explanation: apt rejects two entries with different keys, and this one cannot be disabled as a whole. Split the entry, or remove it.
+  E2425:
+    title: The login to a registry failed
+    explanation: The password, CA or client certificate in `kube_registries` does not work. A running node keeps its previous settings.
+  E2426:
+    title: A registry in kube_registries is also configured manually
+    explanation: Move the settings from `/etc/containerd/certs.d` to the inventory, and delete the file or directory that the message names.
+  E2427:
+    title: A registry's token service does not use https
+    explanation: containerd would send the password to it in plain text. Correct the registry's external URL or token realm.
 
 Resetting a cluster:
   E2430:

@@ -278,6 +278,14 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             scope=HOST,
         ),
         Variable(
+            "kube_registries",
+            "dict",
+            {},
+            "Credentials and certificates by registry, such as `{ghcr.io: {username: NAME, password: TOKEN}}`.",
+            scope=HOST,
+            secret=True,
+        ),
+        Variable(
             "kube_package_repository",
             "str",
             "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/",
