@@ -12,7 +12,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
-from ..module_utils.host import registry_mirrors
+from ..module_utils.host import registry_access, registry_mirrors
 from ..module_utils.host.images import Image
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import downloads, images
@@ -70,4 +70,7 @@ def with_digests(inventory: Inventory, pulls: list[Image]) -> dict[Image, str]:
             mirrors.setdefault(registry, []).extend(urls if isinstance(urls, list) else [str(urls)])
     unique = {registry: list(dict.fromkeys(urls)) for registry, urls in mirrors.items()}
     urls_by_image = [registry_mirrors.manifest_urls(unique, image.registry, image.path, image.tag) for image in pulls]
-    return dict(zip(pulls, registries.digests(urls_by_image), strict=True))
+    private = [
+        one for host in inventory.nodes for one in registry_access.parse(inventory.mapping("kube_registries", host))
+    ]
+    return dict(zip(pulls, registries.digests(urls_by_image, private, _display.warning), strict=True))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: containerd_hosts_files
-short_description: Generate containerd's hosts.toml files for registry mirrors
+short_description: Generate containerd's hosts.toml files for mirrors and private registries
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
@@ -21,6 +21,11 @@ options:
     description: containerd's directory for these files.
     type: str
     default: /etc/containerd/certs.d
+  logins:
+    description: Private registries, from P(quorum.kubernetes.registry_logins#filter).
+    type: list
+    elements: dict
+    default: []
 """
 
 EXAMPLES = r"""
@@ -31,25 +36,28 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The files, each with C(path) and C(content).
+  description: The files, each with C(path) and C(content). Those with credentials or certificates also have C(mode).
   type: list
   elements: dict
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils.host import registry_mirrors
+from ..module_utils.host.registry_access import Access
 
 
-def containerd_hosts_files(registries: object, folder: str = "/etc/containerd/certs.d") -> list[dict[str, str]]:
+def containerd_hosts_files(
+    registries: object, folder: str = "/etc/containerd/certs.d", logins: Sequence[Mapping[str, str]] = ()
+) -> list[dict[str, str]]:
     """See DOCUMENTATION."""
     if not isinstance(registries, Mapping) or not all(isinstance(urls, (list, tuple)) for urls in registries.values()):
         raise AnsibleFilterError(
             "quorum.kubernetes.containerd_hosts_files expects a dict that maps registries to URL lists"
         )
-    return registry_mirrors.hosts_files(registries, folder)
+    return registry_mirrors.hosts_files(registries, folder, [Access(**login) for login in logins])
 
 
 class FilterModule:

@@ -47,6 +47,31 @@ options:
         applies to haproxy and C(load_balancer_peers).
     type: dict
     default: {}
+  registries:
+    description:
+      - The private registries that O(configurations) has files for, from P(quorum.kubernetes.registry_logins#filter).
+      - The host logs in to a registry before its files change. A rejected login fails the step V(apply), and is a
+        warning otherwise.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: Host name of the registry, with an optional port.
+        type: str
+        required: true
+      auth:
+        description: C(USERNAME:PASSWORD) in base64. It is masked in all output.
+        type: str
+        default: ''
+      ca:
+        description: CA certificates in PEM format.
+        type: str
+        default: ''
+      client:
+        description: Client certificate and key in PEM format. They are masked in all output.
+        type: str
+        default: ''
   hidden:
     description: Strings in files, such as passwords, to mask in the output and in logs.
     type: list
@@ -120,6 +145,7 @@ from ..module_utils.core.module import Json, Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import files, options
 from ..module_utils.host.kernel import KernelView
+from ..module_utils.host.registry_access import Access
 from ..module_utils.host.setup import Setup, Steps
 
 PREVIOUS_RUN_TIMEOUT = 900
@@ -147,7 +173,9 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
         return {"failed": True, "msg": validation.errors.msg, "changes": [], "warnings": []}
     steps: Steps = validation.validated_parameters
     step = "none" if check_mode else steps["rollout"]["step"]
-    setup = Setup(runner, kernel, steps, params["proxy"] if any(params["proxy"].values()) else {}, check_mode)
+    proxy = params["proxy"] if any(params["proxy"].values()) else {}
+    registries = [Access(**entry) for entry in params.get("registries", ())]
+    setup = Setup(runner, kernel, steps, proxy, check_mode, registries)
     result: Result = {"rollout": ""}
     # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until this one is done.
     needs_lock = step == "apply" or (steps["images"]["images"] and not check_mode)
@@ -177,6 +205,7 @@ def main() -> None:
             "configurations": options.DICT_LIST,
             "images": {"type": "dict", "default": {}},
             "rollout": {"type": "dict", "default": {}},
+            "registries": {**options.DICT_LIST, "options": options.REGISTRY},
             "hidden": {**options.STRING_LIST, "no_log": True},
             "proxy": {"type": "dict", "default": {}, "options": proxy},
         },

@@ -5,14 +5,12 @@
 from __future__ import annotations
 
 import http.client
-import json
-import re
-import urllib.error
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from urllib.parse import urlencode
 
-from ansible.module_utils.urls import open_url
+from ..module_utils.core import log_lines
+from ..module_utils.host import registry_client
+from ..module_utils.host.registry_access import Access, for_url
 
 TIMEOUT = 5  # seconds
 _THREADS = 16
@@ -22,44 +20,29 @@ _MEDIA_TYPES = (
     "application/vnd.oci.image.manifest.v1+json",
     "application/vnd.docker.distribution.manifest.v2+json",
 )
-_CHALLENGE_PARAMETER = re.compile(r'(\w+)="([^"]*)"')
 
 
-def digests(images: Iterable[Sequence[str]]) -> list[str]:
-    """The digest of each image, given as its candidate manifest URLs; "" if none of them returns one."""
-    with ThreadPoolExecutor(_THREADS) as pool:
-        return list(pool.map(_first_digest, images))
+def digests(
+    images: Iterable[Sequence[str]], private: Sequence[Access] = (), warn: Callable[[str], None] = lambda _line: None
+) -> list[str]:
+    """The digest of each image, given as its candidate manifest URLs; "" if none of them returns one.
 
+    `warn` is called once for each `private` registry that rejects a request.
+    """
+    rejections: dict[str, str] = {}
 
-def _first_digest(urls: Sequence[str]) -> str:
-    return next(filter(None, map(_digest, urls)), "")
-
-
-def _digest(url: str) -> str:
-    try:
+    def digest(url: str) -> str:
+        access = for_url(private, url)
         try:
-            return _request_digest(url)
-        except urllib.error.HTTPError as error:
-            token = _anonymous_token(url, error.headers.get("WWW-Authenticate") or "") if error.code == 401 else ""
-            return _request_digest(url, {"Authorization": f"Bearer {token}"}) if token else ""
-    except (OSError, ValueError, http.client.HTTPException):
-        return ""
+            headers = registry_client.request("HEAD", url, access, {"Accept": ", ".join(_MEDIA_TYPES)}, TIMEOUT)
+        except (OSError, ValueError, http.client.HTTPException) as error:
+            if access and (reason := registry_client.rejection(error, access)):
+                rejections[access.name] = reason
+            return ""
+        return headers.get("Docker-Content-Digest", "")
 
-
-def _request_digest(url: str, authorization: dict[str, str] | None = None) -> str:
-    headers = {"Accept": ", ".join(_MEDIA_TYPES), **(authorization or {})}
-    with open_url(
-        url, method="HEAD", headers=headers, timeout=TIMEOUT, unredirected_headers=["Authorization"]
-    ) as response:
-        return str(response.headers.get("Docker-Content-Digest") or "")
-
-
-def _anonymous_token(url: str, challenge: str) -> str:
-    """An anonymous token from the challenge's realm, unless the realm and the registry use different schemes."""
-    parts = dict(_CHALLENGE_PARAMETER.findall(challenge))
-    realm = parts.pop("realm", "")
-    if not realm.startswith(url.partition("//")[0] + "//"):
-        return ""
-    with open_url(f"{realm}?{urlencode(parts)}", timeout=TIMEOUT) as response:
-        body = json.load(response)
-    return str(body.get("token") or body.get("access_token") or "") if isinstance(body, dict) else ""
+    with ThreadPoolExecutor(_THREADS) as pool:
+        found = list(pool.map(lambda urls: next(filter(None, map(digest, urls)), ""), images))
+    for name, reason in sorted(rejections.items()):
+        warn(f"Cannot query the registry {name}: {log_lines.sanitized(reason)}. Check its entry in kube_registries.")
+    return found

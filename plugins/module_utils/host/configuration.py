@@ -99,7 +99,7 @@ class HostConfig:
             self.touched_paths.append(path)
             self._changed_paths.add(path)
             if not self._check_mode:
-                os.unlink(path)
+                host_files.remove(path)
 
     def set_sysctls(self, desired: dict[str, str]) -> None:
         """Set the sysctls that differ."""

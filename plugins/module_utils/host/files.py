@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import glob
 import grp
 import os
@@ -29,6 +30,7 @@ _CREDENTIAL = re.compile(
     r"""(?:\[[^\]]*\]|"{3}[\s\S]*?"{3}|(?:(?!\\n).)+)""",
     re.IGNORECASE,
 )
+_PRIVATE_KEY = re.compile(r"(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END |\Z)", re.DOTALL)
 
 
 @dataclass(frozen=True)
@@ -59,7 +61,8 @@ class CurrentFile:
 
 
 def redact(text: str) -> str:
-    """Mask the user information in URLs, and registry credentials."""
+    """Mask the user information in URLs, registry credentials and private keys."""
+    text = _PRIVATE_KEY.sub(r"\1********", text)
     return _CREDENTIAL.sub(r"\1********", _URL_USERINFO.sub("********", text))
 
 
@@ -110,6 +113,15 @@ def put(desired: DesiredFile, current: CurrentFile) -> None:
         replace(desired.path, desired.content.encode(), lambda new: _set_attributes(new, desired))
     else:
         _set_attributes(desired.path, desired)
+
+
+def remove(path: str) -> None:
+    """Remove a file. A registry's directory goes with its last file: even if empty, it disables the default mirrors."""
+    os.unlink(path)
+    directory = os.path.dirname(path)
+    if os.path.dirname(directory).endswith("/certs.d"):
+        with contextlib.suppress(OSError):
+            os.rmdir(directory)
 
 
 def make_directory(path: str) -> None:

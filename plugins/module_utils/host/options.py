@@ -74,6 +74,12 @@ IMAGES = {
 }
 
 _OPTIONAL_STR = {"type": "str", "default": ""}
+REGISTRY = {
+    "name": _REQUIRED_STR,
+    "auth": {**_OPTIONAL_STR, "no_log": True},
+    "ca": _OPTIONAL_STR,
+    "client": {**_OPTIONAL_STR, "no_log": True},
+}
 ROLLOUT = {
     "step": {"type": "str", "choices": ["none", "stage", "apply"], "default": "none"},
     "cri_socket": _OPTIONAL_STR,

@@ -43,7 +43,7 @@ def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> No
             failed.setdefault(result.reason().rpartition('": ')[2], []).append(reference)
     if failed:
         causes = "; ".join(f"{', '.join(images)} ({cause})" for cause, images in failed.items())
-        fix = "check kube_image_repository, kube_registry_mirrors and the network of this host"
+        fix = "check kube_image_repository, kube_registry_mirrors, kube_registries and the network of this host"
         raise QuorumError("E2422", f"failed to pull images: {causes}", fix)
 
 

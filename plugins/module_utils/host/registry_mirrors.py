@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""containerd's hosts.toml for registries that have mirrors (containerd, docs/hosts.md)."""
+"""containerd's hosts.toml for registries that have mirrors or credentials (containerd, docs/hosts.md)."""
 
 from __future__ import annotations
 
@@ -11,7 +11,11 @@ from collections.abc import Mapping, Sequence
 from ..core.disk import Disk
 from . import toml
 from .apt import HEADER
+from .registry_access import Access, for_url, registry_url
 from .runtime import CONTAINERD
+
+PRIVATE_HEADER = f"{HEADER} for a private registry"
+"""The first line of files with credentials or certificates, by which a reset finds them."""
 
 _SANDBOX = re.compile(r"^\s*sandbox(?:_image)? = [\"']([^/\"']+)/", re.MULTILINE)
 _MIRROR = re.compile(r"^\s*\[host\.[\"']https?://([^/\"']+)", re.MULTILINE)
@@ -25,13 +29,50 @@ def _mirror_settings(url: str) -> dict[str, object]:
     return {**settings, "override_path": True} if "/v2/" in url.rstrip("/") else settings
 
 
-def hosts_files(mirrors: Mapping[str, Sequence[str]], directory: str) -> list[dict[str, str]]:
-    """One file (`path`, `content`) for each registry. containerd tries the mirrors in this order, then the registry."""
-    texts = {
-        registry: toml.dump({"host": {url: _mirror_settings(url) for url in urls}})
-        for registry, urls in mirrors.items()
-    }
-    return [{"path": f"{directory}/{name}/hosts.toml", "content": f"{HEADER}\n{text}"} for name, text in texts.items()]
+def hosts_files(
+    mirrors: Mapping[str, Sequence[str]], directory: str, registries: Sequence[Access] = ()
+) -> list[dict[str, str]]:
+    """The files (`path`, `content`, and `mode` if private). containerd tries the mirrors in order, then the registry.
+
+    Certificates come first, because containerd may read a hosts.toml as soon as it is written.
+    """
+    private = {access.name: access for access in registries}
+    files = [
+        _private_file(_pem_path(directory, access, key), pem)
+        for access in registries
+        for key, pem in _pems(access).items()
+    ]
+    for name in {**mirrors, **private}:
+        # containerd ignores _default for a registry that has its own directory.
+        urls = mirrors.get(name, mirrors.get("_default", ()))
+        logins = {url: _access_settings(for_url(registries, url), directory) for url in urls}
+        own = private.get(name)
+        server = {"server": own.url, **_access_settings(own, directory)} if own else {}
+        text = toml.dump({**server, "host": {url: {**_mirror_settings(url), **logins[url]} for url in urls}})
+        path = f"{directory}/{name}/hosts.toml"
+        is_private = own or any(logins.values())
+        files.append(_private_file(path, text) if is_private else {"path": path, "content": f"{HEADER}\n{text}"})
+    return files
+
+
+def _private_file(path: str, text: str) -> dict[str, str]:
+    return {"path": path, "content": f"{PRIVATE_HEADER}\n{text}", "mode": "0600"}
+
+
+def _pems(access: Access) -> dict[str, str]:
+    """By key in hosts.toml. The client's certificate and key share a file, so that they are replaced together."""
+    return {key: pem for key, pem in (("ca", access.ca), ("client", access.client)) if pem}
+
+
+def _pem_path(directory: str, access: Access, key: str) -> str:
+    return f"{directory}/{access.name}/quorum-{key}.pem"
+
+
+def _access_settings(access: Access | None, directory: str) -> dict[str, object]:
+    if access is None:
+        return {}
+    settings: dict[str, object] = {key: _pem_path(directory, access, key) for key in _pems(access)}
+    return {**settings, "header": access.headers} if access.auth else settings
 
 
 def manifest_urls(mirrors: Mapping[str, Sequence[str]], registry: str, path: str, tag: str) -> list[str]:
@@ -40,8 +81,7 @@ def manifest_urls(mirrors: Mapping[str, Sequence[str]], registry: str, path: str
     roots = [url.rstrip("/") if _mirror_settings(url).get("override_path") else f"{url.rstrip('/')}/v2" for url in urls]
     if roots:
         return [f"{root}/{path}/manifests/{tag}?ns={registry}" for root in roots]
-    host = "registry-1.docker.io" if registry == "docker.io" else registry
-    return [f"https://{host}/v2/{path}/manifests/{tag}"]
+    return [f"{registry_url(registry)}/v2/{path}/manifests/{tag}"]
 
 
 def pull_host(disk: Disk) -> str:

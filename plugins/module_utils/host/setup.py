@@ -15,13 +15,14 @@ from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from . import checkpoint, probes, rollout
+from . import checkpoint, probes, registry_login, rollout
 from .apt_manager import Apt
 from .configuration import HostConfig, configure
 from .kernel import KernelView
 from .options import ConfigurationOptions, ImageOptions, PackageOptions
 from .package_manager import Package, PackageManager, install, missing
 from .pulls import pull_missing
+from .registry_access import Access
 
 BROKEN, HEALTHY = "broken", "healthy"
 
@@ -39,10 +40,16 @@ class Setup:
     """Applies the options of one host_setup task to this host."""
 
     def __init__(
-        self, runner: Runner, kernel: KernelView, steps: Steps, proxy: Mapping[str, str], check_mode: bool
+        self,
+        runner: Runner,
+        kernel: KernelView,
+        steps: Steps,
+        proxy: Mapping[str, str],
+        check_mode: bool,
+        registries: Sequence[Access] = (),
     ) -> None:
         self._runner, self._kernel, self._steps, self._proxy = runner, kernel, steps, proxy
-        self._check_mode = check_mode
+        self._check_mode, self._registries = check_mode, registries
         self._packages: PackageManager = self._package_manager(check_mode)
         self._to_install = self._missing_packages()
         self._host = self._new_host_config(check_mode)
@@ -64,7 +71,10 @@ class Setup:
 
     def apply_directly(self) -> None:
         """Apply everything without a checkpoint, probes or rollback."""
+        registries = self._changing_registries()
         install(self._packages, self._steps["packages"], self._proxy)
+        # A new host has no working credentials to lose, and an expired password must not block a restore.
+        self._warnings += registry_login.verify(registries, self._proxy, strict=False)
         self._configure(self._host)
         self._pull()
 
@@ -75,6 +85,7 @@ class Setup:
         """
         if checkpoint.load(self._kernel.disk):
             return BROKEN
+        self._changing_registries()  # refuses manual settings before any host is changed
         planned = self._plan()
         if planned.changes or self._to_install:
             return BROKEN if rollout.is_broken(self._rollout().probes) else HEALTHY
@@ -92,6 +103,7 @@ class Setup:
         if not (planned.changes or self._to_install):
             self.apply_directly()
             return
+        self._warnings += registry_login.verify(self._changing_registries(), self._proxy, strict=True)
         step = self._rollout(planned.touched_paths)
         baseline = step.baseline(interrupted.probes if interrupted else ())
 
@@ -119,6 +131,10 @@ class Setup:
         desired = [Package(**entry) for entry in self._steps["packages"]["packages"]]
         installed = self._packages.installed([package.name for package in desired])
         return [package.name for package in missing(desired, installed)]
+
+    def _changing_registries(self) -> list[Access]:
+        contents = {file["path"]: file["content"] for step in self._steps["configurations"] for file in step["files"]}
+        return registry_login.changing(self._registries, contents)
 
     def _plan(self) -> HostConfig:
         planned = self._new_host_config(check_mode=True)

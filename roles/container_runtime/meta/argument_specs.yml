@@ -27,6 +27,9 @@ argument_specs:
       container_runtime_mirrors:
         type: dict
         description: Mirror URLs for each registry name. containerd tries the mirrors in order, then the registry itself.
+      container_runtime_registries:
+        type: dict
+        description: Credentials and certificates for each registry host, in the format of kube_registries.
       container_runtime_config:
         type: dict
         description: Additional containerd settings, which override the defaults.

@@ -28,6 +28,7 @@ __container_runtime_secrets: >-
   {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
      | map('dict2items') | flatten | map(attribute='value.auth', default={}) | map('dict2items') | flatten
      | rejectattr('key', 'equalto', 'username') | map(attribute='value') | select }}
+__container_runtime_logins: "{{ container_runtime_registries | quorum.kubernetes.registry_logins }}"
 __container_runtime_crictl:
   runtime-endpoint: "{{ container_runtime_socket }}"
   image-endpoint: "{{ container_runtime_socket }}"
@@ -61,9 +62,10 @@ __container_runtime_proxy_files:
       EnvironmentFile=-/etc/containerd/proxy.env
 __container_runtime_settings:
   files: >-
-    {{ __container_runtime_files + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files)
+    {{ __container_runtime_files
+       + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
-  # Removes mirrors and a proxy that are no longer in the inventory.
+  # Removes mirrors, a proxy and private registries that are no longer in the inventory.
   purge:
     - pattern: /etc/containerd/certs.d/*/hosts.toml
       first_line: &managed "# Ansible managed (quorum.kubernetes)"
@@ -71,6 +73,8 @@ __container_runtime_settings:
       first_line: *managed
     - pattern: /etc/systemd/system/containerd.service.d/proxy.conf
       first_line: *managed
+    - pattern: /etc/containerd/certs.d/*/*
+      first_line: "# Ansible managed (quorum.kubernetes) for a private registry"
   services:
     - name: containerd
       state: started

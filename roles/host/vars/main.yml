@@ -1,5 +1,6 @@
 ---
-__host_runtime_settings: "{{ [] if quorum_host.rollout.keeps_runtime | default(false) else [__container_runtime_settings] }}"
+__host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) }}"
+__host_runtime_settings: "{{ [] if __host_keeps_runtime else [__container_runtime_settings] }}"
 __host_probes: "{{ quorum_host.rollout.probes | default({}) }}"
 __host_step:
   step: "{{ host_rollout }}"

@@ -27,6 +27,15 @@
     etcd_leave_cluster: "{{ reset_leave_cluster }}"
   when: reset_etcd | bool
 
+- name: Remove the credentials of private registries
+  quorum.kubernetes.host_config:
+    purge:
+      - pattern: /etc/containerd/certs.d/*/*
+        first_line: &private "# Ansible managed (quorum.kubernetes) for a private registry"
+      - pattern: /etc/containerd/certs.d/*/.*  # temporary files of an interrupted run
+        first_line: *private
+  when: reset_node | bool
+
 # Packages are purged before haproxy.cfg is removed, because that file shows that this collection installed haproxy.
 - name: Purge the packages installed for Kubernetes
   ansible.builtin.include_role:

@@ -43,7 +43,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/configuration.py HostConfig.allow_swap: remove_files",
     ),
     "Files that a role names, all of them listed below; what is no regular file is refused.": (
-        "module_utils/host/configuration.py HostConfig.remove_files: os.unlink",
+        "module_utils/host/configuration.py HostConfig.remove_files: remove",
+        "module_utils/host/files.py remove: os.rmdir, os.unlink",
         "module_utils/host/files.py _set_attributes: os.chmod, shutil.chown",
         "module_utils/host/files.py replace: os.replace, os.unlink",
         "module_utils/host/configuration.py configure: remove_files",
@@ -179,6 +180,9 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "addons/certificates.yml: Certificates | Configure the approver of kubelet serving certificates",
         "container_runtime/main.yml: Configure containerd, enable the kubelet and pull images",
         "node/main.yml: Configure kernel modules, sysctls and swap",
+    ),
+    "Only files whose first line says that this collection wrote them.": (
+        "reset/main.yml: Remove the credentials of private registries",
     ),
     "Refused, or left alone, where the program serves others.": (
         "etcd/configure.yml: Configure | Write the certificates, the configuration and the systemd unit",
