@@ -179,7 +179,9 @@ def _exposed_secrets(variables: Mapping[str, object], origins: Origins, files: d
     """Secrets in world-readable files: variable -> mode. Their files are added to `files`."""
     modes: dict[str, str] = {}
     embedded = [
-        ("kube_containerd_config", secret) for secret in credentials.find(variables.get("kube_containerd_config"))
+        (name, secret)
+        for name in ("kube_containerd_config", "kube_registries")
+        for secret in credentials.find(variables.get(name))
     ]
     for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *embedded]:
         mode = "" if has_template(value) else origins.exposed_mode(value)

@@ -66,7 +66,7 @@ _REPLACEMENTS = {
     "mirrors": "use kube_registry_mirrors",
     "sandbox_image": "use kube_sandbox_image",
     "systemd_cgroup": "delete it: runc uses the systemd cgroup driver already",
-    "tls": f"add the CA to the host's trust store, or put it into {_CERTS_DIR}/REGISTRY/ or its hosts.toml",
+    "tls": "use kube_registries",
 }
 
 
@@ -151,14 +151,15 @@ def _daemon_problems(config: Mapping[str, object]) -> Iterator[_Problem]:
             yield _Problem(_FATAL, path, f"must be {socket}, the socket that the kubelet and kubeadm use", "delete it")
 
 
-def _registry_problems(config: Mapping[str, object], has_mirrors: bool) -> Iterator[_Problem]:
+def _registry_problems(config: Mapping[str, object], dependent: str) -> Iterator[_Problem]:
+    """`dependent` names a variable in use that needs containerd's registry directory, if there is one."""
     registry = _as_table(nested(config, *_REGISTRY))
     directories = str(registry.get("config_path", _CERTS_DIR))
     if registry.get("mirrors") and directories:
         problem = "cannot be combined with config_path, which this collection sets: the CRI plugin would not load"
         yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), problem, _REPLACEMENTS["mirrors"])
-    if has_mirrors and _CERTS_DIR not in map(posixpath.normpath, directories.split(":")):
-        problem = f"does not include {_CERTS_DIR}, so kube_registry_mirrors has no effect"
+    if dependent and _CERTS_DIR not in map(posixpath.normpath, directories.split(":")):
+        problem = f"does not include {_CERTS_DIR}, so {dependent} has no effect"
         yield _Problem(
             _IGNORED, (*_REGISTRY, "config_path"), problem, "delete it, or append that directory after a colon"
         )
@@ -188,10 +189,11 @@ def check_containerd_config(inventory: Inventory) -> Iterator[Finding]:
     """Check that containerd starts with the user's settings and that they take effect."""
     for host in inventory.holders(VARIABLE):
         config = inventory.mapping(VARIABLE, host)
+        in_use = (name for name in ("kube_registry_mirrors", "kube_registries") if inventory.mapping(name, host))
         for problem in (
             *_key_problems(config),
             *_daemon_problems(config),
-            *_registry_problems(config, bool(inventory.mapping("kube_registry_mirrors", host))),
+            *_registry_problems(config, next(in_use, "")),
             *_runtime_problems(config),
             *_cni_problems(config, inventory.text("kube_network_plugin")),
         ):

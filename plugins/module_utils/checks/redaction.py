@@ -11,6 +11,7 @@ from dataclasses import replace
 from ..inventory import codes, credentials
 from ..inventory.model import Inventory
 from ..inventory.variables import VARIABLES
+from . import registries
 from .findings import Finding
 
 _MIN_SECRET_LENGTH = 4
@@ -28,6 +29,9 @@ def redact(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     if not findings:
         return []
     by_variable = {name: words(values) for name, values in inventory.secrets.items()}
+    by_variable[registries.VARIABLE] = words(
+        [registries.secret_parts(value) for value in inventory.secrets.get(registries.VARIABLE, ())]
+    )
     # Hosts share the values of their groups.
     values = {id(value): value for host_vars in inventory.values.values() for value in host_vars.values()}
     embedded = words(list(credentials.find(list(values.values()))))

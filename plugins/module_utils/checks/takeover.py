@@ -168,9 +168,8 @@ def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
 
 def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFacts) -> list[str]:
     """The containerd runtimes and registries that the inventory does not have."""
-    configured = (
-        f"{inventory.mapping('kube_containerd_config', host)} {inventory.mapping('kube_registry_mirrors', host)}"
-    )
+    settings = [inventory.mapping(name, host) for name in ("kube_containerd_config", "kube_registry_mirrors")]
+    configured = f"{settings} {list(inventory.mapping('kube_registries', host))}"
     tables = facts.existing_setup.containerd if facts.existing_setup else ()
     return [one for one in tables if one.partition(".")[2] not in configured]
 

@@ -206,6 +206,8 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
         if variable.kind == "dict":
             example = re.search(r"such as `(\{.+?\})`", variable.description)
             fix = f"use a value such as {example[1] if example else variable.default}, in a YAML file"
+            if variable.secret:
+                return "E0903", "", "expects a dict", fix
         if name.endswith("_port"):
             return "E0403", show(value), "is not a port: a port must be 1-65535", fix
         return "E0903", "", error.wrong, fix

@@ -121,7 +121,7 @@ FEATURES: dict[str, str] = {
         "set the matching field in kube_proxy_config"
     ),
     "kube_proxy_remove cilium_kube_proxy_replacement": "set proxy.disabled in kube_cluster_configuration",
-    "containerd_registry_auth": f'set plugins."io.containerd.cri.v1.images".registry.configs {_IN_CONTAINERD_CONFIG}',
+    "containerd_registry_auth": "set kube_registries",
     "containerd_additional_runtimes containerd_default_runtime kata_containers_enabled gvisor_enabled crun_enabled": (
         f'install the runtime, and set plugins."io.containerd.cri.v1.runtime".containerd {_IN_CONTAINERD_CONFIG}'
     ),

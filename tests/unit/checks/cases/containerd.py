@@ -46,7 +46,9 @@ WRONG = [
     of("W0861", plugin("cri", enable_selinux=True), "io.containerd"),
     of("W0861", plugin(RUNTIME, max_concurrent_downloads=5), f'"{IMAGES}".max_concurrent_downloads'),
     of("W0861", plugin(IMAGES, snapshoter="zfs"), "snapshotter"),
-    of("W0861", plugin(IMAGES, registry={"configs": {"r.example.com": {"tls": {"ca_file": "/ca"}}}}), "hosts.toml"),
+    of(
+        "W0861", plugin(IMAGES, registry={"configs": {"r.example.com": {"tls": {"ca_file": "/ca"}}}}), "kube_registries"
+    ),
     of("W0861", {RUNTIME: {"enable_selinux": True}}, f'plugins."{RUNTIME}"'),
     of("W0861", plugin(RUNTIME, containerd={"default_runtime_name": "nvidia"}), "default_runtime_name"),
     of("W0861", plugin(RUNTIME, containerd={"runtimes": {"crun": {**NVIDIA, "options": {}}}}), "SystemdCgroup"),

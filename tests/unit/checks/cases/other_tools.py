@@ -47,7 +47,7 @@ WRONG = [
         Case("W0925", value(name, setting), name, text)
         for name, setting, text in (
             ("kubernetes_audit", True, "audit-policy-file"),
-            ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "registry.configs"),
+            ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "kube_registries"),
             ("containerd_max_container_log_line_size", 16384, "kube_containerd_config"),
             ("kube_encrypt_secret_data", True, "encryption-provider-config"),
             ("kube_oidc_url", "https://id.example.com", "oidc-issuer-url"),
