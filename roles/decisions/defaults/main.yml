@@ -46,6 +46,7 @@ kube_cert_extra_sans: []
 kube_image_repository: registry.k8s.io
 kube_sandbox_image: ''
 kube_registry_mirrors: {}
+kube_registries: {}
 kube_package_repository: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/
 kube_package_key_url: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/Release.key
 kube_package_key_fingerprint: DE15B14486CD377B9E876E1A234654DA9A296436
