@@ -145,6 +145,14 @@ GATES: tuple[Gate, ...] = (
         10,
         expensive=True,
     ),
+    Gate(
+        "registries",
+        "long",
+        "containerd, kubeadm and downloads.yml log in to real registries",
+        (PYTHON, "-m", "pytest", "tests/registries", "-q"),
+        10,
+        expensive=True,
+    ),
     *(_scenario(name, "long", *about) for name, about in LONG.items()),
     Gate(
         "releases",

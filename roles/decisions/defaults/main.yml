@@ -46,6 +46,7 @@ kube_cert_extra_sans: []
 kube_image_repository: registry.k8s.io
 kube_sandbox_image: ''
 kube_registry_mirrors: {}
+kube_registries: {}
 kube_package_repository: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/
 kube_package_key_url: https://pkgs.k8s.io/core:/stable:/v{minor}/deb/Release.key
 kube_package_key_fingerprint: DE15B14486CD377B9E876E1A234654DA9A296436
@@ -76,6 +77,14 @@ kube_cluster_configuration: {}
 kube_leader_election: {}
 kube_timeouts: {}
 kube_ignore_preflight_errors: []
+kube_encrypt_secrets: false
+kube_audit: false
+kube_audit_policy: {}
+kube_oidc: []
+kube_hardening: none
+kube_hardening_skip: []
+kube_hardening_pod_security: restricted
+kube_control_plane_files: []
 kube_etcd_snapshot_schedule: ''
 kube_etcd_snapshot_keep: 24
 kube_etcd_version: ''
@@ -130,4 +139,5 @@ kube_allow_ports_in_use: false
 kube_allow_small_disk: false
 kube_allow_local_resolver: false
 kube_allow_closed_ports: false
+kube_allow_pod_security_violations: false
 kube_allow_not_ready: false
