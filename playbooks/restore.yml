@@ -66,7 +66,7 @@
         tasks_from: stop
       when: (quorum_plan.initialized and quorum_plan.hosts[inventory_hostname].state != 'none') or __has_lost_data
 
-# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration.
+# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration or managed files.
 - name: Restore the private keys
   hosts: kube_control_plane
   gather_facts: false
@@ -75,13 +75,15 @@
   vars:
     __needs_pki: "{{ not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane }}"
   tasks:
-    - name: Restore the PKI and the EncryptionConfiguration
+    - name: Restore the PKI, the EncryptionConfiguration and missing managed files
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: secrets
       vars:
         restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
-      when: __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
+      when: >-
+        __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
+        or __restore_opened_backup.managed_files | default([]) | length > 0
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_backup
-short_description: Back up a cluster to one file, with a verified etcd snapshot and the encrypted PKI
+short_description: Back up a cluster to one encrypted file, with a verified etcd snapshot and the PKI
 version_added: 0.1.0
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
-  - Adds the PKI, encrypted with a passphrase, the kubeadm configuration, and a manifest with versions and digests.
-  - The encrypted part includes the API server's EncryptionConfiguration, which is located through the volume mounts of
+  - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.
+  - The passphrase authenticates all of it, and encrypts all but the manifest.
+  - The backup includes the API server's EncryptionConfiguration, which is located through the volume mounts of
     its pod. Fails if the API server uses one and the file is missing.
   - The backup gets its final file name only when it is complete. Older backups are then removed; see O(keep).
 author: quorum.kubernetes contributors (@quorum-kubernetes)
@@ -34,7 +35,7 @@ options:
     type: int
     default: 7
   passphrase:
-    description: Passphrase that encrypts the private keys. At least twelve characters.
+    description: Passphrase that encrypts the backup. At least twelve characters.
     type: str
     required: true
   more_secrets:
@@ -84,6 +85,7 @@ removed:
 
 import json
 import os
+import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -91,51 +93,19 @@ from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.paths import API_SERVER_MANIFEST
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backups, encryption, snapshots
+from ..module_utils.etcd import backup_file, backups, snapshots
 from ..module_utils.etcd import options as etcd_options
-from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed
-from ..module_utils.kubeadm import cluster_facts
+from ..module_utils.kubeadm import backup_secrets, cluster_facts
 
-# Prefixes of temporary directories. The current one is distinctive, because other tools may share the directory.
-SCRATCH_PREFIX = ".quorum-backup-"
 LEGACY_SCRATCH_PREFIX = ".backup-"
-
-
-def encryption_config_path(runner: Runner, manifest_path: str) -> str:
-    """The host path of the API server's EncryptionConfiguration, or "" if none is set. Raises if it is missing."""
-    manifest = host_files.read(manifest_path).content or ""
-    path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
-    if path:
-        encryption.require_file(path)
-    return path
-
-
-def write_private_file(path: str, text: str) -> None:
-    """Write a file that only root can read."""
-    host_files.put(host_files.DesiredFile(path, text, 0o600), host_files.CurrentFile(path))
-
-
-def write_parts(module: AnsibleModule, runner: Runner, manifest: backups.Manifest, parts: dict[str, str]) -> None:
-    """Complete the manifest, and write it with the kubeadm configuration and the encrypted secrets."""
-    kubectl = Kubectl(runner)
-    configuration = cluster_facts.stored_configuration(kubectl)
-    version = json.loads(kubectl.checked(["get", "--raw", "/version"]).stdout)
-    manifest["versions"] = {"kubernetes": version["gitVersion"], "etcd": manifest["snapshot"]["etcd_version"]}
-    manifest["files"] = {backups.CONFIGURATION: backups.text_digest(configuration)}
-    text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
-    archives = {backups.OTHER_HOSTS + host: archive for host, archive in module.params["more_secrets"].items()}
-    content = sealed.pack(backups.secret_paths(manifest["encryption_config"]), {backups.MANIFEST: text, **archives})
-    write_private_file(parts[backups.MANIFEST], text)
-    write_private_file(parts[backups.CONFIGURATION], configuration)
-    write_private_file(parts[backups.SEALED], sealed.seal(runner, content, module.params["passphrase"]))
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
     params = module.params
     sealed.validate_passphrase(params["passphrase"])
-    encryption_path = encryption_config_path(runner, params["api_server_manifest"])
+    encryption_path = backup_secrets.encryption_config_path(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
     member = snapshots.find_member(gateway, endpoints)
     cluster, directory, timestamp = params["cluster"], params["directory"], backups.now()
@@ -143,20 +113,23 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     if module.check_mode:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
     # Leftover scratch directories can be deleted safely, because this run holds the cluster lock.
-    snapshots.prepare_directory(directory, SCRATCH_PREFIX, LEGACY_SCRATCH_PREFIX)
-    with backups.assemble(path, backups.PARTS, SCRATCH_PREFIX) as parts:
-        etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
-        snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], etcdutl)
+    snapshots.prepare_directory(directory, backup_file.SCRATCH, LEGACY_SCRATCH_PREFIX)
+    with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=directory) as scratch:
+        database, kubectl = os.path.join(scratch, backups.SNAPSHOT), Kubectl(runner)
+        snapshot = snapshots.take(gateway, member, database, snapshots.EtcdUtl(runner, params["etcdutl"]))
+        version = json.loads(kubectl.checked(["get", "--raw", "/version"]).stdout)
         manifest = backups.Manifest(
-            format=backups.FORMAT,
             cluster=cluster,
             created=timestamp,
             snapshot=snapshot,
             encryption_config=encryption_path,
+            versions={"kubernetes": version["gitVersion"], "etcd": snapshot["etcd_version"]},
         )
-        write_parts(module, runner, manifest, parts)
+        secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"])
+        backup = backup_file.Backup(manifest, database, secrets, cluster_facts.stored_configuration(kubectl))
+        manifest = backup_file.write(runner, backup, path, params["passphrase"])
     removed = backups.prune(directory, cluster, params["keep"])
-    return {"changed": True, "path": path, "manifest": manifest, "removed": removed}
+    return {"changed": True, "path": path, "manifest": manifest, "removed": removed, "warnings": warnings}
 
 
 def main() -> None:

@@ -73,6 +73,10 @@ options:
     type: str
     choices: ["", replace, if_missing]
     default: ""
+  managed_files:
+    description: Whether to restore the managed control plane files that are missing. Existing ones are kept.
+    type: bool
+    default: false
   data_directory:
     description: Where the snapshot will be restored. The backup is refused if there is not enough free space.
     type: path
@@ -123,6 +127,11 @@ encryption_config:
   returned: success
   type: list
   elements: str
+managed_files:
+  description: Paths of the managed control plane files in the backup.
+  returned: success
+  type: list
+  elements: str
 written:
   description: Paths of the files that were written.
   returned: success
@@ -141,33 +150,21 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backups, encryption, snapshots
+from ..module_utils.etcd import backup_file, backups, encryption, snapshots
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed, x509
+from ..module_utils.kubeadm import backup_secrets
 
 # The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
 NEWER_SNAPSHOT = "later.db"
 
 
-def read_part(directory: str, name: str) -> str:
-    """The text of an unpacked file."""
-    return host_files.read(os.path.join(directory, name)).content or ""
-
-
 def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[backups.Manifest, bytes]:
     """Unpack and verify a backup. Return the manifest and the decrypted secrets."""
     params = module.params
-    backups.unbundle(params["backup"], directory)
-    text = read_part(directory, backups.MANIFEST)
-    # Report a wrong cluster before a wrong passphrase. The manifest is authenticated below.
-    manifest = backups.parse_manifest(text, params["cluster"])
-    archive = sealed.unseal(runner, read_part(directory, backups.SEALED), params["passphrase"])
-    if sealed.read_text(archive, backups.MANIFEST) != text:
-        problem = "the backup's manifest was modified: it differs from the encrypted copy"
-        raise QuorumError("E2353", problem, backups.USE_ANOTHER_BACKUP)
-    if backups.text_digest(read_part(directory, backups.CONFIGURATION)) != manifest["files"][backups.CONFIGURATION]:
-        raise QuorumError("E2353", "the kubeadm configuration in the backup was modified", backups.USE_ANOTHER_BACKUP)
+    backup = backup_file.read(runner, params["backup"], directory, params["cluster"], params["passphrase"])
+    manifest, archive = backup.manifest, backup.secrets
     backups.require_same_ca(sealed.read_text(archive, backups.CA_CERTIFICATE), params["ca_cert_hash"])
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
@@ -180,7 +177,7 @@ def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner:
     """Unpack and verify a snapshot file. Return its manifest."""
     with tempfile.TemporaryDirectory(dir=directory) as scratch:
         backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
-        text = read_part(scratch, backups.MANIFEST)
+        text = backup_file.read_part(scratch, backups.MANIFEST)
         manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
         backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_ca_certificates(archive))
         verify_snapshot(module, os.path.join(scratch, backups.SNAPSHOT), manifest["snapshot"], runner)
@@ -231,7 +228,7 @@ def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes,
 
 def encryption_config_warnings(directory: str, encryption_paths: Sequence[str]) -> list[str]:
     """Warn if the backup lacks the EncryptionConfiguration, as backups from earlier releases sometimes do."""
-    if encryption_paths or encryption.FLAG not in read_part(directory, backups.CONFIGURATION):
+    if encryption_paths or encryption.FLAG not in backup_file.read_part(directory, backups.CONFIGURATION):
         return []
     return [
         f"the API server used --{encryption.FLAG}, but the backup does not contain that file. "
@@ -240,11 +237,17 @@ def encryption_config_warnings(directory: str, encryption_paths: Sequence[str]) 
 
 
 def restore_files(
-    paths: Sequence[str], mode: str, archive: bytes, encryption_paths: Sequence[str]
+    paths: Sequence[str], mode: str, archive: bytes, encryption_paths: Sequence[str], managed: Sequence[str]
 ) -> tuple[list[str], list[str]]:
     """Restore the requested files. Return their paths, and warnings. `mode` is the option encryption_config."""
     restored_separately = encryption_paths if mode else ()
-    written = [file for path in paths for file in sealed.unpack(archive, path, without=restored_separately)]
+    written = [
+        file for path in paths for file in sealed.unpack(archive, path, without=[*restored_separately, *managed])
+    ]
+    if managed:
+        written += backup_secrets.restore_missing(
+            archive, [path for path in managed if path not in restored_separately]
+        )
     warnings = []
     for path in restored_separately:
         files, more_warnings = encryption.restore(archive, path, replace=mode == "replace")
@@ -275,17 +278,23 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
                 [],
             )
         revision = snapshots.expected_values(manifest["snapshot"]).revision
+        managed = backup_secrets.managed_files(archive)
         result: Result = {
             "changed": True,
             "manifest": manifest,
             "snapshot": os.path.join(target, snapshot),
             "bump_revision": snapshots.revision_bump(revision, time.time()),
             "encryption_config": encryption_paths,
+            "managed_files": managed,
             "written": [],
         }
         if not check_mode:
             result["written"], more_warnings = restore_files(
-                params["paths"], params["encryption_config"], archive, encryption_paths
+                params["paths"],
+                params["encryption_config"],
+                archive,
+                encryption_paths,
+                managed if params["managed_files"] else (),
             )
             warnings += more_warnings
             os.makedirs(target, mode=0o700, exist_ok=True)
@@ -308,6 +317,7 @@ def main() -> None:
             "paths": {"type": "list", "elements": "path", "default": []},
             "of_other_host": {"type": "bool", "default": False},
             "encryption_config": {"type": "str", "choices": ["", "replace", "if_missing"], "default": ""},
+            "managed_files": {"type": "bool", "default": False},
             "data_directory": {"type": "path", "default": ""},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
         },

@@ -42,9 +42,9 @@ def truncated(good: Path, bad: Path, _passphrase: str) -> None:
 def one_bit_flipped(good: Path, bad: Path, _passphrase: str) -> None:
     """A disk changed one bit in the middle of the snapshot."""
     parts = read(good)
-    snapshot = bytearray(parts[backups.SNAPSHOT])
+    snapshot = bytearray(parts[backups.ENCRYPTED_SNAPSHOT])
     snapshot[len(snapshot) // 2] ^= 1
-    write(bad, {**parts, backups.SNAPSHOT: bytes(snapshot)})
+    write(bad, {**parts, backups.ENCRYPTED_SNAPSHOT: bytes(snapshot)})
 
 
 def other_manifest(good: Path, bad: Path, _passphrase: str) -> None:
@@ -62,21 +62,11 @@ def other_line(good: Path, bad: Path, passphrase: str) -> None:
     manifest["snapshot"]["etcd_version"] = OTHER_LINE
     text = json.dumps(manifest)
     runner = SubprocessRunner()
-    content = _with_manifest(sealed.unseal(runner, parts[backups.SEALED].decode(), passphrase), text)
+    content = sealed.with_texts(
+        sealed.unseal(runner, parts[backups.SEALED].decode(), passphrase), {backups.MANIFEST: text}
+    )
     resealed = sealed.seal(runner, content, passphrase).encode()
     write(bad, {**parts, backups.MANIFEST: text.encode(), backups.SEALED: resealed})
-
-
-def _with_manifest(content: bytes, text: str) -> bytes:
-    """The sealed archive with another manifest."""
-    source, target = io.BytesIO(content), io.BytesIO()
-    with tarfile.open(fileobj=source) as old, tarfile.open(fileobj=target, mode="w") as new:
-        for entry in old:
-            file = old.extractfile(entry)
-            content_of = text.encode() if entry.name == backups.MANIFEST else file.read() if file else b""
-            entry.size = len(content_of)
-            new.addfile(entry, io.BytesIO(content_of))
-    return target.getvalue()
 
 
 SPOILERS: dict[str, Callable[[Path, Path, str], None]] = {

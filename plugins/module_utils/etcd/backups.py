@@ -1,9 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cluster backups: a tar file with a verified snapshot, the encrypted PKI, the kubeadm configuration and a manifest.
-
-The plain-text manifest is informational. The authoritative copy is in the encrypted part, where it cannot be changed
-without the passphrase. The manifest contains the digests of the other files.
+"""The files of backups and snapshots: names, parts and manifests. backup_file.py encrypts and decrypts backups.
 
 A scheduled snapshot file has only a snapshot and a manifest, because etcd hosts do not have the passphrase.
 """
@@ -12,7 +9,6 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import hashlib
 import json
 import os
 import re
@@ -20,7 +16,7 @@ import shutil
 import tarfile
 import tempfile
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import TypedDict
 
 from ..core import paths
@@ -29,15 +25,17 @@ from ..core.errors import QuorumError
 from ..host import x509
 from .snapshots import SnapshotInfo
 
-FORMAT = "quorum.kubernetes backup 1"
+FORMAT_1 = "quorum.kubernetes backup 1"
+FORMAT_2 = "quorum.kubernetes backup 2"
 SNAPSHOT_FORMAT = "quorum.kubernetes snapshot 1"
 
 MANIFEST = "manifest.json"
 SNAPSHOT = "snapshot.db"
+ENCRYPTED_SNAPSHOT = "snapshot.encrypted"
 SEALED = "secrets.sealed"
 CONFIGURATION = "kubeadm.yaml"
 
-PARTS = (MANIFEST, CONFIGURATION, SEALED, SNAPSHOT)
+PARTS = {FORMAT_1: (MANIFEST, CONFIGURATION, SEALED, SNAPSHOT), FORMAT_2: (MANIFEST, SEALED, ENCRYPTED_SNAPSHOT)}
 SNAPSHOT_PARTS = (MANIFEST, SNAPSHOT)
 
 USE_ANOTHER_BACKUP = "use another backup, or restore it with the collection version that created it"
@@ -104,12 +102,12 @@ def is_in_pki(path: str) -> bool:
     return path.startswith(tuple(f"{directory}/" for directory in PKI_DIRECTORIES))
 
 
-def secret_paths(encryption_config: str) -> list[str]:
-    """The secrets that a restored control plane needs: the PKI directories and the EncryptionConfiguration."""
-    return [*PKI_DIRECTORIES, *([encryption_config] if encryption_config and not is_in_pki(encryption_config) else [])]
+def format_of(names: Collection[str]) -> str:
+    """The format of a backup with these parts. It may be truncated."""
+    return FORMAT_1 if CONFIGURATION in names else FORMAT_2
 
 
-def parse_manifest(text: str, cluster: str, expected_format: str = FORMAT) -> Manifest:
+def parse_manifest(text: str, cluster: str, expected_format: str) -> Manifest:
     """Parse a manifest. Raises QuorumError if it is corrupt, has another format, or belongs to another cluster."""
     try:
         manifest: Manifest = json.loads(text)
@@ -137,11 +135,6 @@ def require_same_etcd_ca(source: str, etcd_ca: str | None, pems: Sequence[str]) 
         raise QuorumError("E2354", problem, "use a backup of this cluster that was taken after its etcd CA was created")
 
 
-def text_digest(text: str) -> str:
-    """SHA-256 of a text, hexadecimal."""
-    return hashlib.sha256(text.encode()).hexdigest()
-
-
 @contextlib.contextmanager
 def assemble(path: str, parts: Sequence[str], prefix: str) -> Iterator[dict[str, str]]:
     """Yield a temporary path for each part. Then archive the parts and atomically move the archive to ``path``."""
@@ -163,11 +156,12 @@ def bundle(path: str, files: Mapping[str, str]) -> None:
         os.fsync(stream.fileno())
 
 
-def unbundle(path: str, directory: str, parts: Sequence[str] = PARTS) -> None:
-    """Unpack a backup into ``directory``. Raises QuorumError unless it has exactly these parts."""
+def unbundle(path: str, directory: str, parts: Sequence[str] = ()) -> None:
+    """Unpack a backup into ``directory``. Raises QuorumError unless it has exactly these parts, or a backup's."""
     try:
         with tarfile.open(path, mode="r:") as archive:
             members = {member.name: member for member in archive.getmembers()}
+            parts = parts or PARTS[format_of(members)]
             if set(members) == set(SNAPSHOT_PARTS) != set(parts):
                 fix = "pass it as kube_restore_snapshot, together with an earlier backup in kube_restore_backup"
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)

@@ -65,7 +65,7 @@ def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
     files = {
         normalize(name): data
         for name, data in sealed.files(content).items()
-        if name != backups.MANIFEST and not name.startswith(backups.OTHER_HOSTS)
+        if name not in (backups.MANIFEST, backups.CONFIGURATION) and not name.startswith(backups.OTHER_HOSTS)
     }
     outside_pki = [path for path in files if not backups.is_in_pki(path)]
     return outside_pki or [path for path, data in files.items() if _KIND.search(data)]

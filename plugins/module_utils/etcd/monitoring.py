@@ -67,7 +67,8 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
     problem = ""
     try:
         with tarfile.open(disk.path(path), mode="r:") as archive:  # reads only the tar headers
-            missing = set(backups.PARTS).difference(archive.getnames())
+            names = archive.getnames()
+        missing = set(backups.PARTS[backups.format_of(names)]).difference(names)
         problem = f"it lacks {', '.join(sorted(missing))}" if missing else ""
     except (tarfile.TarError, OSError, EOFError) as error:
         problem = str(error) or type(error).__name__

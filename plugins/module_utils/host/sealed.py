@@ -31,6 +31,7 @@ ITERATIONS = 600_000
 FORMAT = "quorum.kubernetes sealed 1"
 CIPHER = ("enc", "-aes-256-cbc", "-pbkdf2", "-iter", str(ITERATIONS), "-md", "sha256", "-pass", "stdin")
 MINIMUM_LENGTH = 12
+FILE_SECONDS = 3600.0
 
 # A tmpfs on every host with systemd, so that unencrypted secrets never reach a disk.
 TMPFS_DIRECTORY = "/run/quorum"
@@ -58,7 +59,17 @@ def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None) -> bytes:
         for path in paths:
             if os.path.exists(path):
                 archive.add(path, arcname=path.lstrip("/"))
-        for name, text in (texts or {}).items():
+    return with_texts(buffer.getvalue(), texts or {})
+
+
+def with_texts(content: bytes, texts: Mapping[str, str]) -> bytes:
+    """A copy of an archive in which these files are added or replaced."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=io.BytesIO(content)) as original, tarfile.open(fileobj=buffer, mode="w") as archive:
+        for member in original:
+            if member.name not in texts:
+                archive.addfile(member, original.extractfile(member))
+        for name, text in texts.items():
             entry = tarfile.TarInfo(name)
             entry.size, entry.mode = len(text.encode()), 0o600
             archive.addfile(entry, io.BytesIO(text.encode()))
@@ -135,6 +146,29 @@ def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
     return _openssl(runner, data, passphrase, "-d")
 
 
+def encrypt_file(runner: Runner, source: str, target: str, passphrase: str) -> None:
+    """Encrypt a file of any size in constant memory. To authenticate it, put its digest into a sealed archive."""
+    _convert(runner, source, target, passphrase, "-salt", FILE_SECONDS)
+
+
+def decrypt_file(runner: Runner, source: str, target: str, passphrase: str) -> None:
+    """Decrypt a file from `encrypt_file`. The caller must have verified its digest."""
+    _convert(runner, source, target, passphrase, "-d", FILE_SECONDS)
+
+
+def private_directory() -> tempfile.TemporaryDirectory[str]:
+    """A temporary directory in memory that only this user can read, for use during one short command."""
+    return tempfile.TemporaryDirectory(prefix=PREFIX, dir=_tmpfs_directory())
+
+
+def _convert(runner: Runner, source: str, target: str, passphrase: str, direction: str, timeout: float) -> None:
+    os.close(private_opener(target, os.O_CREAT | os.O_WRONLY))
+    argv = ["openssl", *CIPHER, direction, "-in", source, "-out", target]
+    result = runner.run(argv, passphrase + "\n", None, timeout)
+    if not result.ok:
+        raise QuorumError("E2351", f"openssl could not encrypt or decrypt the backup: {result.reason()}")
+
+
 def _mac(passphrase: str, salt: bytes, data: bytes) -> bytes:
     key = hashlib.pbkdf2_hmac("sha256", passphrase.encode(), salt, ITERATIONS)
     return hmac.new(key, data, hashlib.sha256).digest()
@@ -142,15 +176,11 @@ def _mac(passphrase: str, salt: bytes, data: bytes) -> bytes:
 
 def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) -> bytes:
     """Run openssl on temporary files in memory that only this user can read."""
-    with tempfile.TemporaryDirectory(prefix=PREFIX, dir=_tmpfs_directory()) as directory:
+    with private_directory() as directory:
         source, target = os.path.join(directory, "in"), os.path.join(directory, "out")
         with open(source, "wb", opener=private_opener) as file:
             file.write(content)
-        result = runner.run(
-            ["openssl", *CIPHER, direction, "-in", source, "-out", target], passphrase + "\n", None, 120
-        )
-        if not result.ok:
-            raise QuorumError("E2351", f"openssl could not encrypt or decrypt the backup: {result.reason()}")
+        _convert(runner, source, target, passphrase, direction, 120)
         with open(target, "rb") as file:
             return file.read()
 

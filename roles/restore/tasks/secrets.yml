@@ -6,6 +6,7 @@
     passphrase: "{{ restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: "{{ restore_secrets }}"
+    managed_files: true
     # Keep an existing EncryptionConfiguration if the etcd data may be newer than the backup, because it may need newer keys.
     encryption_config: "{{ 'if_missing' if restore_snapshot or restore_keep_etcd | bool else 'replace' }}"
   when: not ansible_check_mode

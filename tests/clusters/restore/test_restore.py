@@ -18,7 +18,8 @@ from tests.support.restoring import RestoreSite
 def test_a_backup_is_fetched_for_its_owner_alone_and_is_complete(backup: Path) -> None:
     assert backup.stat().st_mode & 0o777 == 0o600
     with tarfile.open(backup) as archive:
-        assert sorted(archive.getnames()) == ["kubeadm.yaml", "manifest.json", "secrets.sealed", "snapshot.db"]
+        assert sorted(archive.getnames()) == ["manifest.json", "secrets.sealed", "snapshot.encrypted"]
+    assert b"/registry/" not in backup.read_bytes()
     assert b"PRIVATE KEY" not in backup.read_bytes()
 
 

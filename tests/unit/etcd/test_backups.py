@@ -20,9 +20,3 @@ def test_snapshots_and_backups_are_pruned_separately() -> None:
     names = [*saved, "k8s-20261120T000000Z.tar", backups.snapshot_name("other", "20261120T000000Z", "etcd1")]
     assert backups.outdated(names, "k8s", 1, backups.SNAPSHOT_NAME) == saved[:2]
     assert backups.outdated(names, "k8s", 1) == []
-
-
-def test_backup_includes_the_encryption_config() -> None:
-    pki = ["/etc/kubernetes/pki", "/etc/etcd/pki"]
-    assert backups.secret_paths("/etc/kubernetes/enc/config.yaml") == [*pki, "/etc/kubernetes/enc/config.yaml"]
-    assert backups.secret_paths("/etc/kubernetes/pki/config.yaml") == backups.secret_paths("") == pki

@@ -74,7 +74,7 @@ def test_slow_fsync_ratio() -> None:
     assert monitoring.slow_fsync_ratio("") == 0.0
 
 
-def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS) -> Path:
+def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS[backups.FORMAT_1]) -> Path:
     """A file of backup.yml."""
     for part in parts:
         (folder / part).write_text(part * 9999)

@@ -8,19 +8,21 @@ import json
 import os
 import shutil
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backup_file, backups
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_backup, cluster_restore
 from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_encryption import FLAG, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SNAPSHOT, SavedEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PASSPHRASE, make_keys_quickly
+
+from tests.support import bad_backups
 
 
 def programs(restored_hash: int = 5, configuration: str = "kind: ClusterConfiguration\n") -> FakeRunner:
@@ -44,6 +46,8 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
     make_keys_quickly(monkeypatch)
     monkeypatch.setattr(etcd_client, "HttpGateway", lambda *_given: etcd)
     monkeypatch.setattr(backups, "PKI_DIRECTORIES", (str(tmp_path / "pki"),))
+    monkeypatch.setattr(paths, "MANAGED_FILES", str(tmp_path / "quorum"))
+    monkeypatch.setattr(paths, "FILE_INDEX", str(tmp_path / "quorum" / "files.json"))
     (tmp_path / "pki").mkdir()
     (tmp_path / "pki" / "ca.key").write_text("secret key\n")
     manifest = tmp_path / "kube-apiserver.yaml"
@@ -71,6 +75,7 @@ def restore(created: dict[str, Any], runner: FakeRunner, tmp_path: Path, **overr
         "paths": [],
         "of_other_host": False,
         "encryption_config": "",
+        "managed_files": False,
         "snapshot": "",
         "etcd_ca": "",
         "data_directory": "",
@@ -105,17 +110,16 @@ def test_a_backup_without_the_encryption_key_fails(params: dict[str, Any], tmp_p
 @pytest.mark.parametrize("directory", ["srv", "pki"])
 @pytest.mark.parametrize("is_old", [False, True], ids=["today's backup", "a backup that does not name it"])
 def test_encryption_key_is_restored_to_its_original_path(
-    params: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str, is_old: bool
+    params: dict[str, Any], tmp_path: Path, directory: str, is_old: bool
 ) -> None:
     key = tmp_path / directory / "keys.yml"
     runner = encrypting(params, key)
-    if is_old:
-
-        def dumps_without_the_key(manifest: dict[str, Any], **options: Any) -> str:
-            return json.dumps({key: value for key, value in manifest.items() if key != "encryption_config"}, **options)
-
-        monkeypatch.setattr(cluster_backup, "json", SimpleNamespace(loads=json.loads, dumps=dumps_without_the_key))
     created = cluster_backup.run(FakeModule(params), runner)
+    if is_old:
+        (tmp_path / "parts").mkdir()
+        old = backup_file.read(runner, created["path"], str(tmp_path / "parts"), "kubernetes", PASSPHRASE)
+        del old.manifest["encryption_config"]
+        backup_file.write(runner, old, created["path"], PASSPHRASE, backups.FORMAT_1)
     shutil.rmtree(key.parent)
     opened = restore(created, runner, tmp_path)
     assert (opened["encryption_config"], opened["written"], key.exists()) == ([str(key)], [], False)
@@ -181,7 +185,7 @@ def test_older_backups_are_pruned_after_success(params: dict[str, Any]) -> None:
 
 
 def test_leftovers_of_killed_runs_are_removed(params: dict[str, Any]) -> None:
-    remaining = Path(params["directory"], f"{cluster_backup.SCRATCH_PREFIX}killed")
+    remaining = Path(params["directory"], f"{backup_file.SCRATCH}killed")
     remaining.mkdir(parents=True)
     (remaining / backups.SNAPSHOT).write_bytes(SNAPSHOT)
     created = cluster_backup.run(FakeModule(params), programs())
@@ -222,7 +226,7 @@ def test_next_run_cleans_up_after_a_killed_run(params: dict[str, Any], monkeypat
     monkeypatch.setattr(backups, "bundle", killed)
     with pytest.raises(KeyboardInterrupt):
         cluster_backup.run(FakeModule(params), programs())
-    assert [name for name in written if not name.startswith(cluster_backup.SCRATCH_PREFIX)] == []
+    assert [name for name in written if not name.startswith(backup_file.SCRATCH)] == []
 
 
 def test_check_mode_validates_without_writing(params: dict[str, Any], etcd: SavedEtcd) -> None:
@@ -237,3 +241,52 @@ def test_check_mode_validates_without_writing(params: dict[str, Any], etcd: Save
 def test_passphrase_is_validated_first(params: dict[str, Any]) -> None:
     with pytest.raises(QuorumError, match="E2350"):
         cluster_backup.run(FakeModule({**params, "passphrase": ""}, True), programs())
+
+
+def test_only_the_manifest_is_plain_text(params: dict[str, Any]) -> None:
+    content = Path(cluster_backup.run(FakeModule(params), programs())["path"]).read_bytes()
+    assert [text for text in (SNAPSHOT[:32], b"ClusterConfiguration", b"secret key") if text in content] == []
+
+
+@pytest.mark.parametrize(
+    ("damage", "code"),
+    [
+        ("truncated", "E2355"),
+        ("one bit flipped", "E2342"),
+        ("other manifest", "E2353"),
+        ("other line of etcd", "E2343"),
+    ],
+)
+def test_damaged_backup_is_refused(params: dict[str, Any], tmp_path: Path, damage: str, code: str) -> None:
+    created = cluster_backup.run(FakeModule(params), programs())
+    bad_backups.SPOILERS[damage](Path(created["path"]), tmp_path / "bad.tar", PASSPHRASE)
+    with pytest.raises(QuorumError, match=code):
+        restore(created, programs(), tmp_path, backup=str(tmp_path / "bad.tar"))
+
+
+@pytest.mark.parametrize("with_pki", [False, True])
+def test_only_missing_managed_files_are_restored(params: dict[str, Any], tmp_path: Path, with_pki: bool) -> None:
+    key, policy, lost, edited = (tmp_path / name for name in ("quorum/key", "quorum/policy", "lost", "edited"))
+    runner = encrypting(params, key)
+    key.parent.chmod(0o700)
+    for file in (policy, lost, edited):
+        file.write_text("old")
+    Path(paths.FILE_INDEX).write_text(json.dumps([str(key), str(lost), str(edited)]))
+    created = cluster_backup.run(FakeModule(params), runner)
+    shutil.rmtree(key.parent)
+    lost.unlink()
+    edited.write_text("new")
+    options = {"managed_files": True, "encryption_config": "replace", "paths": [str(tmp_path)] if with_pki else []}
+    assert len(restore(created, runner, tmp_path, **options)["managed_files"]) == 5
+    assert [file.read_text() for file in (key, policy, lost, edited)] == [ENCRYPTION_CONFIG, "old", "old", "new"]
+    assert key.parent.stat().st_mode & 0o777 == 0o700
+    key.write_text("rotated")
+    restore(created, runner, tmp_path, **options)
+    assert key.read_text() == ENCRYPTION_CONFIG
+
+
+@pytest.mark.parametrize(("index", "warnings"), [("[]", 0), ("[", 1), ("{}", 1), ('["/no/such/file"]', 1)])
+def test_missing_managed_files_do_not_prevent_a_backup(params: dict[str, Any], index: str, warnings: int) -> None:
+    os.mkdir(paths.MANAGED_FILES)
+    Path(paths.FILE_INDEX).write_text(index)
+    assert len(cluster_backup.run(FakeModule(params), programs())["warnings"]) == warnings

@@ -47,9 +47,9 @@ class Backup:
         digest = hashlib.sha256((self.folder / backups.SNAPSHOT).read_bytes()).hexdigest()
         described = {"sha256": digest, "revision": 7, "keys": 3, "etcd_version": "3.7.0", **snapshot}
         self.write(backups.CONFIGURATION, "kind: ClusterConfiguration\n")
-        files = {backups.CONFIGURATION: backups.text_digest("kind: ClusterConfiguration\n")}
+        files = {backups.CONFIGURATION: hashlib.sha256(b"kind: ClusterConfiguration\n").hexdigest()}
         manifest = backups.Manifest(
-            format=backups.FORMAT,
+            format=backups.FORMAT_1,
             cluster=cluster,
             created="20261129T013000Z",
             snapshot=described,
@@ -85,6 +85,7 @@ class Backup:
             "paths": [self.pki],
             "of_other_host": False,
             "encryption_config": "",
+            "managed_files": False,
             "snapshot": "",
             "etcd_ca": "",
             "ca_cert_hash": "",

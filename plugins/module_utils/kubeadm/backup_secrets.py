@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The files of a control plane that belong in a backup: PKI, EncryptionConfiguration and managed files."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping, Sequence
+
+from ..api.kubectl import Kubectl
+from ..core import paths
+from ..core.disk import Disk
+from ..core.runner import Runner
+from ..etcd import backups, encryption
+from ..etcd.data_directory import is_inside
+from ..host import files as host_files
+from ..host import sealed
+
+
+def encryption_config_path(runner: Runner, manifest_path: str) -> str:
+    """The host path of the API server's EncryptionConfiguration, or "" if none is set. Raises if it is missing."""
+    manifest = host_files.read(manifest_path).content or ""
+    path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
+    if path:
+        encryption.require_file(path)
+    return path
+
+
+def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes, list[str]]:
+    """An archive of this host's files and the encrypted archives of other hosts, and warnings.
+
+    A missing managed file does not prevent a backup, because cluster.yml can write it again.
+    """
+    listed = _parse_index(Disk().read(paths.FILE_INDEX))
+    problems = [f"{path} is missing" for path in listed or () if not os.path.exists(path)]
+    if listed is None:
+        problems.append(f"{paths.FILE_INDEX} is not a JSON list")
+    directories = [*backups.PKI_DIRECTORIES, paths.MANAGED_FILES]
+    files = sorted({encryption_config, *(listed or ())} - {""})
+    elsewhere = [path for path in files if not any(is_inside(path, directory) for directory in directories)]
+    archives = {backups.OTHER_HOSTS + host: archive for host, archive in other_hosts.items()}
+    warnings = [f"the backup lacks managed files: {one}. Run cluster.yml, then back up again" for one in problems]
+    return sealed.pack([*directories, *elsewhere], archives), warnings
+
+
+def managed_files(secrets: bytes) -> list[str]:
+    """The host paths of the managed files in a backup."""
+    listed = _parse_index(sealed.read_text(secrets, paths.FILE_INDEX.lstrip("/"))) or []
+    found = (f"/{name}" for name in sealed.files(secrets))
+    return sorted(path for path in found if path in listed or is_inside(path, paths.MANAGED_FILES))
+
+
+def restore_missing(secrets: bytes, files: Sequence[str]) -> list[str]:
+    """Write those of the files that this host lacks. An empty file may be left from an interrupted restore."""
+    if not os.path.isdir(paths.MANAGED_FILES):  # create it with its original mode
+        sealed.unpack(secrets, paths.MANAGED_FILES, without=managed_files(secrets))
+    return [written for path in files if not Disk().has_content(path) for written in sealed.unpack(secrets, path)]
+
+
+def _parse_index(text: str) -> list[str] | None:
+    try:
+        listed = json.loads(text or "[]")
+    except ValueError:
+        return None
+    return [str(path) for path in listed] if isinstance(listed, list) else None
