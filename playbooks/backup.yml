@@ -1,6 +1,6 @@
 ---
-# Save an etcd snapshot and the encrypted PKI in one file, and copy it to the controller. The snapshot is verified by
-# restoring it. The passphrase comes from ansible-vault or from KUBE_BACKUP_PASSPHRASE in the environment.
+# Save a verified etcd snapshot and the PKI in one encrypted file, and copy it to the controller and to kube_backup_repository.
+# The passphrase comes from ansible-vault or from KUBE_BACKUP_PASSPHRASE in the environment.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml

@@ -2,20 +2,34 @@
 # Restore a cluster from a backup: roll back a running cluster, or rebuild it after all control planes or all etcd hosts are
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
+#   ansible-playbook quorum.kubernetes.restore --tags list     only lists the backups in kube_backup_repository
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: restore
     __confirmations: [kube_confirm_restore, restore_confirm]
+  tags: [list]
+
+- name: List the backups in the repository
+  hosts: "{{ 'kube_control_plane' if 'list' in ansible_run_tags else [] }}"
+  gather_facts: false
+  become: true
+  tags: [list]
+  tasks:
+    - name: List the backups
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: list
 
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: restore
 
+# With --tags list, plays that validate role arguments get no hosts, because Ansible does that regardless of tags.
 - name: Verify the backup
-  hosts: ~^(kube_control_plane|etcd)$
+  hosts: "{{ [] if 'list' in ansible_run_tags else '~^(kube_control_plane|etcd)$' }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -108,7 +122,7 @@
       when: not quorum_plan.etcd.external and inventory_hostname in __hosts
 
 - name: Restore the data of external etcd
-  hosts: "{{ [] if __keeps_etcd else groups['etcd'] | default([]) }}"
+  hosts: "{{ [] if __keeps_etcd or 'list' in ansible_run_tags else groups['etcd'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -15,12 +15,16 @@ description:
     that runs it.
   - Each file contains a snapshot and a manifest, but no PKI. A restore takes the PKI from an earlier backup; see
     M(quorum.kubernetes.cluster_restore).
+  - With O(repository), which is for control planes, each snapshot is also uploaded with the PKI as a complete backup.
+    The settings are stored in a file that only root can read.
+extends_documentation_fragment:
+  - quorum.kubernetes.restic
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
     description:
       - With V(present) the timer is installed and started.
-      - With V(absent) the timer and the program are removed. Snapshots are kept.
+      - With V(absent) the timer, the program and the stored credentials are removed. Snapshots are kept.
     type: str
     choices: [present, absent]
     default: present
@@ -32,6 +36,32 @@ options:
     description: Where snapshots are kept. If it is missing, it is created and only root can read it.
     type: path
     default: /var/backups/kubernetes
+  cluster:
+    description: Name of the cluster. If it is set, O(service) and O(timer) are optional.
+    type: str
+    default: ""
+  keep:
+    description: Number of snapshots to keep on this host.
+    type: int
+    default: 24
+  etcd_version:
+    description: Version of the installed etcdutl. It is recorded, so that the plan notices when it is outdated.
+    type: str
+    default: ""
+  external_etcd:
+    description: Whether the cluster uses external etcd.
+    type: bool
+    default: false
+  etcd_ca:
+    description: The CA of external etcd from M(quorum.kubernetes.sealed_files), under the password of O(repository).
+    type: str
+    default: ""
+  initialize:
+    description:
+      - Whether to open O(repository) before new settings are stored, and to create it if it is missing.
+      - Do this on one host at a time.
+    type: bool
+    default: true
   service:
     description: Content of the systemd service unit, which runs the program C(/usr/local/lib/quorum-etcd-snapshot.pyz).
     type: str
@@ -53,8 +83,7 @@ EXAMPLES = r"""
 - name: Take a snapshot every four hours
   quorum.kubernetes.etcd_snapshot_timer:
     schedule: "*-*-* 00/4:00:00"
-    service: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.service.j2') }}"
-    timer: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.timer.j2') }}"
+    cluster: kubernetes
 
 - name: Stop taking snapshots
   quorum.kubernetes.etcd_snapshot_timer:
@@ -71,63 +100,65 @@ changes:
 """
 
 import os
+from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish, require
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.etcd import snapshot_program
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.host import restic, sealed, timers
 from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.files import DesiredFile
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.services import DesiredService
+from ..module_utils.kubeadm import snapshot_timer
+from ..module_utils.kubeadm.snapshot_timer import ETCD_CA, PATHS
 
 
-def install(module: AnsibleModule, paths: snapshot_program.Paths, host: HostConfig) -> None:
-    """Create the directory, install the program and the units, and start the timer."""
+def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk) -> None:
+    """Create the repository and the directory, and install the timer."""
     params, check_mode = module.params, module.check_mode
+    repository = restic.Repository.from_json(params["repository"]) if params["repository"] else None
+    common = {
+        name: params[name] for name in ("schedule", "cluster", "directory", "keep", "etcd_version", "external_etcd")
+    }
+    has_etcd_ca = bool(repository and params["etcd_ca"])
+    timer = snapshot_timer.desired(snapshot_timer.Options(**common, repository=repository, has_etcd_ca=has_etcd_ca))
+    timer = replace(timer, service=params["service"] or timer.service, timer=params["timer"] or timer.timer)
+    if repository and params["initialize"] and timer.settings != disk.read(PATHS.settings):
+        can_open = not check_mode or os.path.exists(restic.BINARY)  # check mode has not installed restic
+        if can_open and restic.Restic(runner, repository).initialize(check_mode):
+            host.changes.append(f"create the repository {repository.url}")
     if not os.path.isdir(params["directory"]):
         host.changes.append(f"create {params['directory']}")
         if not check_mode:
             os.makedirs(params["directory"], mode=0o700)
-    # Let systemd check the schedule before anything is installed.
-    validate = ("systemd-analyze", "calendar", params["schedule"])
-    timer = DesiredFile(paths.timer, params["timer"], validate=validate)
-    host.write_files([DesiredFile(paths.service, params["service"]), timer])
-    program = snapshot_program.build()
-    if snapshot_program.read(paths.program) != program:
-        host.changes.append(f"write {paths.program}")
-        if not check_mode:
-            snapshot_program.put(paths.program, program)
-    service_unit, timer_unit = os.path.basename(paths.service), os.path.basename(paths.timer)
-    host.apply_services(
-        [DesiredService(service_unit), DesiredService(timer_unit, "started", enabled=True, restart_on=(paths.timer,))]
-    )
+    # An outdated CA file is removed first. If the run is killed, the facts then show that the timer is incomplete.
+    is_current = repository and has_same_files(runner, disk.read(ETCD_CA), params["etcd_ca"], repository.password)
+    host.remove_files([] if is_current else [disk.path(ETCD_CA)])
+    timers.install(timer, host, disk, check_mode)
+    if has_etcd_ca and not is_current:
+        timers.write(disk.path(ETCD_CA), params["etcd_ca"].encode(), timers.PRIVATE, host, check_mode)
 
 
-def remove(paths: snapshot_program.Paths, host: HostConfig, runner: Runner, check_mode: bool) -> None:
-    """Stop the timer and a running snapshot, and remove what was installed.
-
-    The timer unit is removed last, so that the next run can finish an interrupted removal.
-    """
-    existing = [path for path in paths if os.path.lexists(path)]
-    if paths.timer in existing and not check_mode:
-        timer_unit, service_unit = os.path.basename(paths.timer), os.path.basename(paths.service)
-        run_checked(runner, ["systemctl", "disable", "--now", timer_unit], "E2356", timeout=60)
-        run_checked(runner, ["systemctl", "stop", service_unit], "E2356", timeout=60)
-    host.remove_files(existing)
-    if existing and not check_mode:
-        run_checked(runner, ["systemctl", "daemon-reload"], "E2356", timeout=60)
+def has_same_files(runner: Runner, stored: str, desired: str, password: str) -> bool:
+    """Compare two encrypted archives. Their texts always differ, because they are salted."""
+    try:
+        first, second = (sealed.files(sealed.unseal(runner, text, password)) for text in (stored, desired))
+    except QuorumError:
+        return False
+    return first == second
 
 
-def run(module: AnsibleModule, runner: Runner, paths: snapshot_program.Paths = snapshot_program.PATHS) -> Result:
+def run(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     """Install or remove the timer, and return the module's result."""
     host = HostConfig(runner, KernelView(), module.check_mode)
     if module.params["state"] == "present":
-        require(module.params, "schedule", "service", "timer")
-        install(module, paths, host)
+        require(module.params, "schedule", *(() if module.params["cluster"] else ("service", "timer")))
+        install(module, host, runner, disk)
     else:
-        remove(paths, host, runner, module.check_mode)
+        host.remove_files([disk.path(ETCD_CA)])
+        timers.remove(snapshot_timer.NAME, host, runner, disk, module.check_mode)
     return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff}
 
 
@@ -138,12 +169,19 @@ def main() -> None:
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
             "schedule": {"type": "str", "default": ""},
             "directory": {"type": "path", "default": "/var/backups/kubernetes"},
+            **restic.OPTION,
+            "cluster": {"type": "str", "default": ""},
+            "keep": {"type": "int", "default": 24},
+            "etcd_version": {"type": "str", "default": ""},
+            "external_etcd": {"type": "bool", "default": False},
+            "etcd_ca": {"type": "str", "default": "", "no_log": True},
+            "initialize": {"type": "bool", "default": True},
             "service": {"type": "str", "default": ""},
             "timer": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )
-    finish(module, lambda: run(module, SubprocessRunner()))
+    finish(module, lambda: run(module, SubprocessRunner(), Disk()))
 
 
 if __name__ == "__main__":

@@ -8,7 +8,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, snapshot_program
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import snapshot_timer
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import put
@@ -23,7 +24,7 @@ class Timer:
     def __init__(self, etcd: RealEtcd, member: str, folder: Path) -> None:
         self.etcd, self.member = etcd, member
         self.program, self.saved = folder / "program.pyz", folder / "saved"
-        snapshot_program.put(str(self.program), snapshot_program.build())
+        self.program.write_bytes(snapshot_timer.program())
 
     def fire(self) -> subprocess.CompletedProcess[str]:
         credentials = self.etcd.credentials

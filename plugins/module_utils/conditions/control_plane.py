@@ -12,6 +12,7 @@ from ..etcd import monitoring
 from ..etcd.members import MemberStatus
 from ..etcd.quorum import majority
 from ..facts.records import Unknown
+from ..inventory.model import Inventory
 from .machines import DAY, duration
 from .model import WARNING, Cluster, Condition, Fault, common_hosts
 
@@ -125,17 +126,35 @@ def stale_backups(cluster: Cluster) -> Iterator[Fault]:
                 f"the backup {backup['path']} is corrupt", (host,), WARNING, backup["wrong"], fix="run backup.yml"
             )
     snapshots = [facts.snapshots for facts in cluster.facts.values() if facts.snapshots]
+    uploads = [facts.upload for facts in cluster.facts.values() if facts.upload and facts.upload["last"]]
     # `last` is 0 until a new timer has taken its first snapshot.
-    times = [backup["last"] for backup in (*backups.values(), *snapshots) if backup["last"] and not backup["wrong"]]
+    times = [
+        backup["last"] for backup in (*backups.values(), *snapshots, *uploads) if backup["last"] and not backup["wrong"]
+    ]
     created = cluster.objects.created or cluster.now
     age = cluster.now - max(times or [created])
     if age > MAX_BACKUP_AGE_DAYS * DAY:
         subject = "the newest backup is" if times else "no backup was found, and the cluster is"
         fix = "run backup.yml, and schedule etcd snapshots with kube_etcd_snapshot_schedule"
         yield Fault(f"{subject} {duration(age)} old", state=WARNING, fix=fix)
-    elif not backups and cluster.now - created > MAX_BACKUP_AGE_DAYS * DAY:
+    elif not (backups or uploads) and cluster.now - created > MAX_BACKUP_AGE_DAYS * DAY:
         message = "no backup was found, only etcd snapshots, which do not contain the PKI"
         yield Fault(message, state=WARNING, fix="run backup.yml once, and again whenever the PKI changes")
+
+
+def stale_uploads(cluster: Cluster) -> Iterator[Fault]:
+    """A backup repository that cannot be read, or has no recent backup."""
+    uploads = {host: facts.upload for host, facts in cluster.facts.items() if not isinstance(facts.upload, Unknown)}
+    errors = {host: status["wrong"] for host, status in uploads.items() if status.get("wrong")}
+    for host, error in errors.items():
+        fix = "check the server, kube_backup_repository and its credentials"
+        yield Fault("the backup repository cannot be read", (host,), WARNING, error, fix=fix)
+    newest = max((status.get("last", 0.0) for status in uploads.values()), default=0.0)
+    hours = (cluster.inventory or Inventory({}, {})).number("kube_backup_repository_max_age_hours")
+    if newest and cluster.now - newest > hours * 3600:
+        yield Fault(f"the newest backup in the repository is {duration(cluster.now - newest)} old", state=WARNING)
+    elif uploads and not newest and not errors:
+        yield Fault("no upload to the backup repository was found", state=WARNING, fix="run backup.yml")
 
 
 def slow_disks(cluster: Cluster) -> Iterator[Fault]:
@@ -274,7 +293,7 @@ CONDITIONS = (
         "EtcdIsSaved",
         "If all etcd members are lost, the cluster can only be restored from a backup.",
         f"check journalctl -u {monitoring.UNIT}, or run backup.yml",
-        lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster)),
+        lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster), stale_uploads(cluster)),
         (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "EtcdRuns"),
     ),
     Condition(

@@ -14,9 +14,10 @@ from typing import TypedDict
 from ..core import paths
 from ..core.addresses import ETCD_METRICS_PORT
 from ..core.disk import Disk
+from ..core.errors import QuorumError
 from ..core.runner import Runner
-from ..host import services
-from . import backups
+from ..host import restic, services
+from . import backups, remote_backups
 
 UNIT = "quorum-etcd-snapshot"
 #: etcd's metrics endpoint, as kubeadm and the etcd role configure it.
@@ -73,6 +74,18 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
     except (tarfile.TarError, OSError, EOFError) as error:
         problem = str(error) or type(error).__name__
     return {"path": path, "last": disk.modified(path), "wrong": problem}
+
+
+def newest_upload(runner: Runner, disk: Disk, repository: str, cluster: str, timeout: float) -> BackupStatus:
+    """The state of the newest backup in the repository; {} on a host without restic, which has never uploaded."""
+    try:
+        client = restic.Restic(runner, restic.Repository.from_json(repository))
+        if not disk.exists(restic.BINARY):
+            return {}
+        entries = remote_backups.entries(client, cluster, timeout)
+    except QuorumError as error:
+        return {"last": 0.0, "wrong": error.problem}
+    return {"last": entries[-1].created if entries else 0.0, "wrong": ""}
 
 
 def slow_fsyncs() -> float:

@@ -8,15 +8,12 @@ snapshot, restore.yml also needs an earlier backup.
 
 from __future__ import annotations
 
-import argparse
 import json
 import os
-import sys
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..core.errors import QuorumError
-from ..core.runner import Runner, SubprocessRunner
+from ..core.runner import Runner
 from ..host import x509
 from . import backups, snapshots
 from . import client as etcd_client
@@ -71,28 +68,3 @@ def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[st
 def prune(job: Job) -> list[str]:
     """Delete the oldest snapshots of the cluster. Return their names."""
     return backups.prune(job.directory, job.cluster, job.keep, backups.SNAPSHOT_NAME)
-
-
-def parse(arguments: Sequence[str]) -> Job:
-    """Parse the command line. It contains paths of keys, but no secrets."""
-    parser = argparse.ArgumentParser(prog="etcd-snapshot", description="Take a snapshot of the local etcd member.")
-    for name in ("cluster", "directory", "endpoint", "etcdutl", "ca-cert", "client-cert", "client-key"):
-        parser.add_argument(f"--{name}", required=True)
-    parser.add_argument("--keep", type=int, required=True)
-    options = parser.parse_args(arguments)
-    credentials = etcd_client.Credentials(options.ca_cert, options.client_cert, options.client_key)
-    return Job(options.cluster, options.directory, options.keep, options.endpoint, options.etcdutl, credentials)
-
-
-def main() -> None:
-    """Take a snapshot and prune old ones. The output goes to the journal; an error is one line on standard error."""
-    job = parse(sys.argv[1:])
-    os.umask(0o077)
-    try:
-        path, snapshot = save(job, etcd_client.HttpGateway(job.credentials, REQUEST_TIMEOUT), SubprocessRunner())
-        summary = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
-        sys.stdout.write(f"saved {os.path.basename(path)}: {summary}\n")
-        for name in prune(job):
-            sys.stdout.write(f"removed {name}\n")
-    except (QuorumError, OSError) as error:
-        raise SystemExit(str(error)) from error

@@ -92,6 +92,8 @@ class Options(NamedTuple):
     probe: bool = False
     backups: str = ""
     speaker: str = ""
+    repository: str = ""
+    cluster: str = ""
 
 
 def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
@@ -104,6 +106,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     is_node = disk.has_content(paths.KUBELET_CONFIG)
     node_probe, control_plane_probe = _only_if(is_node, probe), _only_if(on_disk.api, probe)
     etcd_probe = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
+    repository_probe = _only_if(options.repository, control_plane_probe)
     in_pod_probe = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
     endpoint_probe = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
@@ -152,6 +155,10 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             configuration=control_plane_probe("configuration", lambda: gather.configuration(runner, disk)),
             signer=control_plane_probe("signer", lambda: signing_key_digest(disk)),
             backup=control_plane_probe("backup", lambda: monitoring.newest_backup(disk, options.backups)),
+            upload=repository_probe(
+                "upload",
+                lambda: monitoring.newest_upload(runner, disk, options.repository, options.cluster, seconds_left() - 2),
+            ),
         )
 
     return probe.run(build, seconds_left())

@@ -192,6 +192,7 @@ class HealthFacts:
     configuration: Running | Unknown | None = NOT_REPORTED
     signer: str | Unknown = NOT_REPORTED  # SHA-256 of the service account public key
     backup: BackupStatus | Unknown = NOT_REPORTED
+    upload: BackupStatus | Unknown = NOT_REPORTED  # only with a backup repository
 
     @classmethod
     def from_json(cls, host: Mapping[str, object]) -> HealthFacts:

@@ -26,9 +26,11 @@ from .services import DesiredService
 UNITS = "/etc/systemd/system"
 SETTINGS = "/etc/quorum-timers"
 PUBLIC, PRIVATE = 0o644, 0o600
+#: A comment in a service unit that names a required path. A failed AssertPathExists= would not mark the unit as failed.
+REQUIRES = "# Requires "
 
 _TIMER_UNIT = re.compile(r"(quorum-.+)\.timer")
-_REQUIRED_PATH = re.compile(r"^AssertPathExists=(.+)$", re.MULTILINE)
+_REQUIRED_PATH = re.compile(rf"^(?:{REQUIRES}|AssertPathExists=)(.+)$", re.MULTILINE)
 
 
 class Paths(NamedTuple):
@@ -81,9 +83,9 @@ def install(timer: Timer, host: HostConfig, disk: Disk, check_mode: bool) -> Non
     # The timer unit is written first and removed last, so that the facts also report an incomplete timer.
     unit = DesiredFile(paths.timer, timer.timer, validate=("systemd-analyze", "calendar", timer.schedule))
     host.write_files([unit, DesiredFile(paths.service, timer.service)])
-    _write(paths.program, timer.program, PUBLIC, host, check_mode)
+    write(paths.program, timer.program, PUBLIC, host, check_mode)
     if timer.settings:
-        _write(paths.settings, timer.settings.encode(), PRIVATE, host, check_mode)
+        write(paths.settings, timer.settings.encode(), PRIVATE, host, check_mode)
     else:
         host.remove_files([paths.settings])
     host.apply_services(_services(paths))
@@ -105,7 +107,7 @@ def remove(name: str, host: HostConfig, runner: Runner, disk: Disk, check_mode: 
 def fingerprints(runner: Runner, disk: Disk) -> dict[str, str]:
     """The fingerprint of each installed timer, by name.
 
-    It is "" if the timer is stopped, disabled or not reloaded, or if a path in an AssertPathExists= line is missing.
+    It is "" if the timer is stopped, disabled or not reloaded, or if a path that its service requires is missing.
     """
     names = [match[1] for match in map(_TIMER_UNIT.fullmatch, disk.names(UNITS)) if match]
     return {name: _installed_fingerprint(runner, disk, name) for name in names}
@@ -161,7 +163,8 @@ def _read(path: str, mode: int) -> bytes:
         return b""
 
 
-def _write(path: str, content: bytes, mode: int, host: HostConfig, check_mode: bool) -> None:
+def write(path: str, content: bytes, mode: int, host: HostConfig, check_mode: bool) -> None:
+    """Write a file that does not appear in the diff."""
     if _read(path, mode) != content:
         host.changes.append(f"write {path}")
         if not check_mode:

@@ -15,7 +15,7 @@ argument_specs:
       backup_passphrase:
         type: str
         no_log: true
-        description: Passphrase that encrypts the private keys in the backup. It must have at least 12 characters.
+        description: Passphrase that encrypts the backup. It must have at least 12 characters.
       backup_fetch_directory:
         type: str
         description: Directory on the controller to which the backup is copied. If empty, the backup stays on the control plane only.

@@ -19,3 +19,17 @@
 - name: Fetch the backup
   ansible.builtin.include_tasks: fetch.yml
   when: backup_fetch_directory | length > 0 and not ansible_check_mode
+
+# The upload is last, so that the local and the fetched backup exist even if it fails.
+- name: Copy the backup to the repository
+  when: quorum_backup_repository | length > 0
+  block:
+    - name: Install restic
+      ansible.builtin.import_tasks: restic.yml
+
+    - name: Upload the backup
+      quorum.kubernetes.backup_repository:
+        repository: "{{ quorum_backup_repository }}"
+        cluster: "{{ backup_cluster }}"
+        upload: "{{ __backup_result.path }}"
+        passphrase: "{{ backup_passphrase }}"

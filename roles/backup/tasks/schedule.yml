@@ -6,12 +6,43 @@
     checksum: "{{ backup_etcd_archive_checksum }}"
     programs: [etcdutl]
     proxy: "{{ quorum_proxy }}"
-  when: backup_schedule | length > 0
+  when: __backup_has_timer
 
+- name: Schedule | Install restic
+  ansible.builtin.import_tasks: restic.yml
+  when: __backup_uploads
+
+- name: Schedule | Get the CA of external etcd, which uploads must contain
+  when: __backup_uploads and __backup_etcd_hosts | length > 0
+  block:
+    - name: Schedule | Encrypt the external etcd CA
+      quorum.kubernetes.sealed_files:
+        paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
+        passphrase: "{{ (quorum_backup_repository | from_json).password }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ __backup_etcd_hosts }}"
+      register: __backup_etcd_files
+      ignore_unreachable: true  # only the host with the key is needed
+
+    - name: Schedule | Check that a host has the CA key
+      ansible.builtin.assert:
+        that: __backup_etcd_archives | length > 0 or ansible_check_mode
+        fail_msg: >-
+          E2359 {{ __backup_etcd_ca }}.key is on no reachable etcd host. Without this key, uploaded snapshots cannot restore etcd.
+          Fix: start the host that has the key, or restore the key from an earlier backup
+        quiet: true
+
+# plan/snapshots.py derives the same options, and skips this host if its timer is up to date.
 - name: Schedule | Install or remove the etcd snapshot timer
   quorum.kubernetes.etcd_snapshot_timer:
-    state: "{{ 'present' if backup_schedule | length > 0 else 'absent' }}"
+    state: "{{ 'present' if __backup_has_timer else 'absent' }}"
     schedule: "{{ backup_schedule }}"
+    cluster: "{{ backup_cluster }}"
     directory: "{{ backup_directory }}"
-    service: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.service.j2') }}"
-    timer: "{{ lookup('ansible.builtin.template', 'quorum-etcd-snapshot.timer.j2') }}"
+    keep: "{{ backup_snapshot_keep | int if __backup_is_member else 1 }}"
+    etcd_version: "{{ backup_etcd_version }}"
+    external_etcd: "{{ backup_external_etcd }}"
+    repository: "{{ quorum_backup_repository if __backup_uploads else '' }}"
+    etcd_ca: "{{ __backup_etcd_archives | first | default('') }}"
+    initialize: "{{ not __is_restored | default(false) }}"  # a restore from a file must not depend on the repository
+  throttle: 1  # two hosts must not create the repository at the same time

@@ -1,14 +1,14 @@
 ---
-# In systemd units a single % starts a specifier.
-__backup_unit_directory: "{{ backup_directory | replace('%', '%%') }}"
-
 # Only one external etcd host has the CA key.
 __backup_etcd_ca: /etc/etcd/pki/ca
 __backup_sealed_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_sealed', 'paths']) | flatten }}"
 
-__backup_etcd_pki: "{{ '/etc/etcd/pki' if backup_external_etcd | bool else '/etc/kubernetes/pki/etcd' }}"
-__backup_etcd_name: "{{ 'client' if backup_external_etcd | bool else 'healthcheck-client' }}"
-__backup_etcd_client:
-  ca: "{{ __backup_etcd_pki }}/ca.crt"
-  cert: "{{ __backup_etcd_pki }}/{{ __backup_etcd_name }}.crt"
-  key: "{{ __backup_etcd_pki }}/{{ __backup_etcd_name }}.key"
+# Control planes upload, because they have the cluster's keys. With external etcd, they have a timer only for that.
+__backup_etcd_hosts: "{{ quorum_plan.etcd.members | default([]) | map(attribute='host') }}"
+__backup_is_member: "{{ __backup_etcd_hosts | length == 0 or inventory_hostname in __backup_etcd_hosts }}"
+__backup_uploads: >-
+  {{ backup_schedule | length > 0 and inventory_hostname not in __backup_etcd_hosts and quorum_backup_repository | length > 0 }}
+__backup_has_timer: "{{ __backup_uploads or (backup_schedule | length > 0 and __backup_is_member) }}"
+__backup_etcd_archives: >-
+  {{ __backup_etcd_files.results | default([]) | selectattr('paths', 'defined')
+     | selectattr('paths', 'contains', __backup_etcd_ca ~ '.key') | map(attribute='sealed') }}

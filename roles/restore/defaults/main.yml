@@ -1,5 +1,6 @@
 ---
 restore_backup: "{{ kube_restore_backup }}"
+restore_from_repository: "{{ kube_restore_from_repository }}"
 restore_snapshot: "{{ kube_restore_snapshot }}"
 restore_keep_etcd: "{{ kube_restore_keep_etcd }}"
 restore_can_keep_etcd: false

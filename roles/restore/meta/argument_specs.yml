@@ -6,6 +6,9 @@ argument_specs:
       restore_backup:
         type: str
         description: Backup on the controller from which the cluster is restored.
+      restore_from_repository:
+        type: str
+        description: Backup in C(kube_backup_repository) that is restored instead of a file, as C(latest) or an ID.
       restore_snapshot:
         type: str
         description: >-

@@ -9,7 +9,7 @@
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"
     cluster: "{{ restore_cluster }}"
-    passphrase: "{{ restore_passphrase }}"
+    passphrase: "{{ __restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: [/etc/etcd/pki/ca.crt, /etc/etcd/pki/ca.key]
     of_other_host: true

@@ -11,10 +11,11 @@
 
 - name: Check that the backup exists
   ansible.builtin.assert:
-    that: restore_backup | length > 0 and __restore_missing | length == 0
+    that: (restore_backup or restore_from_repository) | length > 0 and __restore_missing | length == 0
     fail_msg: >-
-      E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller' if restore_backup else 'no backup was specified' }}.
-      Fix: specify the backup with -e kube_restore_backup=FILE
+      E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller'
+      if __restore_missing else 'no backup was specified' }}.
+      Fix: specify the backup with -e kube_restore_backup=FILE or -e kube_restore_from_repository=latest
     quiet: true
   run_once: true
 

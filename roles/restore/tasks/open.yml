@@ -1,4 +1,8 @@
 ---
+- name: Open | Select a backup in the repository
+  ansible.builtin.include_tasks: list.yml
+  when: restore_from_repository | length > 0
+
 - name: Open | Install etcdutl, which restores the snapshot
   quorum.kubernetes.etcd_release:
     version: "{{ restore_etcd_version }}"
@@ -23,6 +27,14 @@
         mode: "0600"
       loop: "{{ [restore_backup, restore_snapshot] | select }}"
 
+    - name: Open | Download the backup
+      quorum.kubernetes.backup_repository:
+        repository: "{{ quorum_backup_repository }}"
+        cluster: "{{ restore_cluster }}"
+        id: "{{ __restore_listed.id }}"
+        dest: "{{ __restore_file }}"
+      when: restore_from_repository | length > 0
+
     - name: Open | Unpack and verify the backup
       quorum.kubernetes.cluster_restore:
         backup: "{{ __restore_file }}"
@@ -30,7 +42,7 @@
         cluster: "{{ restore_cluster }}"
         ca_cert_hash: "{{ restore_ca_cert_hash }}"
         etcd_ca: "{{ '/etc/etcd/pki/ca.crt' if restore_keep_etcd | bool else '' }}"
-        passphrase: "{{ restore_passphrase }}"
+        passphrase: "{{ __restore_passphrase }}"
         directory: "{{ __restore_unpack_directory }}"
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
       register: __restore_opened_backup

@@ -3,7 +3,7 @@
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"
     cluster: "{{ restore_cluster }}"
-    passphrase: "{{ restore_passphrase }}"
+    passphrase: "{{ __restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: "{{ restore_secrets }}"
     managed_files: true

@@ -52,7 +52,7 @@ def test_error_is_passed_to_fail_json_with_its_code() -> None:
         (etcd_member.run, FakeModule({"state": "absent", "name": "", "id": "", "peer_urls": []}), "name"),
         (
             etcd_snapshot_timer.run,
-            FakeModule({"state": "present", "schedule": "daily", "service": "", "timer": ""}),
+            FakeModule({"state": "present", "schedule": "daily", "cluster": "", "service": "", "timer": ""}),
             "service, timer",
         ),
     ],

@@ -94,4 +94,4 @@ def test_newest_backup_is_reported_and_checked_for_completeness(tmp_path: Path) 
         stream.truncate(new.stat().st_size // 2)
     assert "unexpected end" in monitoring.newest_backup(disk, "")["wrong"]
     new.unlink()
-    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks kubeadm.yaml, secrets.sealed, snapshot.db"
+    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks secrets.sealed, snapshot.encrypted"

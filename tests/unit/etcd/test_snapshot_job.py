@@ -13,10 +13,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, snapshot_job, snapshot_program
+from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, snapshot_job
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import Credentials
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshot_job import Job
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import x509
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SNAPSHOT, SavedEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_cluster_backup import programs
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_cluster_restore import certificate
@@ -109,7 +110,7 @@ def test_failed_verification_and_killed_runs_leave_no_files(job: Job, etcd: Save
 )
 def test_errors_are_one_line(tmp_path: Path, folder: str, said: str) -> None:
     path = tmp_path / "program.pyz"
-    snapshot_program.put(str(path), snapshot_program.build())
+    path.write_bytes(snapshot_timer.program())
     given = {"cluster": "k8s", "directory": str(tmp_path / folder), "endpoint": "https://127.0.0.1:1", "keep": "2"}
     given.update(dict.fromkeys(("etcdutl", "ca-cert", "client-cert", "client-key"), "/none"))
     argv = [sys.executable, "-I", str(path), *(f"--{name}={value}" for name, value in given.items())]

@@ -235,3 +235,15 @@ def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(health.overlay, "is_reachable", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2710"):
         health.probe_overlay(FakeRunner(), {"own": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})
+
+
+def test_a_control_plane_reports_the_newest_upload(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: "connection refused")
+    monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
+    listed = [{"id": "a", "tags": [], "paths": [f"/k-1970010{day}T000000Z.tar"]} for day in (3, 2)]
+    runner = FakeRunner().on("snapshots --json", Result(0, json.dumps(listed)))
+    disk = Host(tmp_path).control_plane().write("/usr/bin/restic", "x").disk
+    repository = json.dumps({"url": "rest:https://backup.example.com/", "password": "x" * 12})
+    facts = health.collect(runner, disk, Options([], repository=repository, cluster="k"))
+    assert facts.upload == {"last": 2 * 86400, "wrong": ""}
+    assert "upload" not in health.collect(runner, disk, Options([])).to_json()

@@ -9,10 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshot_program import Paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.timers import Paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.snapshot_timer import PATHS
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
@@ -25,13 +27,21 @@ class Host:
     """A host simulated by a directory, with a fake systemd."""
 
     def __init__(self, folder: Path) -> None:
-        files = ("lib/program.pyz", "units/quorum-etcd-snapshot.service", "stamp", f"units/{TIMER}")
-        self.folder, self.paths = folder, Paths(*(str(folder / name) for name in files))
+        self.folder, self.disk = folder, Disk(str(folder))
+        self.paths = Paths(*map(self.disk.path, PATHS))
 
     def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **overrides: str) -> list[str]:
         params = {"state": state, "schedule": "daily", "directory": str(self.folder / "saved")}
+        params |= {
+            "cluster": "",
+            "keep": 2,
+            "etcd_version": "",
+            "external_etcd": False,
+            "repository": "",
+            "etcd_ca": "",
+        }
         params.update({"service": "[Service]\n", "timer": "[Timer]\nOnCalendar=daily\n"}, **overrides)
-        result = etcd_snapshot_timer.run(FakeModule(params, check_mode), runner, self.paths)
+        result = etcd_snapshot_timer.run(FakeModule(params, check_mode), runner, self.disk)
         assert result["changed"] == bool(result["changes"])
         changes: list[str] = result["changes"]
         return changes
@@ -61,7 +71,7 @@ def test_check_mode_and_idempotence(host: Host) -> None:
         f"systemctl enable {TIMER}",
         f"systemctl start {TIMER}",
     ]
-    assert host.files() == ["lib/program.pyz", "units/quorum-etcd-snapshot.service", f"units/{TIMER}"]
+    assert host.files() == [path[1:] for path in (PATHS.service, PATHS.timer, PATHS.program)]
     assert (host.folder / "saved").stat().st_mode & 0o777 == 0o700
     for check_mode in (True, False):
         assert host.apply("present", systemd(Result(0, IDLE)), check_mode) == []
@@ -89,6 +99,7 @@ def test_invalid_schedule_changes_nothing(host: Host) -> None:
 
 def test_removal_keeps_only_the_snapshots(host: Host) -> None:
     host.apply("present", systemd(UNIT_NOT_FOUND))
+    Path(host.paths.stamp).parent.mkdir(parents=True)
     Path(host.paths.stamp).write_text("")
     (host.folder / "saved" / "snapshot").write_text("")
     predicted = host.apply("absent", systemd(), check_mode=True)

@@ -134,6 +134,9 @@ CASES = (
     Case("EtcdIsSaved", "", "the newest backup is 8 days old", save(8 * DAY), WARNING),
     Case("EtcdIsSaved", "", "PKI", snapshots, WARNING),
     Case("EtcdIsSaved", "cp1", "the backup /b/c.tar is corrupt: cut", save(DAY, DAY, "cut"), WARNING),
+    Case("EtcdIsSaved", "", "3 days old", fact("cp1", "upload", {"last": NOW - 3 * DAY, "wrong": ""}), WARNING),
+    Case("EtcdIsSaved", "", "no upload", fact("cp1", "upload", {}), WARNING),
+    Case("EtcdIsSaved", "cp1", "refused", fact("cp1", "upload", {"last": 0, "wrong": "refused"}), WARNING),
     Case("EtcdWritesFast", "cp1", "2 % of its writes took more", fact("cp1", "slow_writes", 0.02), WARNING),
     Case("EtcdMembersWork", "", "https://10.0.0.9:2380 has never started", forget, WARNING),
     Case(

@@ -9,21 +9,23 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import snapshot_job, snapshot_program
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import zipapp
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import scheduled_snapshot, snapshot_timer
 
 PACKAGE = "ansible_collections.quorum.kubernetes.plugins.module_utils"
-LIST_MODULES = "import sys; sys.path.insert(0, sys.argv[1]); import {package}.etcd.snapshot_job; print(*sys.modules)"
+LIST_MODULES = (
+    "import sys; sys.path.insert(0, sys.argv[1]); import {package}.kubeadm.scheduled_snapshot; print(*sys.modules)"
+)
 
 
 def test_program_is_self_contained_and_reproducible(tmp_path: Path) -> None:
     path = tmp_path / "program.pyz"
-    snapshot_program.put(str(path), snapshot_program.build())
-    assert snapshot_program.read(str(path)) == snapshot_program.build()
+    path.write_bytes(snapshot_timer.program())
+    assert path.read_bytes() == zipapp.build(scheduled_snapshot)
     code = LIST_MODULES.format(package=PACKAGE)
     done = subprocess.run(
         [sys.executable, "-I", "-c", code, str(path)], capture_output=True, text=True, check=True, cwd=tmp_path
     )
     prefix = f"{PACKAGE}."
     loaded = {name[len(prefix) :] for name in done.stdout.split() if name.startswith(prefix)}
-    assert {prefix + name for name in loaded if "." in name} == set(zipapp.sources(snapshot_job))
+    assert {prefix + name for name in loaded if "." in name} == set(zipapp.sources(scheduled_snapshot))

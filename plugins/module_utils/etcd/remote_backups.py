@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Backups in a restic repository. Each restic snapshot has one file: a complete backup in format 1.
+
+Its passphrase is the repository's password, so a restore needs no other secret.
+"""
+
+from __future__ import annotations
+
+import calendar
+import json
+import os
+import re
+import tempfile
+import time
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ..core.errors import QuorumError
+from ..host import restic, sealed, x509
+from ..host.restic import Restic
+from . import backup_file, backups
+
+MANUAL, SCHEDULED = "backup", "scheduled"
+LATEST = "latest"
+
+_CREATED = re.compile(r"-(\d{8}T\d{6}Z)\.tar$")
+
+
+class Entry(NamedTuple):
+    """A backup in the repository. `created` is in epoch seconds, and `id` is that of the restic snapshot."""
+
+    created: int
+    id: str
+    kind: str
+    host: str
+    path: str
+
+    def describe(self, now: float) -> str:
+        created = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(self.created))
+        return f"{self.id[:8]}  {created}  {(now - self.created) / 3600:.1f} h old  {self.kind} from {self.host}"
+
+
+def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
+    """Upload a backup whose snapshot is in a scratch directory."""
+    cluster, created = backup.manifest["cluster"], backup.manifest["created"]
+    path = os.path.join(os.path.dirname(backup.snapshot), f"{cluster}-{created}.tar")
+    backup_file.write(client.runner, backup, path, client.repository.password, backups.FORMAT_1)
+    # Retention applies to each set of tags. So a new cluster with the same name cannot displace the old one's backups.
+    ca = x509.ca_cert_hash(sealed.read_text(backup.secrets, backups.CA_CERTIFICATE))[-12:]
+    client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},ca={ca}", path], "E2368")
+
+
+def apply_retention(client: Restic, cluster: str) -> None:
+    """Delete this cluster's backups that the retention policy does not keep."""
+    policy = [f"--keep-{name}={count}" for name, count in client.repository.keep.items()]
+    if policy:
+        fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
+        client.write(["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy], "E2369", fix)
+
+
+def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS) -> list[Entry]:
+    """The cluster's backups, oldest first."""
+    found = []
+    for one in json.loads(client.read(["snapshots", "--json", f"--tag={_tags(cluster)}"], timeout)) or ():
+        if match := _CREATED.search(one["paths"][0]):
+            created = calendar.timegm(time.strptime(match[1], "%Y%m%dT%H%M%SZ"))
+            kind = SCHEDULED if SCHEDULED in one["tags"] else MANUAL
+            found.append(Entry(created, one["id"], kind, one.get("hostname", ""), one["paths"][0]))
+    return sorted(found)
+
+
+def select(available: Sequence[Entry], wanted: str) -> Entry:
+    """The newest backup, or the only one whose ID starts with `wanted`."""
+    matching = available[-1:] if wanted == LATEST else [one for one in available if one.id.startswith(wanted)]
+    if len(matching) != 1:
+        problem = f"{wanted!r} matches {len(matching)} of this cluster's {len(available)} backups in the repository"
+        raise QuorumError("E2370", problem, "list them with restore.yml --tags list, and check kube_cluster_name")
+    return matching[0]
+
+
+def download(client: Restic, entry: Entry, path: str) -> None:
+    """Save a backup as `path`, in an existing directory."""
+    with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=os.path.dirname(path)) as scratch:
+        client.read(["restore", entry.id, f"--target={scratch}"], restic.TRANSFER_SECONDS)
+        os.replace(scratch + os.path.normpath(f"/{entry.path}"), path)
+
+
+def _tags(cluster: str) -> str:
+    return f"quorum.kubernetes,cluster={cluster}"

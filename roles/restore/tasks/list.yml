@@ -1,0 +1,27 @@
+---
+- name: List | Check that there is a repository
+  ansible.builtin.assert:
+    that: quorum_backup_repository | length > 0
+    fail_msg: "E2371 kube_backup_repository is not set for this host. Fix: set it and its password in group_vars/all"
+    quiet: true
+
+- name: List | Install restic
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.backup
+    tasks_from: restic
+
+# One host selects for all, because a timer may upload a newer backup at any moment.
+- name: List | Query the repository
+  quorum.kubernetes.backup_repository:
+    repository: "{{ quorum_backup_repository }}"
+    cluster: "{{ restore_cluster }}"
+    id: "{{ restore_from_repository }}"
+  register: __restore_listed
+  run_once: true
+
+- name: List | Show the backups
+  ansible.builtin.debug:
+    msg: "{{ [__restore_heading] + (__restore_listed.backups or ['none']) }}"
+  vars:
+    __restore_heading: "{{ 'Selected backup' if restore_from_repository else 'Backups' }} of the cluster {{ restore_cluster }}:"
+  run_once: true
