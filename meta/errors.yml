@@ -440,6 +440,12 @@ Secrets and certificates:
   E0714:
     title: The host's OpenSSL does not support this key algorithm
     explanation: Use another algorithm, or an operating system with a newer OpenSSL.
+  E0730:
+    title: Invalid setting of the backup repository
+    explanation: A repository needs a URL for S3, sftp or REST, and a password. sftp also needs an SSH key and the server's host key.
+  E0731:
+    title: kube_restore_from_repository does not apply
+    explanation: It needs `kube_backup_repository`, and replaces `kube_restore_backup`.
 
 Networking, components and operating system:
   E0801:
@@ -1235,6 +1241,24 @@ Snapshots, backups and restores:
     explanation: >-
       The API server uses `--encryption-provider-config`, and restored Secrets would be unreadable without that file. Copy it from
       another control plane node, or correct the flag or its volume.
+  E2367:
+    title: The backup repository cannot be opened or read
+    explanation: >-
+      The message has restic's error. Check the URL, the password, the credentials, and the connection from this host. backup.yml
+      creates a missing repository.
+  E2368:
+    title: The upload to the backup repository failed
+    explanation: The local file is kept. Check the server's free space and permissions, and run backup.yml.
+  E2369:
+    title: Old backups could not be deleted from the repository
+    explanation: >-
+      The upload succeeded. For an append-only server, set `kube_backup_repository_keep: {}` and delete old backups on the server.
+  E2370:
+    title: The repository has no such backup
+    explanation: List this cluster's backups with `restore.yml --tags list`. They are found by `kube_cluster_name`.
+  E2371:
+    title: The settings of the backup repository are invalid
+    explanation: Correct the variable that the message names. `cluster.yml --tags inventory` reports all invalid settings.
 
 Files, kernel and services:
   E2401:

@@ -23,3 +23,4 @@
         name: quorum.kubernetes.preflight
         tasks_from: right
       tags: [never]  # runs only with cluster.yml --tags inventory
+      when: "'list' not in ansible_run_tags"  # restore.yml's tag is inherited, and overrides `never`

@@ -16,7 +16,13 @@ description:
     containers, and on control planes the state of the API server and etcd.
   - Changes nothing, takes no lock, and returns within 25 seconds. An unreachable host or API server is reported as a
     fact and does not fail the task.
+extends_documentation_fragment:
+  - quorum.kubernetes.restic
 options:
+  cluster:
+    description: Name of the cluster whose newest backup in O(repository) the control planes report.
+    type: str
+    default: ''
   paths:
     description: Directories whose free space is measured.
     type: list
@@ -79,6 +85,7 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.facts import health
+from ..module_utils.host import restic
 
 DEFAULT_PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
 
@@ -92,6 +99,8 @@ def main() -> None:
             "service": {"type": "str", "default": ""},
             "probe": {"type": "bool", "default": False},
             "backups": {"type": "path", "default": ""},
+            **restic.OPTION,
+            "cluster": {"type": "str", "default": ""},
             "speaker": {"type": "str", "default": ""},
         },
         supports_check_mode=True,

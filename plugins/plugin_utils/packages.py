@@ -48,6 +48,8 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
     for host in inventory.hosts:
         versions += _names_and_versions(plan_packages.extra_packages(inventory, balancers, host))
     versions += _names_and_versions(_role_variables("etcd", {}, loader)["__etcd_packages"])
+    if url := inventory.text("kube_backup_repository"):
+        versions += [("restic", ""), ("openssh-client" if url.startswith("sftp:") else "ca-certificates", "")]
     return Packages(list(dict.fromkeys(versions)), list(dict.fromkeys(repositories)))
 
 

@@ -15,6 +15,7 @@ from ..inventory.reading import inventory_of
 from . import (
     addons,
     addresses,
+    backup_repository,
     components,
     constraints,
     containerd,
@@ -66,6 +67,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *endpoints.RULES,
     *releases.RULES,
     *etcd.RULES,
+    *backup_repository.RULES,
     *secrets.RULES,
     *components.RULES,
     *documents.RULES,

@@ -87,6 +87,7 @@ _RESTORE = Scope(
     RESTORE,
     _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1032"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
+    | _variables("restore_from_repository")
     | _EXTERNAL_ETCD_VARIABLES,
     _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
     only_servers=True,

@@ -23,6 +23,10 @@ NAMES: dict[str, str] = {
     f"{role}_{name}": f"kube_{name}" for role, names in _OVERRIDABLE.items() for name in (*names, "timeouts", "version")
 }
 """The kube_* variable that each role variable overrides."""
+SNAPSHOT_TIMER = frozenset(
+    f"backup_{name}" for name in ("cluster", "directory", "schedule", "snapshot_keep", "external_etcd", "etcd_version")
+)
+"""Variables of the backup role. If one is set, the plan leaves it to the role to compare the snapshot timer."""
 
 
 def apply(raw: RawInventory) -> None:

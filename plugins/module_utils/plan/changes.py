@@ -94,10 +94,3 @@ def kubelet_canary(
 
 def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
     return replace(desired, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
-
-
-def snapshot_hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """The etcd hosts that need a snapshot timer, or whose existing timer must be removed."""
-    has_schedule = bool(inventory.text("kube_etcd_snapshot_schedule"))
-    members = inventory.etcd_hosts or inventory.control_planes
-    return [host for host in members if host in facts and (has_schedule or facts[host].snapshot_timer)]

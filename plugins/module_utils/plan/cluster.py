@@ -17,7 +17,7 @@ from ..inventory.model import Inventory, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ..kubeadm.sans import api_server_sans
-from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair
+from . import addons, calico, endpoint_move, flannel, handover, load_balancer, packages, proxy, repair, snapshots
 from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
@@ -194,7 +194,7 @@ def _etcd_plan(
         "version": etcd_version(inventory),
         "members": members,
         "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
-        "snapshot_hosts": plan_changes.snapshot_hosts(inventory, facts),
+        "snapshot_hosts": snapshots.hosts(inventory, facts),
     }
 
 
@@ -390,7 +390,7 @@ class _Planner:
             "first": host == self.first_host,
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
-            "etcd_snapshot": host in self.etcd["snapshot_hosts"],
+            "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),
             **addons.groups(self.inventory, host, host_facts, host == self.first_host),
             "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
             "old_endpoint": self.is_build and host in self.stale_listeners,

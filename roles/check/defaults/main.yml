@@ -2,6 +2,7 @@
 check_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
 check_service: "{{ kube_check_service }}"
 check_backup_directory: "{{ kube_backup_directory }}"
+check_cluster: "{{ kube_cluster_name if kube_cluster_name is defined and kube_cluster_name is string else '' }}"
 check_control_planes: []
 check_accept: "{{ kube_check_accept }}"
 check_strict: "{{ kube_check_strict }}"

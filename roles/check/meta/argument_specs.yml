@@ -12,6 +12,9 @@ argument_specs:
       check_backup_directory:
         type: path
         description: The directory on control planes in which backup.yml stores backups.
+      check_cluster:
+        type: str
+        description: Name of the cluster, by which its backups are found in C(kube_backup_repository).
       check_control_planes:
         type: list
         elements: str

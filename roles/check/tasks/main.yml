@@ -5,6 +5,8 @@
     service: "{{ check_service }}"
     probe: "{{ 'probe' not in ansible_skip_tags }}"
     backups: "{{ check_backup_directory }}"
+    repository: "{{ quorum_backup_repository if inventory_hostname in check_control_planes else '' }}"
+    cluster: "{{ check_cluster }}"
     speaker: "{{ __check_delegate }}"
   register: __check_info
 

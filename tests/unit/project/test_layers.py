@@ -24,12 +24,18 @@ TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {
     name: ROOT / "plugins" / name for name in ("modules", "filter")
 }
 
-#: Files without logic of their own.
+#: Files without logic of their own, or whose tests are elsewhere.
 WITHOUT_TESTS = {
     "api/schema": "types",
     "kubeadm/command": "shared options, which the tests of kubeadm_init, kubeadm_join and kubeadm_upgrade use",
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
+    "etcd/backup_file": "modules/test_cluster_backup.py writes and reads both formats",
+    "kubeadm/backup_secrets": "modules/test_cluster_backup.py backs up and restores these files",
+    "kubeadm/scheduled_snapshot": "tests/etcd runs it with real etcd and restic",
+    "modules/backup_repository": "tests/etcd runs it with real etcd and restic",
+    "kubeadm/snapshot_timer": "plan/test_snapshots.py installs the timer and compares it with the plan",
+    "plan/timers": "host/test_timers.py tests it with the facts that it reads",
     "inventory/codes": "a table, which project/test_errors_page.py compares with the page generated from it",
     "inventory/kubernetes": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/variables": "a table, which project/test_variables.py compares with the pages generated from it",

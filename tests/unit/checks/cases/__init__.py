@@ -8,6 +8,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     addons,
     addresses,
+    backup_repository,
     components,
     constraints,
     containerd,
@@ -59,6 +60,7 @@ FILES = (
     unknown_facts,
     flags,
     etcd,
+    backup_repository,
     machines,
     packages,
     secrets,
