@@ -104,6 +104,19 @@ kube_reset_packages: false
 kube_backup_directory: /var/backups/kubernetes
 kube_backup_keep: 7
 kube_backup_passphrase: ''
+kube_backup_repository: ''
+kube_backup_repository_password: ''
+kube_backup_repository_environment: {}
+kube_backup_repository_ca_cert: ''
+kube_backup_repository_ssh_key: ''
+kube_backup_repository_known_hosts: ''
+kube_backup_repository_keep:
+  last: 24
+  daily: 7
+  weekly: 4
+  monthly: 6
+kube_backup_repository_max_age_hours: 48
+kube_restore_from_repository: ''
 kube_restore_backup: ''
 kube_restore_snapshot: ''
 kube_restore_keep_etcd: false
