@@ -2,20 +2,34 @@
 # Restore a cluster from a backup: roll back a running cluster, or rebuild it after all control planes or all etcd hosts are
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
+#   ansible-playbook quorum.kubernetes.restore --tags list     only lists the backups in kube_backup_repository
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: restore
     __confirmations: [kube_confirm_restore, restore_confirm]
+  tags: [list]
+
+- name: List the backups in the repository
+  hosts: "{{ 'kube_control_plane' if 'list' in ansible_run_tags else [] }}"
+  gather_facts: false
+  become: true
+  tags: [list]
+  tasks:
+    - name: List the backups
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: list
 
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: restore
 
+# With --tags list, plays that validate role arguments get no hosts, because Ansible does that regardless of tags.
 - name: Verify the backup
-  hosts: ~^(kube_control_plane|etcd)$
+  hosts: "{{ [] if 'list' in ansible_run_tags else '~^(kube_control_plane|etcd)$' }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -66,7 +80,7 @@
         tasks_from: stop
       when: (quorum_plan.initialized and quorum_plan.hosts[inventory_hostname].state != 'none') or __has_lost_data
 
-# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration.
+# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration or managed files.
 - name: Restore the private keys
   hosts: kube_control_plane
   gather_facts: false
@@ -75,13 +89,15 @@
   vars:
     __needs_pki: "{{ not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane }}"
   tasks:
-    - name: Restore the PKI and the EncryptionConfiguration
+    - name: Restore the PKI, the EncryptionConfiguration and missing managed files
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: secrets
       vars:
         restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
-      when: __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
+      when: >-
+        __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
+        or __restore_opened_backup.managed_files | default([]) | length > 0
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd
@@ -106,7 +122,7 @@
       when: not quorum_plan.etcd.external and inventory_hostname in __hosts
 
 - name: Restore the data of external etcd
-  hosts: "{{ [] if __keeps_etcd else groups['etcd'] | default([]) }}"
+  hosts: "{{ [] if __keeps_etcd or 'list' in ansible_run_tags else groups['etcd'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -16,6 +16,7 @@ from ..plan import control_plane
 from . import (
     addons,
     addresses,
+    backup_repository,
     components,
     constraints,
     containerd,
@@ -73,6 +74,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *endpoints.RULES,
     *releases.RULES,
     *etcd.RULES,
+    *backup_repository.RULES,
     *secrets.RULES,
     *components.RULES,
     *documents.RULES,

@@ -74,7 +74,7 @@ def test_slow_fsync_ratio() -> None:
     assert monitoring.slow_fsync_ratio("") == 0.0
 
 
-def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS) -> Path:
+def backup(folder: Path, name: str, time: float, parts: Sequence[str] = backups.PARTS[backups.FORMAT_1]) -> Path:
     """A file of backup.yml."""
     for part in parts:
         (folder / part).write_text(part * 9999)
@@ -94,4 +94,4 @@ def test_newest_backup_is_reported_and_checked_for_completeness(tmp_path: Path) 
         stream.truncate(new.stat().st_size // 2)
     assert "unexpected end" in monitoring.newest_backup(disk, "")["wrong"]
     new.unlink()
-    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks kubeadm.yaml, secrets.sealed, snapshot.db"
+    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks secrets.sealed, snapshot.encrypted"
