@@ -53,15 +53,20 @@ from __future__ import annotations
 
 READ: dict[str, str] = {{
 {}}}
-"""Release line -> the version whose code was read. This collection builds clusters of these lines."""
+"""For each supported minor version, the Kubernetes release from whose source code this data was extracted."""
 
 END_OF_LIFE: dict[str, str] = {{
 {}}}
 
 KUBEADM: dict[str, tuple[str, ...]] = {{
 {}}}
-"""The first version that wants it -> etcd, CoreDNS, pause, the oldest external etcd, how many minors an upgrade may go
-at once, and how many minors a kubelet may be older than the API server."""
+"""kubeadm's defaults and limits, keyed by the first Kubernetes version that they apply to. The fields are:
+
+- the image tags of etcd, CoreDNS and pause
+- the oldest supported version of an external etcd
+- how many minor versions one upgrade may advance
+- how many minor versions a kubelet may be behind the API server
+"""
 '''
 WIDTH = 120
 WRAPPER = textwrap.TextWrapper(WIDTH - len('""",'), break_long_words=False, break_on_hyphens=False)

@@ -97,7 +97,7 @@ def test_an_alarm_of_one_member_is_seen_and_holds_the_gate(etcd: RealEtcd) -> No
     member = etcd.look().members[1]
     body = {"memberID": decimal_id(member.member_id), "alarm": "NOSPACE"}
     etcd.gateway.call(etcd.endpoints[0], ALARM, {"action": "ACTIVATE", **body})
-    assert disagreements(etcd.look()) == ["b has an active NOSPACE alarm"]
+    assert disagreements(etcd.look()) == ["etcd member b has an active NOSPACE alarm"]
     assert not decide(etcd.look().for_quorum(), Step("restart", "a")).allowed
     etcd.gateway.call(etcd.endpoints[0], ALARM, {"action": "DEACTIVATE", **body})
     etcd.settle()
@@ -110,7 +110,7 @@ def test_a_member_joins_as_learner_and_the_leader_leaves_without_a_lost_write(et
         writer.more()
         assert membership(etcd).add_learner(*keys).steps == ("add d as a learner",)
         assert membership(etcd).add_learner(*keys).steps == ()
-        with pytest.raises(QuorumError, match="E2307 etcd has a learner that was neither promoted nor removed"):
+        with pytest.raises(QuorumError, match=r"E2307 .* left a learner"):
             membership(etcd).add_learner("e", "https://127.0.0.1:1")
         etcd.start("d", "a", "b", "c", "d")
         assert membership(etcd).promote(*keys).steps == ("promote d",)
@@ -173,4 +173,4 @@ def test_what_the_rule_refuses_would_have_cost_quorum(etcd: RealEtcd) -> None:
     etcd.kill(other)
     assert not put(etcd, "two dead")
     reasons = disagreements(etcd.look())
-    assert any(reason.startswith(f"{leader} is unhealthy") for reason in reasons)
+    assert any(reason.startswith(f"etcd member {leader} is unhealthy") for reason in reasons)

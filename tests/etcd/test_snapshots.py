@@ -103,7 +103,7 @@ def test_bad_snapshots_are_refused(etcd: RealEtcd, tmp_path: Path) -> None:
         print(f"figure: refused: {name}")
     with pytest.raises(QuorumError, match=r"E2348 .* the digest differs"):
         verify(etcd, good, Expected("0" * 64))
-    with pytest.raises(QuorumError, match=r"E2348 .* revision 21 instead of 99"):
+    with pytest.raises(QuorumError, match=r"E2348 .* revision is 21 instead of 99"):
         verify(etcd, good, dataclasses.replace(expected_values(described), revision=99))
     with pytest.raises(QuorumError, match=r"E2343 a snapshot of etcd 3\.[67] cannot be restored by etcd 3\.5\.30"):
         verify(etcd, good, expected_values(described), "3.5.30")

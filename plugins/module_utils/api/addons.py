@@ -28,8 +28,8 @@ class Addon(TypedDict, total=False):
     checksum: str
     patches: list[Json]
     shared: bool
-    signs: list[str]
-    measures: str
+    signs: list[str]  # objects (kind/name) that reveal an installation by another tool
+    measures: str  # the path of the metrics API that the add-on serves
     webhook: object
 
 
@@ -111,8 +111,11 @@ def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, mea
         result = kubectl.raw(addon["measures"])
         with_metrics = {item["metadata"]["name"] for item in json.loads(result.stdout)["items"]} if result.ok else set()
         required = ready_nodes & set(measured or ready_nodes)
-        problems = [f"{addon['measures']} has no metrics for {name} yet" for name in sorted(required - with_metrics)]
+        problems = [
+            f"the API {addon['measures']} has no metrics for node {name} yet"
+            for name in sorted(required - with_metrics)
+        ]
     if "webhook" in addon and not problems:
         result = kubectl.run(["create", "--dry-run=server", "-f", "-"], stdin=json.dumps(addon["webhook"]))
-        problems = [] if result.ok else [f"its admission webhook is not ready: {result.reason()}"]
+        problems = [] if result.ok else [f"the add-on's admission webhook is not ready: {result.reason()}"]
     return problems

@@ -50,8 +50,12 @@ def difference(kubectl: Kubectl, manifest: str) -> str:
     if result.ok:
         return ""
     if is_not_found(result) or _is_not_served_yet(result):
-        return "+ objects in a namespace or of a kind that does not exist yet\n"
-    raise QuorumError("E2201", f"kubectl diff failed: {result.reason()}")
+        return "+ new objects (no diff is available, because their namespace or CRD does not exist yet)\n"
+    raise QuorumError(
+        "E2201",
+        f"kubectl diff failed: {result.reason()}",
+        "check the manifest and that the API server is reachable, then run again",
+    )
 
 
 def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:

@@ -64,8 +64,8 @@ class Canary:
     def run(self, change: Callable[[], object]) -> list[str]:
         """Call `change`, which writes the new template with HOLD, and replace one pod. Raises QuorumError if it fails.
 
-        The pod network is only required to work if it did before, so that a broken CNI can be repaired. Otherwise
-        this returns a warning.
+        If the pod network was already broken before the change, it is not tested again and a warning is returned.
+        This allows a broken CNI to be repaired.
         """
         state = self._observe()
         pods = self._candidates(state)
@@ -77,13 +77,14 @@ class Canary:
         healthy_first = sorted(pods, key=lambda pod: (not pod.ready, pod.updated))
         failed_before = self.network_failure(healthy_first[0].node) if should_probe else ""
         change()
-        wait_until(self._observe, _unobserved, self.timeout, "E2762", "", 0.5, self.clock, self.sleep)
+        fix = "check that kube-controller-manager is running"
+        wait_until(self._observe, _rollout_not_started, self.timeout, "E2762", fix, 0.5, self.clock, self.sleep)
         broken_first = sorted(pods, key=lambda pod: (pod.ready, not pod.updated))
         node = next((pod.node for pod in broken_first if self._replace_pod(pod.node)), "")
         if node and should_probe and not failed_before and (reason := self.network_failure(node)):
             raise NetworkLostError(self, node, reason)
-        warning = f"The pod network was not verified during the rollout of DaemonSet {self.name}, because its probe"
-        return [f"{warning} failed before the change: {failed_before}"] if failed_before else []
+        warning = f"The pod network was not verified during the rollout of DaemonSet {self.name}, because the test"
+        return [f"{warning} had already failed before the change: {failed_before}"] if failed_before else []
 
     def _replace_pod(self, node: str) -> bool:
         """Replace the pod on a node and wait until it is available. False if the new template excludes the node."""
@@ -102,7 +103,7 @@ class Canary:
         )
         state = self._observe()
         if node in state.down:
-            problem = f"node {node} became NotReady while its pod of DaemonSet {self.name} was replaced"
+            problem = f"node {node} became NotReady while its {self.name} pod was being replaced"
             raise QuorumError("E2761", problem, "repair the node and run again")
         return any(pod.node == node and pod.updated for pod in state.pods)
 
@@ -113,15 +114,18 @@ class Canary:
         """The pods on nodes that are up: workers before control planes, and then the node with the fewest pods."""
         labels = {node["metadata"]["name"]: node["metadata"].get("labels") or {} for node in self.kubectl.nodes()}
         listing = ["get", "pods", "--all-namespaces", "--no-headers", "-o", "custom-columns=:.spec.nodeName"]
-        load = Counter(self.kubectl.checked(listing).stdout.split())
+        pod_counts = Counter(self.kubectl.checked(listing).stdout.split())
         found = [pod for pod in state.pods if pod.node in labels and pod.node not in state.down]
-        return sorted(found, key=lambda pod: (CONTROL_PLANE_LABEL in labels[pod.node], load[pod.node], pod.node))
+        return sorted(found, key=lambda pod: (CONTROL_PLANE_LABEL in labels[pod.node], pod_counts[pod.node], pod.node))
 
     def network_failure(self, node: str) -> str:
         """Why a new pod on the node cannot be reached from this host, "" if it can."""
         try:
             self.kubectl.delete("pod", [PROBE_POD], PROBE_NAMESPACE)  # left by an interrupted run
-            wait_until(lambda: self._probe(node), list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
+            summary = "a test pod did not become reachable"
+            wait_until(
+                lambda: self._probe(node), list, PROBE_SECONDS, "E2769", "", 0.5, self.clock, self.sleep, summary
+            )
         except QuorumError as error:
             return error.problem
         finally:
@@ -139,25 +143,28 @@ class Canary:
             return [error.problem]
         address = ((pod or {}).get("status") or {}).get("podIP")
         if not address:
-            return ["a new pod gets no IP address"]
+            return ["it has no IP address"]
         reason = tcp.connect(address, CLOSED_PORT)
-        return [] if reason in ("", tcp.REFUSED) else [f"a new pod at {address} is unreachable: {reason}"]
+        return [] if reason in ("", tcp.REFUSED) else [f"the connection to {address} failed: {reason}"]
 
 
 class NetworkLostError(QuorumError):
     """The canary node has lost the pod network."""
 
     def __init__(self, canary: Canary, node: str, reason: str) -> None:
-        problem = f"node {node} has no pod network with the new pod of DaemonSet {canary.name}: {reason}"
-        fix = "revert the CNI change; if it only works once all nodes have it, add -e network_verify_traffic=false"
+        problem = f"node {node} lost pod network connectivity after DaemonSet {canary.name} was updated on it: {reason}"
+        fix = (
+            "revert the CNI change; if it cannot work until all nodes are updated, "
+            "skip this test with -e network_verify_traffic=false"
+        )
         super().__init__("E2769", problem, fix)
         self._canary, self._node = canary, node
 
     def require_recovery(self) -> None:
         """Raise QuorumError if the node has no pod network after the rollback either."""
         if reason := self._canary.network_failure(self._node):
-            raise QuorumError("E2769", f"node {self._node} still has no pod network: {reason}")
+            raise QuorumError("E2769", f"node {self._node} still has no pod network connectivity: {reason}")
 
 
-def _unobserved(state: rollout.State) -> list[str]:
+def _rollout_not_started(state: rollout.State) -> list[str]:
     return [] if state.observed else [f"the rollout of DaemonSet {state.workload['metadata']['name']} has not started"]

@@ -60,7 +60,9 @@ def digest(archive: Archive) -> str:
     known = next((sha256 for suffix, sha256 in KNOWN_DIGESTS.items() if archive.url.endswith(f"/{suffix}")), "")
     expected = match.group(1) if match else "" if archive.checksum else known
     if not expected:
-        malformed = f"the checksum {archive.checksum!r} is not in the format sha256:HEX (64 hexadecimal digits)"
+        malformed = (
+            f"the checksum {archive.checksum!r} for {name} is not in the format sha256:HEX (64 hexadecimal digits)"
+        )
         raise QuorumError(
             "E2750",
             malformed if archive.checksum else f"no checksum is known for {name}",
@@ -104,7 +106,11 @@ def _extract(archive: str, program: str, directory: str) -> str:
         found = next((one for one in release if one.isfile() and os.path.basename(one.name) == program), None)
         source = release.extractfile(found) if found else None
         if source is None:
-            raise QuorumError("E2753", f"the downloaded archive does not contain the {program} binary")
+            raise QuorumError(
+                "E2753",
+                f"the downloaded archive does not contain the {program} binary",
+                "set kube_helm_archive_url to an official Helm release archive, or to a mirror of it",
+            )
         path = os.path.join(directory, program)
         with source, open(path, "wb") as target:
             shutil.copyfileobj(source, target)
@@ -176,7 +182,8 @@ def refuse_overwrite(kubectl: Kubectl, name: str, desired: Sequence[Json]) -> No
         raise QuorumError(
             "E2766",
             f"{name} was installed by another tool; this run would overwrite its settings: {'; '.join(changed)}",
-            "set the current values in the inventory, or run with -e kube_overwrite_manual_changes=true",
+            "to keep these settings, add them to the inventory; to overwrite them, "
+            "run with -e kube_overwrite_manual_changes=true",
         )
 
 

@@ -15,7 +15,7 @@ from ..core.waiter import wait_until
 from .kubectl import Kubectl
 
 INTERVAL = 4.0  # the metrics are several megabytes
-_FIX = "read the reason in the API server's log on this host: crictl ps -a, then crictl logs ID"
+_FIX = "read the kube-apiserver log on this host: crictl ps -a, then crictl logs ID"
 
 
 class Status(NamedTuple):
@@ -24,7 +24,7 @@ class Status(NamedTuple):
 
 
 def parse(metrics: str, flag: str) -> Status:
-    """The status of the file that a flag such as authentication-config names."""
+    """Read a file's reload status from the metrics. `flag` identifies the file, such as authentication-config."""
     prefix = f"^apiserver_{flag.partition('-')[0]}_config_controller_"
     active = re.search(prefix + r'last_config_info\{.*\bhash="sha256:(\w+)"', metrics, re.MULTILINE)
     failure = re.search(prefix + r'automatic_reload_last_timestamp_seconds\{.*"failure"\} (\S+)', metrics, re.MULTILINE)
@@ -50,7 +50,7 @@ def wait(
         if status.sha256 == hashlib.sha256(content.encode(errors="surrogateescape")).hexdigest():
             return []
         if status.last_failure > written_at:
-            raise QuorumError("E2581", f"the API server failed to reload the file in --{flag}", _FIX)
-        return [f"the API server has not loaded the current file in --{flag}"]
+            raise QuorumError("E2581", f"the API server failed to reload its --{flag} file", _FIX)
+        return [f"the API server has not loaded the latest version of its --{flag} file"]
 
     wait_until(pending, list, timeout, "E2581", _FIX, INTERVAL, clock, sleep)

@@ -150,19 +150,22 @@ class Drainer:
         }
         drained = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
         if self.node in purposes and drained:
-            message = f"{', '.join(drained)} is in maintenance; only one control plane may be down at a time"
+            message = (
+                f"cannot start maintenance on {self.node} while {', '.join(drained)} is in maintenance: "
+                "only one control plane may be down at a time"
+            )
             raise QuorumError("E2504", message, "finish that maintenance first: run maintenance.yml with --tags end")
 
     def _enforce_policy(self, pods: Sequence[Pod]) -> None:
         violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))
         if violations:
-            fix = "move or delete these pods, or set the kube_drain_* variable named above, then run again"
+            fix = "move or delete these pods, or allow their eviction with the variable in parentheses, then run again"
             raise QuorumError("E2501", f"cannot drain {self.node}: {violations}", fix)
 
     def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
         blockers = "; ".join(map(str, eviction.blockers(pods, self._eviction_errors, self._budgets())))
         fix = "add replicas, lower the PodDisruptionBudget's minAvailable, or raise kube_drain_timeout, then run again"
-        return QuorumError("E2502", f"{self.node} is not drained after {self.timeout:g} s: {blockers}", fix)
+        return QuorumError("E2502", f"the drain of {self.node} timed out after {self.timeout:g} s: {blockers}", fix)
 
     def _pods(self) -> list[Pod]:
         return self._list_items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)

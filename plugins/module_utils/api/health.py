@@ -90,7 +90,10 @@ def next_steps(required: Requirements, state: Observation) -> list[str]:
     """Instructions for the administrator about conditions that were skipped."""
     steps = []
     if required.coredns and _awaits_cloud_provider(state):
-        steps.append(f"install your cloud-controller-manager: the taint {UNINITIALIZED} keeps CoreDNS Pending")
+        steps.append(
+            "install your cloud-controller-manager: "
+            f"CoreDNS stays Pending while all nodes have the taint {UNINITIALIZED}"
+        )
     for one in state.workloads("DaemonSet"):
         if state.down and _has_rolling_update(one) and _status(one).get("updatedNumberScheduled", 0) < _desired(one):
             down = ", ".join(sorted(state.down))

@@ -22,6 +22,7 @@ from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
 ADMIN_KUBECONFIG = "/etc/kubernetes/admin.conf"
 FIELD_MANAGER = "quorum.kubernetes"
+_OUTPUT_FIX = "check that kubectl on this host is the packaged binary, not a wrapper that changes its output"
 #: An empty local patch converts YAML to JSON.
 TO_JSON = ("patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json")
 
@@ -188,7 +189,12 @@ class Kubectl:
             return []
         documents = parse_stream(self.checked(TO_JSON, stdin="\n---\n".join(texts)).stdout)
         if len(documents) != len(texts):
-            raise QuorumError("E2013", f"kubectl found {len(documents)} YAML documents instead of {len(texts)}")
+            raise QuorumError(
+                "E2013",
+                f"kubectl found {len(documents)} YAML documents instead of {len(texts)}",
+                "check that each static pod manifest and kubelet or kubeadm configuration contains exactly one "
+                "YAML document",
+            )
         return documents
 
     def patch(
@@ -217,7 +223,11 @@ def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
             f"kubectl {command} cannot reach the API server: {result.reason()}",
             "check the kube-apiserver container on this host (crictl ps -a), then run again",
         )
-    return QuorumError("E2012", f"kubectl {command} failed: {result.reason()}")
+    return QuorumError(
+        "E2012",
+        f"kubectl {command} failed: {result.reason()}",
+        "resolve the error that kubectl reports, then run again",
+    )
 
 
 def _namespace_args(namespace: str) -> list[str]:
@@ -227,7 +237,7 @@ def _namespace_args(namespace: str) -> list[str]:
 def _parse_object(text: str) -> Json:
     documents = parse_stream(text)
     if len(documents) != 1:
-        raise QuorumError("E2013", f"kubectl printed {len(documents)} JSON objects instead of one")
+        raise QuorumError("E2013", f"kubectl printed {len(documents)} JSON objects instead of one", _OUTPUT_FIX)
     return documents[0]
 
 
@@ -238,9 +248,9 @@ def parse_stream(text: str) -> list[Json]:
         try:
             parsed, end = decoder.raw_decode(rest)
         except ValueError as error:
-            raise QuorumError("E2013", f"kubectl's output is not JSON: {error}") from error
+            raise QuorumError("E2013", f"kubectl's output is not JSON: {error}", _OUTPUT_FIX) from error
         if not isinstance(parsed, dict):
-            raise QuorumError("E2013", "kubectl's output is not a JSON object")
+            raise QuorumError("E2013", "kubectl's output is not a JSON object", _OUTPUT_FIX)
         documents.append(parsed)
         rest = rest[end:].lstrip()
     return documents

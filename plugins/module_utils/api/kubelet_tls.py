@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check that kubelets serve certificates of the cluster CA, before an API server starts to require that."""
+"""Check that the kubelets' serving certificates are signed by the cluster CA, before API servers verify them."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ CONNECT_SECONDS = 5.0
 
 
 def untrusted(cluster_nodes: Sequence[Node], ca_file: str) -> list[str]:
-    """Why the kubelet's certificate cannot be verified, for each Ready node where that is the case."""
-    problem = partial(_problem, ssl.create_default_context(cafile=ca_file))
+    """An error message for each Ready node whose kubelet certificate cannot be verified."""
+    verify = partial(_verification_error, ssl.create_default_context(cafile=ca_file))
     with ThreadPoolExecutor(max_workers=20) as pool:
-        return list(filter(None, pool.map(problem, filter(nodes.is_ready, cluster_nodes))))
+        return list(filter(None, pool.map(verify, filter(nodes.is_ready, cluster_nodes))))
 
 
-def _problem(context: ssl.SSLContext, node: Node) -> str:
+def _verification_error(context: ssl.SSLContext, node: Node) -> str:
     address = nodes.summary(node)["internal_ip"]
     port = node["status"].get("daemonEndpoints", {}).get("kubeletEndpoint", {}).get("Port") or DEFAULT_PORT
     try:

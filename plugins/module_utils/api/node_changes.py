@@ -119,7 +119,11 @@ def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
 
 def _parse_taint(setting: Mapping[str, object]) -> Taint:
     if not setting.get("key") or not setting.get("effect"):
-        raise QuorumError("E2221", f"a taint requires key and effect, got {setting}")
+        raise QuorumError(
+            "E2221",
+            f"the node taint {setting} needs both a key and an effect",
+            "set both, for example {key: dedicated, effect: NoSchedule}",
+        )
     taint: Taint = {"key": str(setting["key"]), "effect": str(setting["effect"])}
     if setting.get("value") not in (None, ""):
         taint["value"] = label_value(setting["value"])

@@ -1,6 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Test OIDC issuers from a control plane. An API server starts without them, and just rejects their tokens."""
+"""Check OIDC discovery from a control plane.
+
+The API server starts even if an issuer is unreachable, but then rejects all tokens from that issuer.
+"""
 
 from __future__ import annotations
 
@@ -17,15 +20,15 @@ MAX_BYTES = 1 << 20
 
 
 def problems(authentication_config: str) -> list[str]:
-    """Why tokens could not be verified, for each issuer of an AuthenticationConfiguration in JSON."""
+    """An error message for each issuer whose discovery fails. The argument is an AuthenticationConfiguration."""
     issuers = [authenticator["issuer"] for authenticator in json.loads(authentication_config).get("jwt", ())]
-    reasons = {issuer["url"]: _problem(issuer["url"], issuer.get("certificateAuthority")) for issuer in issuers}
+    reasons = {issuer["url"]: _discovery_error(issuer["url"], issuer.get("certificateAuthority")) for issuer in issuers}
     return [
         f"OIDC discovery fails for {url}: {log_lines.sanitized(reason)}" for url, reason in reasons.items() if reason
     ]
 
 
-def _problem(url: str, ca: str | None) -> str:
+def _discovery_error(url: str, ca: str | None) -> str:
     try:
         parts = urlsplit(url)
         context = ssl.create_default_context(cadata=ca and ca.encode("ascii", "ignore").decode())
@@ -40,5 +43,5 @@ def _problem(url: str, ca: str | None) -> str:
     except (OSError, http.client.HTTPException) as error:
         return str(error) or type(error).__name__
     except (ValueError, KeyError, TypeError):
-        return "the response is not a discovery document"
-    return "" if announced == url else f"the server's issuer is {announced}"
+        return "the response is not an OIDC discovery document"
+    return "" if announced == url else f"the discovery document names a different issuer, {announced}"

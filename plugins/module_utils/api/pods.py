@@ -34,9 +34,12 @@ _STARTUP_REASONS = (
 
 
 class PodProblem(TypedDict, total=False):
-    """A pod that does not start or become ready. `pod` is its namespace/name or, if `owned`, that of its controller.
+    """A pod that does not start or become ready.
 
-    `said` is the reason that Kubernetes reports. `runs` is set if the containers are running but a probe fails.
+    - `pod`: the namespace/name of the pod's workload, or of the pod itself if it has none
+    - `owned`: whether a workload owns the pod
+    - `said`: the reason that Kubernetes reports
+    - `runs`: whether the containers are running, but a probe fails
     """
 
     pod: str

@@ -117,7 +117,7 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     """The workload with its pods. `kind` is DaemonSet or Deployment, in any case."""
     workload = kubectl.workload(kind.lower(), name, namespace)
     if workload is None:
-        raise QuorumError("E2760", f"{kind} {namespace}/{name} does not exist", "run cluster.yml again")
+        raise QuorumError("E2760", f"{kind} {namespace}/{name} does not exist", "run cluster.yml again to create it")
     labels = workload["spec"]["selector"].get("matchLabels") or {}
     history = "controllerrevisions" if workload["kind"] == DAEMON_SET else "replicasets"
     items = kubectl.list(f"{history},pods", namespace, ",".join(f"{key}={value}" for key, value in labels.items()))
@@ -226,13 +226,13 @@ def blocked_pod(state: State, available: Collection[str], ignored: Collection[st
 
 
 @dataclass
-class _Timers:
+class _ConditionTimers:
     """How long conditions have been true without interruption, by the local clock, as node clocks may differ."""
 
     clock: Callable[[], float]
     since: dict[str, float] = field(default_factory=dict)
 
-    def lasting(self, keys: Collection[str], seconds: float) -> set[str]:
+    def true_for(self, keys: Collection[str], seconds: float) -> set[str]:
         """The conditions that have been true for `seconds`."""
         now = self.clock()
         self.since = {key: self.since.get(key, now) for key in keys}
@@ -264,7 +264,9 @@ def _node_failure(state: State, initially_down: Collection[str]) -> str:
 
 def _rollout_error(subject: str, namespace: str, reason: str) -> QuorumError:
     return QuorumError(
-        "E2761", f"the rollout of {subject} failed: {reason}", f"run kubectl -n {namespace} describe pods"
+        "E2761",
+        f"the rollout of {subject} failed: {reason}",
+        f"find the cause with kubectl -n {namespace} describe pods",
     )
 
 
@@ -287,7 +289,7 @@ def await_rollout(
     probe counts as ready as soon as it starts, so such a workload needs minReadySeconds for crashes to be detected.
     """
     subject = f"{kind} {namespace}/{name}"
-    ready_timers, failure_timers, stability = _Timers(clock), _Timers(clock), _Timers(clock)
+    ready_timers, failure_timers, stability = _ConditionTimers(clock), _ConditionTimers(clock), _ConditionTimers(clock)
     state = observe(kubectl, kind, namespace, name)
     initially_down, max_available, last_progress_at = {*state.down, *ignored}, 0, clock()
     while True:
@@ -295,13 +297,13 @@ def await_rollout(
         if spec.get("paused") or (is_on_delete(state.workload) and not canary):
             return  # the administrator controls this rollout
         running = [pod.name for pod in state.pods if pod.ready and not pod.terminating]
-        available = ready_timers.lasting(running, spec.get("minReadySeconds", 0))
+        available = ready_timers.true_for(running, spec.get("minReadySeconds", 0))
         monitored = [pod for pod in state.pods if pod.node not in state.down and pod.node not in ignored]
         updated = [pod for pod in monitored if state.observed and pod.updated and not pod.terminating]
         waiting = [pod for pod in updated if pod.name not in available]
 
         failures = {pod.name: (pod, container) for pod in updated if (container := failing_container(pod))}
-        failed = failure_timers.lasting(failures, FAILING_SECONDS)
+        failed = failure_timers.true_for(failures, FAILING_SECONDS)
         reason = _container_failure(kubectl, *failures[min(failed)]) if failed else _node_failure(state, initially_down)
         if reason:
             raise _rollout_error(subject, namespace, reason)
@@ -310,7 +312,7 @@ def await_rollout(
             max_available, last_progress_at = len(updated) - len(waiting), clock()
         pending, blocked = missing(state, available, ignored), blocked_pod(state, available, ignored)
         # Require the same result twice: a rollout looks complete between deleting a pod and creating the next.
-        confirmed = stability.lasting(["done"] if not pending else [blocked.name] if blocked else [], INTERVAL_SECONDS)
+        confirmed = stability.true_for(["done"] if not pending else [blocked.name] if blocked else [], INTERVAL_SECONDS)
         if (confirmed and not pending) or (canary and max_available):
             return
         if confirmed and blocked and not canary:
@@ -326,7 +328,7 @@ def await_rollout(
                 raise QuorumError(
                     "E2762",
                     f"the rollout of {subject} made no progress for {timeout:g} s: {reasons}",
-                    f"run kubectl -n {namespace} describe pods",
+                    f"find the cause with kubectl -n {namespace} describe pods",
                 )
         sleep(INTERVAL_SECONDS * max(1, len(state.pods) // PODS_PER_SECOND))
         state = observe(kubectl, kind, namespace, name)

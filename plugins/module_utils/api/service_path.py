@@ -51,7 +51,7 @@ def _failure(name: str, fault: Fault) -> Diagnosis:
 def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Diagnosis:
     """Diagnose the Service NAMESPACE/NAME."""
     if not _NAME.fullmatch(service):
-        return _failure(service, Fault("this is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
+        return _failure(service, Fault("the name is not a valid Service name", "use NAMESPACE/NAME, such as shop/web"))
     namespace, _slash, name = service.rpartition("/")
     namespace = namespace or "default"
     service, items = f"{namespace}/{name}", kubectl.list(KINDS, namespace)
@@ -103,7 +103,7 @@ def _check_backends(spec: ServiceSpec, all_pods: Sequence[Pod], reason: Callable
     if not backends:
         labels = (pod["metadata"].get("labels") or {} for pod in all_pods)
         existing = sorted({f"{key}={label_set[key]}" for label_set in labels for key in selector if key in label_set})
-        hint = f"; pods in the namespace have {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
+        hint = f"; pods in the namespace are labeled {', '.join(existing[:MAX_NAMES_SHOWN])}" if existing else ""
         problem = f"no pod matches its selector {', '.join(f'{key}={selector[key]}' for key in selector)}{hint}"
         return Fault(problem, "correct the Service's selector or the pods' labels, or start the pods")
     ready = [pod for pod in backends if pods.is_ready(pod)]
@@ -134,7 +134,7 @@ def _check_selectorless(spec: ServiceSpec, endpoints: Sequence[str], name_server
     if spec.get("externalName"):
         return _check_dns(spec["externalName"], name_server)
     fix = "add a selector, or create an EndpointSlice for it"
-    return None if endpoints else Fault("it has no selector and no endpoints", fix)
+    return None if endpoints else Fault("the Service has no selector and no endpoints", fix)
 
 
 def _check_external_ip(service: Service) -> Fault | None:
@@ -142,7 +142,7 @@ def _check_external_ip(service: Service) -> Fault | None:
     if service["spec"].get("type") != "LoadBalancer" or status.get("ingress"):
         return None
     fix = "install a load balancer controller such as MetalLB, or use a NodePort or an Ingress"
-    return Fault("it is reachable inside the cluster, but its external IP is pending", fix)
+    return Fault("the Service is reachable inside the cluster, but its external IP is pending", fix)
 
 
 def _ports(pod: Pod) -> list[ContainerPort]:
@@ -185,7 +185,11 @@ def _unreachable_pod(pod: Pod, port: int, reason: str, policies: Sequence[Networ
 def _check_dns(name: str, name_server: str) -> Fault | None:
     reason = dns.lookup_error(name_server, name) if name_server else ""
     problem = f"the cluster DNS does not resolve {name}: {reason}"
-    return Fault(problem, "check the CoreDNS pods", anywhere=True) if reason else None
+    return (
+        Fault(problem, "check the CoreDNS pods: kubectl -n kube-system get pods -l k8s-app=kube-dns", anywhere=True)
+        if reason
+        else None
+    )
 
 
 def _not_ready_reason(kubectl: Kubectl, pod: Pod) -> str:

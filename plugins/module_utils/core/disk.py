@@ -11,6 +11,8 @@ import shutil
 
 from .errors import QuorumError
 
+_REMOVAL_FIX = "check that the file system is writable and that the path is not immutable (lsattr), then run again"
+
 
 def private_opener(path: str, flags: int) -> int:
     """An opener for ``open`` that creates files with mode 0600."""
@@ -109,15 +111,15 @@ class Disk:
         """
         mounted = self.mounted_below(directory, prefix)
         if mounted:
-            fix = "unmount it, then run again"
-            raise QuorumError("E2117", f"{mounted[0]} is a mount point inside a directory that must be removed", fix)
+            fix = f"unmount {mounted[0]}, then run again"
+            raise QuorumError("E2117", f"{directory} cannot be emptied because {mounted[0]} is a mount point", fix)
         path = self.path(directory)
         try:
             names = [name for name in os.listdir(path) if name.startswith(prefix)]
         except FileNotFoundError:
             return
         except OSError as error:
-            raise QuorumError("E2117", f"{path} cannot be emptied: {error.strerror}") from error
+            raise QuorumError("E2117", f"{path} cannot be emptied: {error.strerror}", _REMOVAL_FIX) from error
         for name in names:
             path = os.path.join(self.path(directory), name)
             try:
@@ -128,7 +130,7 @@ class Disk:
             except FileNotFoundError:
                 continue
             except OSError as error:
-                raise QuorumError("E2117", f"{path} cannot be removed: {error.strerror}") from error
+                raise QuorumError("E2117", f"{path} cannot be removed: {error.strerror}", _REMOVAL_FIX) from error
 
     def clear(self, path: str) -> None:
         """Remove a file, a link (not its target), or a directory with its content. A mount point itself stays."""
@@ -141,4 +143,4 @@ class Disk:
         try:
             os.rmdir(self.path(path))
         except OSError as error:
-            raise QuorumError("E2117", f"{path} cannot be removed: {error.strerror}") from error
+            raise QuorumError("E2117", f"{path} cannot be removed: {error.strerror}", _REMOVAL_FIX) from error

@@ -147,7 +147,11 @@ class LongCommand:
         try:
             started = self._runner.run(self._systemd_run(title, argv, timeout))
             if not started.ok:
-                raise QuorumError("E2101", f"systemd could not start {title}: {started.reason()}")
+                raise QuorumError(
+                    "E2101",
+                    f"systemd could not start {title}: {started.reason()}",
+                    f"read the log with journalctl -u {UNIT}, then run again",
+                )
             self._wait(timeout + GRACE_SECONDS, meanwhile)
         finally:
             if not self.running():
@@ -189,7 +193,7 @@ class LongCommand:
             if polls % POLLS_PER_UNIT_CHECK == 0 and not self.running():
                 return
             if self._clock() > deadline:
-                raise _timeout_error(f"{UNIT} is still running after {timeout:g} s")
+                raise _timeout_error(f"kubeadm (systemd unit {UNIT}) is still running after {timeout:g} s")
             meanwhile()
             self._sleep(POLL_SECONDS)
 

@@ -10,7 +10,7 @@ READ: dict[str, str] = {
     "1.37": "1.37.1",
     "1.38": "1.38.0-rc.0",
 }
-"""Release line -> the version whose code was read. This collection builds clusters of these lines."""
+"""For each supported minor version, the Kubernetes release from whose source code this data was extracted."""
 
 END_OF_LIFE: dict[str, str] = {
     "1.33": "2026-06-28",
@@ -30,5 +30,10 @@ KUBEADM: dict[str, tuple[str, ...]] = {
     "1.37.0": ("3.7.0-0", "v1.14.6", "3.10.2", "3.5.24-0", "1", "3"),
     "1.38.0": ("3.7.3-0", "v1.15.0", "3.10.2", "3.5.24-0", "1", "3"),
 }
-"""The first version that wants it -> etcd, CoreDNS, pause, the oldest external etcd, how many minors an upgrade may go
-at once, and how many minors a kubelet may be older than the API server."""
+"""kubeadm's defaults and limits, keyed by the first Kubernetes version that they apply to. The fields are:
+
+- the image tags of etcd, CoreDNS and pause
+- the oldest supported version of an external etcd
+- how many minor versions one upgrade may advance
+- how many minor versions a kubelet may be behind the API server
+"""

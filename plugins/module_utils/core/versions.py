@@ -124,7 +124,7 @@ ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] fo
 # Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
-# First patch of each minor whose kubeadm restores etcd's data to the right place if an upgrade fails (its CHANGELOG).
+# For each minor version, the first patch in which kubeadm rolls back etcd's data correctly (Kubernetes changelog).
 ETCD_ROLLBACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
 
 # Oldest patch of each etcd line without GHSA-6vch-q96h-7gc3 (unbounded TLS handshakes).

@@ -22,11 +22,13 @@ def wait_until(
     interval: float = 0.5,
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
+    summary: str = "",
 ) -> State:
     """Call `observe` until `missing` returns an empty list for its result, and return that result.
 
     `missing` describes each unmet condition in a short sentence. `timeout` and `interval` are in seconds. `observe` is
-    called at least once. On timeout, raises QuorumError with the unmet conditions.
+    called at least once. On timeout, raises QuorumError with the unmet conditions. `summary` says what did not happen
+    in time, such as "the pod did not start", and begins the message.
     """
     deadline = clock() + timeout
     while True:
@@ -35,5 +37,6 @@ def wait_until(
         if not unmet:
             return state
         if clock() + interval > deadline:
-            raise QuorumError(code, f"timed out after {timeout:g} s: {'; '.join(unmet)}", fix)
+            prefix = f"{summary} within" if summary else "timed out after"
+            raise QuorumError(code, f"{prefix} {timeout:g} s: {'; '.join(unmet)}", fix)
         sleep(interval)

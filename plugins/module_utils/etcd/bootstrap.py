@@ -33,7 +33,11 @@ class MemberSpec(TypedDict, total=False):
 def peer_url(member: MemberSpec) -> str:
     """A member's peer URL. By default it is built from its address."""
     if not member.get("name") or not (member.get("peer_url") or member.get("address")):
-        raise QuorumError("E2330", f"etcd member {dict(member)} needs a name and either peer_url or address")
+        raise QuorumError(
+            "E2330",
+            f"etcd member {dict(member)} needs a name and either peer_url or address",
+            "add the missing keys to this entry of the members option",
+        )
     return str(member.get("peer_url") or etcd_peer_url(str(member["address"])))
 
 
@@ -70,7 +74,8 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
     if nobody_has_data and in_use:
         raise QuorumError(
             "E2338",
-            "refusing to bootstrap an empty etcd for an existing Kubernetes cluster: no etcd member has data",
+            "no etcd member has data, but a Kubernetes cluster already uses this etcd. This member was not started, "
+            "because an empty etcd would make the kubelets stop all pods",
             "mount the etcd data disks, or run restore.yml if the data is lost",
         )
     if nobody_has_data:
@@ -86,7 +91,11 @@ def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: Cluste
         return Start("join")
     if local_member.responds and own_peer_url not in local_member.peer_urls:
         urls = ", ".join(local_member.peer_urls)
-        raise QuorumError("E2332", f"another etcd member is already named {own_name} ({urls})", "choose another name")
+        raise QuorumError(
+            "E2332",
+            f"another etcd member is already named {own_name} ({urls})",
+            "give this host a unique name, or remove the other member first",
+        )
     if local_member.client_urls:
         return Start("join", lost=True)
     # Listed but unstarted. Either an interrupted run added it as a learner, or the cluster is still bootstrapping.

@@ -118,11 +118,11 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
     ]
     problem = ""
     if len(ca_key_hosts) > 1:
-        problem = f"{' and '.join(ca_key_hosts)} each have a CA key, but there must be only one CA"
+        problem = f"{' and '.join(ca_key_hosts)} each have an etcd CA key (ca.key); keep it on one host only"
     elif len(known_cas) > 1:
-        problem = "the hosts do not have the same CA certificate"
+        problem = "the hosts have different etcd CA certificates (ca.crt); copy the one that etcd uses to all hosts"
     elif not ca_key_hosts and known_cas and requests:
-        problem = "no etcd host has the CA key any more; restore it from a backup"
+        problem = "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
     signer = ca_key_hosts[0] if ca_key_hosts else (candidates[0] if candidates else "")
     new_ca = not ca_key_hosts and not known_cas
     return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
@@ -144,7 +144,10 @@ class Pki:
 
     def openssl(self, *arguments: str, stdin: str = "") -> str:
         """Run openssl and return its output."""
-        fix = "make sure that openssl is installed on this host, and that the file it reports is valid"
+        fix = (
+            "make sure that openssl is installed on this host, "
+            "and that the etcd certificates and keys are valid PEM files"
+        )
         return run_checked(self._runner, ["openssl", *arguments], "E2320", fix, stdin=stdin, timeout=60).stdout
 
     def new_key(self) -> str:

@@ -54,7 +54,7 @@ LONG_TIMEOUTS = {HASHKV: 600.0, COMPACT: 600.0, DEFRAGMENT: 600.0, SNAPSHOT: 60.
 # The gateway writes one message of a stream per line. etcd sends a snapshot in base64-encoded chunks of 32 KiB.
 MAX_LINE = 16 * 1024 * 1024
 
-CHECK_LOGS = "check the etcd logs on the members' hosts"
+CHECK_LOGS = "check the etcd log on each member (crictl logs for stacked etcd, journalctl -u etcd for external etcd)"
 
 # A flag in a static pod manifest. kubeadm writes one flag per line.
 _ETCD_FLAG = re.compile(r"^\s*-\s*[\"']?--(etcd-[a-z]+)=(.*?)[\"']?\s*$", re.MULTILINE)
@@ -125,7 +125,9 @@ class HttpGateway:
             connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
             response = connection.getresponse()
             if response.status != http.client.OK:
-                raise QuorumError("E2302", f"etcd at {endpoint} rejected {path}: {error_message(response.read())}")
+                raise QuorumError(
+                    "E2302", f"etcd at {endpoint} rejected {path}: {error_message(response.read())}", CHECK_LOGS
+                )
             yield response
         except (OSError, http.client.HTTPException, ValueError) as error:
             raise unreachable(endpoint, error) from error
@@ -154,13 +156,17 @@ def split_endpoint(endpoint: str) -> tuple[str, int]:
     except ValueError:
         parts, host, port = urlsplit(""), None, 0
     if parts.scheme != "https" or not host:
-        raise QuorumError("E2304", f"{endpoint!r} is not an etcd endpoint", "use the form https://ADDRESS:2379")
+        raise QuorumError("E2304", f"{endpoint!r} is not a valid etcd endpoint", "use the form https://ADDRESS:2379")
     return host, port
 
 
 def unreachable(endpoint: str, reason: object) -> QuorumError:
     detail = str(reason) or type(reason).__name__
-    return QuorumError("E2301", f"etcd at {endpoint} did not respond: {detail}", "check the member's log")
+    return QuorumError(
+        "E2301",
+        f"etcd at {endpoint} did not respond: {detail}",
+        "check that this etcd member is running, and read its log",
+    )
 
 
 def error_message(body: bytes) -> str:
@@ -180,7 +186,7 @@ def decode_chunk(line: bytes, endpoint: str) -> bytes:
     """Decode one line of a snapshot stream."""
     message = json.loads(line)
     if "error" in message:
-        raise QuorumError("E2302", f"etcd at {endpoint} aborted the snapshot: {error_message(line)}")
+        raise QuorumError("E2302", f"etcd at {endpoint} aborted the snapshot: {error_message(line)}", CHECK_LOGS)
     return base64.b64decode(message.get("result", {}).get("blob", ""), validate=True)
 
 
@@ -236,7 +242,11 @@ def local_member(gateway: Gateway, endpoint: str) -> Member:
     status = read_status(gateway, endpoint)
     matching = [member for member in status.members or () if member.member_id == status.member_id]
     if not matching:
-        raise QuorumError("E2340", f"the etcd member at {endpoint} is a learner, which may not have all data yet")
+        raise QuorumError(
+            "E2340",
+            f"the etcd member at {endpoint} is a learner, which may not have all data yet",
+            "run cluster.yml to finish adding the member, or use a voting member",
+        )
     return merge(matching, {status.member_id: status}).members[0]
 
 

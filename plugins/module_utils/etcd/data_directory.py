@@ -155,7 +155,9 @@ def set_aside(disk: Disk, directory: str) -> str:
     member = posixpath.join(directory, MEMBER)
     mounted = disk.mounted_below(member)
     if mounted:
-        raise QuorumError("E2117", f"{mounted[0]} is a mount point inside etcd's data", "unmount it, then run again")
+        raise QuorumError(
+            "E2117", f"{mounted[0]} is a mount point inside the etcd data directory", "unmount it, then run again"
+        )
     if not any(files for _path, _directories, files in os.walk(disk.path(member))):
         disk.clear(member)
         return ""
@@ -185,5 +187,5 @@ def facts(disk: Disk) -> DataFacts:
 
 
 def _raise_not_dedicated(problem: str) -> None:
-    fix = "move the other files away, or set kube_etcd_data_directory to a dedicated directory such as /data/etcd"
-    raise QuorumError("E2317", problem, fix)
+    fix = "set kube_etcd_data_directory to a directory that only etcd uses, such as /data/etcd"
+    raise QuorumError("E2317", f"the etcd data directory {problem}", fix)

@@ -7,10 +7,10 @@ A member must not start if its disk is not mounted or was wiped. With the manife
 bootstrap an empty cluster, and load balancers would send clients there. With the manifest from ``kubeadm join`` it
 would vote under its old ID without the Raft entries that it has acknowledged. There are three safeguards:
 
-- A kubeadm patch mounts the write-ahead log (WAL) a second time, through a symbolic link. The kubelet does not start a
-  pod whose volume is missing. It does not check again on a container restart, but then containerd fails, because it
-  cannot create a directory in place of the link. The WAL directory is created before kubeadm runs, so no member has to
-  restart for this.
+- A kubeadm patch adds a volume for the write-ahead log (WAL) directory. The kubelet does not start a pod whose volume
+  is missing, but skips this check when it only restarts a container. The volume's path is therefore a symbolic link:
+  containerd would create a missing directory, but fails on a dangling link. The WAL directory is created before
+  kubeadm runs, so the patch applies from the member's first start.
 - The kubelet waits until the data disk is mounted, because an old copy may be hidden below the mount point.
 - The stored ClusterConfiguration sets ``initial-cluster-state: existing``. After a manual upgrade without the patch,
   the manifest lists only this member and declares the cluster as existing, so etcd exits if it finds no data.
@@ -52,7 +52,7 @@ WAL = "member/wal"
 # A new file system has lost+found. `prepare` creates the other entries.
 _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
-REJOIN_FIX = "none needed: the member is removed and added again if the other members have quorum"
+REJOIN_FIX = "no action is needed if the other members have quorum: the member is removed and added again automatically"
 STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
 POD_LOGS = "/var/log/pods"
 _STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
@@ -141,8 +141,8 @@ def require_no_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: S
     nested = [f"{directory}/{name}" for directory in ("member", WAL) for name in disk.names(f"{ETCD_DATA}/{directory}")]
     unexpected = [name for name in (*disk.names(ETCD_DATA), *nested) if name not in (*_EXPECTED_ENTRIES, *allowed)]
     if unexpected:
-        problem = f"the etcd data directory {ETCD_DATA} contains other files: {', '.join(unexpected[:3])}"
-        raise QuorumError("E2122", problem, "move them away, or delete them if they are not needed")
+        problem = f"the etcd data directory {ETCD_DATA} contains unexpected files: {', '.join(unexpected[:3])}"
+        raise QuorumError("E2122", problem, "move them to another directory, or delete them if they are not needed")
 
 
 def ignored_preflight_checks(checks: Sequence[str], extra: Sequence[str]) -> list[str]:

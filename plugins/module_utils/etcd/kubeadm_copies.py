@@ -21,7 +21,9 @@ def require_space_for_copy(disk: Disk) -> None:
     data_size = disk.size(ETCD_DATA) - _size_of_copies(disk, ETCD_DATA)
     needed = snapshots.space_needed(data_size, copies=1) - _size_of_copies(disk, KUBEADM_SCRATCH)
     fix = "free up disk space and run again"
-    snapshots.require_free_space("kubeadm's copy of etcd's data", disk.path(KUBEADM_SCRATCH), needed, fix)
+    snapshots.require_free_space(
+        "kubeadm's pre-upgrade backup of the etcd data", disk.path(KUBEADM_SCRATCH), needed, fix
+    )
 
 
 def remove(disk: Disk) -> None:

@@ -292,33 +292,36 @@ def disagreements(cluster: ClusterView) -> list[str]:
         ("Raft term", {str(view.raft_term) for view in views}),
     ):
         if len(values) > 1:
-            reasons.append(f"the members do not agree on the {field}: {', '.join(sorted(values))}")
+            reported = ", ".join(sorted(value or "none" for value in values))
+            reasons.append(f"the etcd members do not agree on the {field}: {reported}")
     if len({view.members for view in views if view.members is not None}) > 1:
-        reasons.append("the members do not have the same member list")
+        reasons.append("the etcd members do not have the same member list")
     if "" in {view.leader for view in views}:
-        reasons.append("there is no leader")
+        reasons.append("an etcd member reports that there is no leader")
     highest_index = max(view.applied_index for view in views)
     for member in cluster.members:
         if member.view is not None and highest_index - member.view.applied_index > MAX_LAG:
-            reasons.append(f"{member.label} is {highest_index - member.view.applied_index} Raft entries behind")
+            reasons.append(
+                f"etcd member {member.label} is {highest_index - member.view.applied_index} Raft entries behind"
+            )
     return reasons
 
 
 def _member_problems(member: Member) -> list[str]:
-    problems = [f"{member.label} has an active {alarm} alarm" for alarm in member.alarms]
+    problems = [f"etcd member {member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
-        problems.append(f"{member.label} was added but has never started")
+        problems.append(f"etcd member {member.label} was added but has never started")
     elif not member.responds:
-        problems.append(f"{member.label} is unhealthy: {member.error}")
+        problems.append(f"etcd member {member.label} is unhealthy: {member.error}")
     if member.learner:
-        problems.append(f"{member.label} is a learner, not a voting member yet")
+        problems.append(f"etcd member {member.label} is a learner, not a voting member yet")
     return problems
 
 
 def missing_members(cluster: ClusterView, names: Sequence[str]) -> list[str]:
     """Return a sentence for each of ``names`` that is not a member. Extra members are ignored."""
     present = {member.name for member in cluster.members}
-    return [f"{name} is not a member" for name in names if name not in present]
+    return [f"{name} is not an etcd member" for name in names if name not in present]
 
 
 def best_transferee(cluster: ClusterView, leaving: str) -> Member | None:

@@ -200,14 +200,14 @@ def _matching_members(view: ClusterView, keys: Sequence[str]) -> list[Member]:
 def _require_member(view: ClusterView, keys: Sequence[str]) -> Member:
     found = _matching_members(view, keys)
     if not found:
-        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "compare with etcdctl member list")
+        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "check the name with etcdctl member list")
     return found[0]
 
 
 def _require_transferee(view: ClusterView, leader: Member) -> Member:
     transferee = best_transferee(view, leader.member_id)
     if transferee is None:
-        problem = f"{leader.label} is the etcd leader, and no other voting member is healthy, so none can take over"
+        problem = f"etcd leadership cannot be transferred from {leader.label} because no other voting member is healthy"
         raise QuorumError("E2306", problem, "repair the other members first")
     return transferee
 
@@ -217,16 +217,24 @@ def _healthy_url(view: ClusterView, excluded_id: str) -> str:
     fallback = (m for m in view.members if m.responds and not m.learner and m.member_id != excluded_id)
     member = best_transferee(view, excluded_id) or next(fallback, None)
     if member is None:
-        raise QuorumError("E2306", "no other voting etcd member responds", "start or repair another member first")
+        raise QuorumError(
+            "E2306",
+            "the etcd membership cannot be changed because no other voting member responds",
+            "start or repair another member first",
+        )
     return member.client_urls[0]
 
 
 def _lag_problems(view: ClusterView, learner: Member) -> list[str]:
     current = view.find(learner.member_id)
     if current is None:
-        return [f"{learner.label} is no longer a member"]
-    reason = current.error or "it is behind"
-    return [] if has_caught_up(view, current) else [f"{current.label} has not caught up with the leader: {reason}"]
+        return [f"{learner.label} is no longer an etcd member"]
+    reason = current.error or "it is still replicating the Raft log"
+    return (
+        []
+        if has_caught_up(view, current)
+        else [f"the etcd learner {current.label} has not caught up with the leader: {reason}"]
+    )
 
 
 def _transfer_problems(view: ClusterView, member: Member) -> list[str]:

@@ -123,14 +123,17 @@ def _check_member_list(members: Sequence[MemberView], subject: MemberView | None
             reason = f"{step.member} is already an etcd member ({', '.join(subject.peer_urls) or subject.label})."
             return Decision(False, reason, "remove the old member first, then add its replacement")
     elif subject is None:
-        return Decision(False, f"etcd has no member {step.member}.", "compare with etcdctl member list")
+        return Decision(False, f"etcd has no member {step.member}.", "check the name with etcdctl member list")
     elif step.action == "promote" and not subject.learner:
         return Decision(False, f"{subject.label} is already a voting member.", "skip the promotion")
     resolved_id = subject.member_id if subject is not None and step.action in ("promote", "remove") else ""
     other_learners = [member.label for member in members if member.learner and member.member_id != resolved_id]
     if other_learners:
-        reason = f"etcd has a learner that was neither promoted nor removed: {', '.join(other_learners)}."
-        return Decision(False, reason, "promote it once it has caught up, or remove it, then run again")
+        reason = (
+            "an earlier etcd membership change is unfinished, and left a learner (non-voting member): "
+            f"{', '.join(other_learners)}."
+        )
+        return Decision(False, reason, "promote the learner once it has caught up, or remove it, then run again")
     return None
 
 
@@ -152,7 +155,7 @@ def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision 
         return None
     return Decision(
         False,
-        f"etcd has no quorum: {responding} of {len(voters)} voting members respond, {needed} are needed.",
+        f"etcd has no quorum: {responding} of {len(voters)} voting members respond, but quorum requires {needed}.",
         f"start the unavailable members ({_unhealthy_labels(voters)}), or restore a backup",
     )
 
@@ -167,7 +170,9 @@ def _check_control_planes(
     if any(host.healthy and host.name != affected for host in control_planes):
         return None
     reason = (
-        f"without {affected} no control plane is fully healthy." if affected else "no control plane is fully healthy."
+        f"no control plane other than {affected} is fully healthy."
+        if affected
+        else "no control plane is fully healthy."
     )
     return Decision(False, reason, "repair or add a control plane first")
 
@@ -183,13 +188,13 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
     elif step.action == "restart" and subject is not None and subject.healthy:
         unhealthy += 1
     quorum, healthy = majority(target), target - unhealthy
-    counts = f"{healthy} of {target} voting members would be healthy, {quorum} are needed"
+    counts = f"{healthy} of {target} voting members would be healthy, and quorum requires {quorum}"
     verb = {"add": "adding", "promote": "promoting", "remove": "removing", "restart": "restarting"}[step.action]
     if healthy >= quorum:
         return Decision(True, f"{verb} {name} is safe: {counts}.", "", target, quorum, healthy)
     unhealthy_labels = _unhealthy_labels([voter for voter in remaining if voter != subject])
     detail = f" (unhealthy: {unhealthy_labels})" if unhealthy_labels else ""
-    fix = "Repair or remove the unhealthy members first." if unhealthy_labels else "add a member first"
+    fix = "repair or remove the unhealthy members first" if unhealthy_labels else "add another etcd member first"
     return Decision(False, f"{verb} {name} would risk etcd's quorum: {counts}{detail}.", fix, target, quorum, healthy)
 
 

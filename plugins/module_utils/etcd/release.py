@@ -48,7 +48,11 @@ def default_version(kubernetes: str) -> str:
 def architecture(machine: str) -> str:
     """The architecture in etcd's release names for a machine type (``uname -m``)."""
     if machine not in ARCHITECTURES:
-        raise QuorumError("E2310", f"etcd has no release for the architecture {machine}")
+        raise QuorumError(
+            "E2310",
+            f"etcd has no release for the architecture {machine}",
+            f"use a host with one of these architectures: {', '.join(ARCHITECTURES)}",
+        )
     return ARCHITECTURES[machine]
 
 
@@ -63,9 +67,13 @@ def expected_digest(checksum: str, version: str, arch: str) -> str:
     if match:
         return match.group(1)
     if checksum:
-        raise QuorumError("E2311", f"the checksum {checksum!r} is not in the form sha256:<64 hex digits>")
+        raise QuorumError(
+            "E2311",
+            f"the etcd archive checksum {checksum!r} is not in the form sha256:<64 hex digits>",
+            "correct kube_etcd_archive_checksum",
+        )
     if (version, arch) not in KNOWN_DIGESTS:
-        fix = "set kube_etcd_archive_checksum to sha256:HEX from a source that you trust"
+        fix = "set kube_etcd_archive_checksum to sha256:HEX, using the digest in the release's SHA256SUMS file"
         raise QuorumError("E2311", f"the checksum of etcd {version} for {arch} is unknown", fix)
     return KNOWN_DIGESTS[version, arch]
 
@@ -82,7 +90,9 @@ def require_upgradable(installed: str, target: str) -> None:
     old, new = versions.parse(installed), versions.parse(target)
     problem = versions.etcd_upgrade_problem(old, new) if old and new else None
     if problem:
-        raise QuorumError("E2312", f"etcd cannot be upgraded from {installed} to {target}: {problem}")
+        raise QuorumError(
+            "E2312", f"etcd cannot be upgraded from {installed} to {target}: {problem}", "change kube_etcd_version"
+        )
 
 
 def unpack(archive: str, programs: Sequence[str], directory: str) -> None:
@@ -93,7 +103,11 @@ def unpack(archive: str, programs: Sequence[str], directory: str) -> None:
         }
         missing = [name for name in programs if name not in files]
         if missing:
-            raise QuorumError("E2313", f"the etcd release archive does not contain {', '.join(missing)}")
+            raise QuorumError(
+                "E2313",
+                f"the etcd release archive does not contain {', '.join(missing)}",
+                "set kube_etcd_archive_url to an official etcd release archive, or to a mirror of it",
+            )
         for name in programs:
             path, new = os.path.join(directory, name), os.path.join(directory, f".{name}.new")
             with open(new, "wb") as target:

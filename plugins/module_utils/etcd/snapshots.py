@@ -59,6 +59,7 @@ _LEGACY_FILES = re.compile(
 
 # The timeout of etcdutl in seconds. It may have to read several GiB.
 TIMEOUT = 1800
+_USE_ANOTHER = "use another snapshot or backup, or take a new one"
 
 
 @dataclass(frozen=True)
@@ -115,7 +116,7 @@ def choose_member(cluster: ClusterView) -> Member:
     candidates = [member for member in cluster.members if member.healthy and not member.learner and member.view]
     if not candidates:
         problems = "; ".join(disagreements(cluster))
-        fix = "Check these members. docs/etcd.md explains how to replace one."
+        fix = "repair these members; docs/etcd.md explains how to replace one"
         raise QuorumError(
             "E2340", f"no etcd member is healthy, so a snapshot could be stale or corrupt: {problems}", fix
         )
@@ -141,7 +142,9 @@ def verify_digest(path: str) -> str:
     """Raise QuorumError unless the digest at the end of the snapshot matches. Return the digest of the whole file."""
     size = os.path.getsize(path)
     if size % 512 != DIGEST_BYTES:
-        raise QuorumError("E2341", f"the snapshot {path} is truncated, or not a snapshot ({size} bytes)")
+        raise QuorumError(
+            "E2341", f"the snapshot {path} is truncated or is not an etcd snapshot ({size} bytes)", _USE_ANOTHER
+        )
     digest, remaining = hashlib.sha256(), size - DIGEST_BYTES
     with open(path, "rb") as file:
         while chunk := file.read(min(MIB, remaining)):
@@ -149,7 +152,9 @@ def verify_digest(path: str) -> str:
             remaining -= len(chunk)
         expected, stored = digest.digest(), file.read()
     if stored != expected:
-        raise QuorumError("E2342", f"the snapshot {path} is corrupt: its content does not match its digest")
+        raise QuorumError(
+            "E2342", f"the snapshot {path} is corrupt: its content does not match its digest", _USE_ANOTHER
+        )
     digest.update(stored)
     return digest.hexdigest()
 
@@ -185,7 +190,11 @@ class EtcdUtl:
             # Standard error contains the log, and the error at the end.
             lines = [line for line in result.stderr.splitlines() if line.startswith(("Error:", "panic:"))]
             problem = re.sub(r"^Error: ", "", lines[-1]) if lines else result.reason()
-            raise QuorumError("E2344", f"etcdutl {arguments[0]} {arguments[1]} failed: {problem}")
+            raise QuorumError(
+                "E2344",
+                f"etcdutl {arguments[0]} {arguments[1]} failed: {problem}",
+                "resolve the error that etcdutl reports; if the snapshot is corrupt, use another one",
+            )
         return result.stdout
 
     def status(self, path: str) -> Status:
@@ -229,7 +238,10 @@ def trial_restore(etcdutl: EtcdUtl, path: str, live: Hash | None) -> tuple[Statu
     for subject, expected, actual in pairs:
         if expected != actual:
             raise QuorumError(
-                "E2345", f"the restored copy differs from the snapshot: {subject} {actual} instead of {expected}"
+                "E2345",
+                "the etcd snapshot failed its test restore: "
+                f"the {subject} of the restored data is {actual} instead of {expected}",
+                "take a new snapshot; if that fails too, check this host's disk and the etcd log",
             )
     return status, data_hash
 
@@ -286,7 +298,7 @@ def remove_legacy_leftovers(directory: str, prefix: str) -> None:
 def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: EtcdUtl) -> SnapshotInfo:
     """Save a snapshot to ``path`` in a scratch directory, verify it, and return its metadata."""
     if member.view is None:
-        raise QuorumError("E2340", f"the etcd member {member.label} is unreachable")
+        raise QuorumError("E2340", f"the etcd member {member.label} is unreachable", etcd_client.CHECK_LOGS)
     size = member.view.db_size
     require_free_space(f"a backup of {size // MIB} MiB", os.path.dirname(path), space_needed(size))
     url = member.client_urls[0]
@@ -318,7 +330,7 @@ def require_free_space(
         directory = os.path.dirname(directory)
     free = shutil.disk_usage(directory).free
     if free < needed:
-        problem = f"{subject} needs {needed // MIB} MiB, {directory} has {free // MIB} MiB free"
+        problem = f"{subject} needs {needed // MIB} MiB of disk space, but {directory} has only {free // MIB} MiB free"
         raise QuorumError("E2346", problem, fix)
 
 
@@ -345,10 +357,10 @@ def expected_values(info: SnapshotInfo) -> Expected:
 def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str) -> Status:
     """Raise QuorumError if the snapshot is corrupt or not the expected one, or if etcdutl cannot restore it."""
     if not os.path.isfile(path):
-        raise QuorumError("E2347", f"the snapshot {path} does not exist")
+        raise QuorumError("E2347", f"the snapshot {path} does not exist", "check the path of the snapshot on this host")
     digest = verify_digest(path)
     if expected.sha256 and digest != expected.sha256:
-        raise QuorumError("E2348", f"the snapshot {path} does not match its manifest: the digest differs")
+        raise QuorumError("E2348", f"the snapshot {path} does not match its manifest: the digest differs", _USE_ANOTHER)
     status = etcdutl.status(path)
     require_compatible_version(status.version, expected.etcd_version, program_version)
     for subject, recorded, actual in (
@@ -356,8 +368,10 @@ def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str
         ("number of keys", expected.keys, status.keys),
     ):
         if recorded and recorded != actual:
-            problem = f"the snapshot {path} does not match its manifest: {subject} {actual} instead of {recorded}"
-            raise QuorumError("E2348", problem)
+            problem = (
+                f"the snapshot {path} does not match its manifest: the {subject} is {actual} instead of {recorded}"
+            )
+            raise QuorumError("E2348", problem, _USE_ANOTHER)
     return status
 
 

@@ -57,8 +57,8 @@ def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -
     members = sorted(membership.query().members, key=lambda member: member.leads)
     for member in members:
         for _attempt in range(PURGE_ATTEMPTS):
-            refusal = partial(_refusal, membership, member)
-            wait_until(refusal, list, membership.timeout, "E2307", CHECK_LOGS, 1.0, membership.clock, membership.sleep)
+            blockers = partial(_defragmentation_blockers, membership, member)
+            wait_until(blockers, list, membership.timeout, "E2307", CHECK_LOGS, 1.0, membership.clock, membership.sleep)
             membership.follow(member.member_id)
             endpoint = member.client_urls[0]
             _compact(gateway, endpoint)
@@ -66,12 +66,20 @@ def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -
             if not has_plaintext(gateway.snapshot(endpoint), prefix):
                 break
         else:
-            problem = f"a snapshot of the etcd member {member.label} has unencrypted Secrets after defragmentation"
-            raise QuorumError("E2593", problem, "make sure that all API servers are in the inventory, then run again")
+            problem = (
+                f"a snapshot of the etcd member {member.label} still contains unencrypted Secrets after compaction "
+                "and defragmentation"
+            )
+            raise QuorumError(
+                "E2593",
+                problem,
+                "check that no API server outside the inventory writes unencrypted Secrets to this etcd, "
+                "then run again",
+            )
     return [f"compact and defragment the etcd member {member.label}" for member in members]
 
 
-def _refusal(membership: Membership, member: Member) -> list[str]:
+def _defragmentation_blockers(membership: Membership, member: Member) -> list[str]:
     members = membership.query().for_quorum()
     unhealthy = [f"the etcd member {other.label} is unhealthy" for other in members if not other.healthy]
     decision = decide(members, Step("restart", member.member_id))

@@ -137,7 +137,9 @@ _EXPIRED_KEY_FIX = (
     "Release.key of the newest Kubernetes minor version (for containerd.io, set kube_containerd_key_url)"
 )
 UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
-_WRONG_KEY_FIX = "the repository is signed with another key: correct its URL, or the URL and fingerprint of its key"
+_WRONG_KEY_FIX = (
+    "the repository is not signed with the expected key: correct its URL, or the URL and fingerprint of its key"
+)
 
 # gpgv checks signatures, or sqv since apt 3 (Debian 13). Their messages differ.
 _FIXES = (

@@ -15,7 +15,7 @@ from .package_manager import Repository
 RENEW_BEFORE_SECONDS = 60 * 86400
 """Renewal of a key starts this many seconds before it expires."""
 
-_EXPIRY_IMPACT = "After that date apt may reject the repository, and no host can be added or upgraded."
+_EXPIRY_IMPACT = "apt may reject a repository with an expired key, which prevents adding or upgrading hosts."
 
 
 def pinned_key(text: str, fingerprint: str) -> bytes:
@@ -40,7 +40,7 @@ def renew(repository: Repository, text: str, for_install: bool, now: float) -> t
     if expiry > renewal_deadline and not for_install:
         return text, []
     is_required = for_install or not current
-    reason = f"{repository.key_url} has no renewed key yet. The next run tries again."
+    reason = f"No renewed key is available at {repository.key_url} yet; the next run checks again."
     try:
         downloaded = openpgp.extract(download(repository.key_url, is_required), repository.key_fingerprint)
     except QuorumError as error:

@@ -25,7 +25,7 @@ LOCKS = (
 INTERVAL = 1.0
 """Seconds between polls while another process holds a lock."""
 
-FIX = "wait for that process to finish, then run again"
+FIX = "wait for the other apt or dpkg process to finish, then run again"
 
 
 def lock_holder(path: str) -> str:
@@ -47,7 +47,9 @@ def wait_for_locks(timeout: float) -> None:
     """Wait until all locks are free. After `timeout` seconds, raise a QuorumError that names the locking processes."""
     wait_until(
         observe=lambda: {path: lock_holder(path) for path in LOCKS},
-        missing=lambda processes: [f"{process} holds {path}" for path, process in processes.items() if process],
+        missing=lambda processes: [
+            f"{process} holds the lock {path}" for path, process in processes.items() if process
+        ],
         timeout=timeout,
         code="E2415",
         fix=FIX,

@@ -41,9 +41,13 @@ AptGet = Callable[[list[str]], Result]
 class PackageToRemove:
     """A package to remove, but only if this collection installed it.
 
-    `proof` is the path of the marker file, and `proof_line` is the line in it that marks the package as managed.
-    `theirs` is a regular expression for unmanaged configuration: if the marker file matches it, the package is kept.
-    `service` is stopped before the removal. `leaves` are leftover paths that the package created at run time.
+    The fields are named after the module's options:
+
+    - `proof`: the path of the marker file
+    - `proof_line`: the line in the marker file that marks the package as managed
+    - `service`: the service to stop before the removal
+    - `leaves`: the paths that the package created at run time, which are removed too
+    - `theirs`: a regular expression for unmanaged configuration; if the marker file matches, the package is kept
     """
 
     name: str
@@ -190,9 +194,13 @@ class Removal:
         mounts = [mount for path in paths for mount in self._disk.mounted_below(path)]
         if mounts:
             fix = "stop the containers that use it (ctr namespaces list) or unmount it, then run again"
-            raise QuorumError("E2418", f"{mounts[0]} is still mounted", fix)
+            raise QuorumError("E2418", f"the packages cannot be removed because {mounts[0]} is still mounted", fix)
 
     def _stop(self, unit: str) -> None:
         self._runner.run(["systemctl", "disable", "--now", unit], timeout=STOP_TIMEOUT)
         if self._runner.run(["systemctl", "is-active", "--quiet", unit], timeout=30).ok:
-            raise QuorumError("E2419", f"{unit} did not stop", f"check systemctl status {unit}")
+            raise QuorumError(
+                "E2419",
+                f"{unit} did not stop, so its package was not removed",
+                f"find the cause with systemctl status {unit}, stop the service, then run again",
+            )

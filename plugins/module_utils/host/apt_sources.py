@@ -49,7 +49,12 @@ def disable_entries(path: str, text: str, repository: Repository) -> str:
             if targets - managed:
                 extra = " ".join(part for part in sorted(targets - managed)[0] if part)
                 fix = f"move '{extra}' to a separate entry with Signed-By {key_path(repository.name)}, or remove it"
-                raise QuorumError("E2424", f"{path} lists {repository.uris[0]} together with other sources", fix)
+                raise QuorumError(
+                    "E2424",
+                    f"the apt entry for {repository.uris[0]} in {path} cannot be replaced because it also lists "
+                    "other sources",
+                    fix,
+                )
             entry = "".join(f"{DISABLED}{line}" for line in entry.splitlines(keepends=True))
         result.append(entry)
     return "".join(result)

@@ -72,8 +72,8 @@ def load(disk: Disk) -> Checkpoint | None:
             stored["probes"],
         )
     except (ValueError, KeyError, TypeError) as error:
-        fix = "delete it; the next run then applies the inventory without a rollback"
-        raise QuorumError("E2444", f"the checkpoint {HOST_CHECKPOINT} is corrupt: {error}", fix) from error
+        fix = "delete the file; the next run then applies the inventory without a rollback"
+        raise QuorumError("E2444", f"the rollback checkpoint {HOST_CHECKPOINT} is corrupt: {error}", fix) from error
 
 
 def discard(disk: Disk) -> None:
@@ -102,7 +102,7 @@ def restore(runner: Runner, host: HostConfig, packages: PackageManager, checkpoi
         except QuorumError as error:
             errors.append(error)
         except OSError as error:
-            errors.append(QuorumError("E2440", str(error)))
+            errors.append(QuorumError("E2440", f"the previous state could not be restored: {error}"))
     if errors:
         raise errors[0]
 

@@ -38,7 +38,7 @@ def download(url: str, retry: bool = True) -> bytes:
             _download_once(url, content, SHORT_TIMEOUT)
     except (OSError, ValueError) as error:
         is_untrusted = "CERTIFICATE_VERIFY_FAILED" in str(error)
-        fix = UNTRUSTED_CERTIFICATE if is_untrusted else "check the URL, the network and the proxy"
+        fix = UNTRUSTED_CERTIFICATE if is_untrusted else "check the URL and this host's network and proxy settings"
         raise QuorumError("E2413", f"{url} cannot be downloaded: {error}", fix) from error
     return content.getvalue()
 

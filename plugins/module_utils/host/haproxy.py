@@ -20,7 +20,7 @@ SOCKET = "/run/haproxy/admin.sock"
 BACKEND = "kube_api"
 TIMEOUT_SECONDS = 5.0
 POLL_SECONDS = 0.2
-_READ_LOG = "read its log: journalctl -u haproxy"
+_READ_LOG = "read the haproxy log: journalctl -u haproxy"
 
 # Columns of `show servers state` (haproxy's management guide). Operational state 2 means running. Each bit of
 # OUT_OF_SERVICE in the administrative state stops new connections. 0x08 is set by `state drain`.
@@ -61,7 +61,7 @@ def old_workers(master: Socket) -> list[int]:
 
 @dataclass(frozen=True)
 class State:
-    """The state of a server in haproxy."""
+    """The state of a backend server. `admin` is haproxy's administrative state, a bit mask."""
 
     name: str
     running: bool
@@ -154,4 +154,4 @@ class Server:
     def _execute(self, command: str) -> None:
         response = self.send(command)
         if response:
-            raise QuorumError("E2533", f"haproxy rejected '{command}': {response}", _READ_LOG)
+            raise QuorumError("E2533", f"haproxy rejected the command '{command}': {response}", _READ_LOG)

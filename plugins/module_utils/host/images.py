@@ -56,7 +56,11 @@ def parse_images(text: str) -> list[str]:
         images = json.loads(text)["images"] or []
         return [name for image in images for key in ("repoTags", "repoDigests") for name in image.get(key) or []]
     except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise QuorumError("E2423", f"cannot parse the output of crictl images: {error}") from error
+        raise QuorumError(
+            "E2423",
+            f"cannot parse the output of crictl images: {error}",
+            "check that crictl images --output json works on this host",
+        ) from error
 
 
 def missing_images(required: Iterable[str], present: Iterable[str]) -> list[str]:

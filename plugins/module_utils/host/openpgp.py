@@ -20,6 +20,7 @@ from ..core.errors import QuorumError
 
 SIGNATURE = 2
 PUBLIC_KEY = 6
+_KEY_URL_FIX = "check that kube_package_key_url and kube_containerd_key_url point to OpenPGP public keys"
 
 _ARMOR = re.compile(
     r"-----BEGIN PGP PUBLIC KEY BLOCK-----\r?\n(?:[^\r\n]+: [^\r\n]*\r?\n)*\r?\n(?P<body>.*?)-----END", re.DOTALL
@@ -46,7 +47,9 @@ def dearmor(data: bytes) -> bytes:
         return data
     blocks = [match["body"] for match in _ARMOR.finditer(data.decode("ascii", errors="replace"))]
     if not blocks:
-        raise QuorumError("E2411", "the key file has no OpenPGP public key block")
+        raise QuorumError(
+            "E2411", "the apt repository's signing key file has no OpenPGP public key block", _KEY_URL_FIX
+        )
     return b"".join(_decode(block) for block in blocks)
 
 
@@ -56,9 +59,13 @@ def _decode(body: str) -> bytes:
     try:
         octets = base64.b64decode("".join(lines), validate=True)
     except binascii.Error as error:
-        raise QuorumError("E2411", f"the key file is corrupt: {error}") from error
+        raise QuorumError(
+            "E2411", f"the apt repository's signing key file is corrupt: {error}", _KEY_URL_FIX
+        ) from error
     if checksum and checksum[1:] != base64.b64encode(crc24(octets)).decode():
-        raise QuorumError("E2411", "the key file is corrupt: its checksum does not match")
+        raise QuorumError(
+            "E2411", "the apt repository's signing key file is corrupt: its checksum does not match", _KEY_URL_FIX
+        )
     return octets
 
 
@@ -91,7 +98,7 @@ def packets(octets: bytes) -> Iterator[Packet]:
         tag, length, position = _read_header(octets, position)
         end = position + length
         if end > len(octets):
-            raise QuorumError("E2411", "the key file is truncated")
+            raise QuorumError("E2411", "the apt repository's signing key file is truncated", _KEY_URL_FIX)
         yield Packet(tag, octets[position:end], octets[start:end])
         position = end
 
@@ -100,7 +107,7 @@ def _read_header(octets: bytes, position: int) -> tuple[int, int, int]:
     """Type and length of the packet at `position`, and where its content begins."""
     first = octets[position]
     if not first & 0x80:
-        raise QuorumError("E2411", "the key file is not OpenPGP data")
+        raise QuorumError("E2411", "the apt repository's signing key file is not OpenPGP data", _KEY_URL_FIX)
     try:
         if first & 0x40:
             length, position = _read_new_format_length(octets, position + 1)
@@ -108,7 +115,9 @@ def _read_header(octets: bytes, position: int) -> tuple[int, int, int]:
         size = {0: 1, 1: 2, 2: 4}[first & 0x03]
         return first >> 2 & 0x0F, _read_integer(octets, position + 1, size), position + 1 + size
     except (KeyError, IndexError) as error:
-        raise QuorumError("E2411", "the key file has a packet of unknown length") from error
+        raise QuorumError(
+            "E2411", "the apt repository's signing key file has a packet of unknown length", _KEY_URL_FIX
+        ) from error
 
 
 def _read_new_format_length(octets: bytes, position: int) -> tuple[int, int]:
@@ -157,7 +166,8 @@ def extract(data: bytes, expected: str) -> bytes:
     if key is None:
         raise QuorumError(
             "E2412",
-            f"expected the signing key {normalize_fingerprint(expected)}, but found {', '.join(all_keys) or 'no key'}",
+            f"the apt repository's key file should contain the signing key {normalize_fingerprint(expected)}, "
+            f"but contains {', '.join(all_keys) or 'no key'}",
             "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
         )
     return key
@@ -195,7 +205,9 @@ def _subpackets(signature: bytes) -> dict[int, bytes]:
             [*_split_subpackets(signature[hashed_end + 2 : unhashed_end]), *_split_subpackets(signature[6:hashed_end])]
         )
     except (KeyError, IndexError) as error:
-        raise QuorumError("E2411", "the key file has a corrupt signature") from error
+        raise QuorumError(
+            "E2411", "the apt repository's signing key file has a corrupt signature", _KEY_URL_FIX
+        ) from error
 
 
 def _split_subpackets(area: bytes) -> Iterator[tuple[int, bytes]]:

@@ -72,4 +72,5 @@ def passes_full_mtu(runner: Runner, address: str, mtu: int) -> bool:
     def ping(size: int) -> bool:
         return runner.run(["ping", "-c", "1", "-W", "1", "-M", "do", "-s", str(size), address], timeout=5).ok
 
+    # Try twice, because a single packet may be lost.
     return ping(mtu - _HEADER_BYTES) or ping(mtu - _HEADER_BYTES) or not ping(0)

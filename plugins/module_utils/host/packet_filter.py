@@ -22,7 +22,7 @@ from ..core.runner import Runner
 
 INPUT, FORWARD = "input", "forward"
 _PROTOCOLS = {"tcp": "6", "udp": "17", "vrrp": "112"}
-_NO_PROTOCOL = dict.fromkeys(("tcp", "udp", "icmp", "icmpv6"), False)
+_OTHER_PROTOCOLS = dict.fromkeys(("tcp", "udp", "icmp", "icmpv6"), False)
 _CLIENT_PORT = 40000  # an ephemeral source port
 
 _TABLE = re.compile(r"table (\S+ \S+) \{")
@@ -31,7 +31,7 @@ _OTHER_BLOCK = re.compile(r"\s*(?:set|map|flowtable|counter|limit|quota) \S+ \{"
 _TRANSLATED = re.compile(r"add (?:chain|rule) (\S+ \S+) (\S+) ?(.*)")
 _HOOK = re.compile(r"type filter hook (\w+) .*?;(?: policy (\w+);)?")
 _VMAP = re.compile(r"(.*) vmap \{ (.*) \}")
-_NO_EFFECT = re.compile(
+_IGNORED_STATEMENTS = re.compile(
     r'counter( packets \d+ bytes \d+)?|comment "[^"]*"|log( prefix "[^"]*"| (level|flags|group) \S+)*'
 )
 _VERDICT = re.compile(r"\b(accept|drop|return|reject|jump|goto)\b ?(\S*).*$")
@@ -104,7 +104,7 @@ def read(text: str) -> dict[str, Chain]:
 
 
 def _add_line(chain: Chain, line: str) -> None:
-    line = _NO_EFFECT.sub("", line)
+    line = _IGNORED_STATEMENTS.sub("", line)
     if match := _HOOK.search(line):
         chain["hook"], chain["policy"] = match[1], match[2] or "accept"
     elif match := _VMAP.match(line):
@@ -160,7 +160,7 @@ def _parse_rule(text: str) -> Rule:
 def _evaluate(key: str, negated: bool, values: tuple[str, ...], packet: Packet) -> bool | None:
     """Whether the packet matches a condition; None if that is unknown, as for a named set."""
     selector, _blank, field = key.partition(" ")
-    applies = {"ip": ":" not in packet.source, "ip6": ":" in packet.source, **_NO_PROTOCOL}
+    applies = {"ip": ":" not in packet.source, "ip6": ":" in packet.source, **_OTHER_PROTOCOLS}
     if not {**applies, packet.protocol: True}.get(selector, True):
         return False  # a condition on another protocol never matches, even if it is negated
     try:
@@ -186,4 +186,5 @@ def _matches(selector: str, field: str, values: tuple[str, ...], packet: Packet)
         return any(int(low) <= port <= int(high or low) for low, _dash, high in ranges)
     if field in ("l4proto", "protocol", "nexthdr"):
         return packet.protocol in values or _PROTOCOLS[packet.protocol] in values
-    return {"state": "new", "daddr type": "local"}.get(field, "") in values  # never ICMP or DNAT
+    # The packet opens a new connection to a local address. Conditions on ICMP types or DNAT status never match it.
+    return {"state": "new", "daddr type": "local"}.get(field, "") in values

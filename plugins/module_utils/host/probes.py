@@ -95,7 +95,7 @@ def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]
 
 def forwarding(disk: Disk, path: str) -> str:
     """Check that IP forwarding is on. Without it, pods reach nothing outside their node."""
-    return "" if disk.read(path).strip() == "1" else f"{path} is not 1"
+    return "" if disk.read(path).strip() == "1" else f"IP forwarding is disabled ({path} is not 1)"
 
 
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
@@ -143,7 +143,10 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
         return listed.reason()
     now = set(listed.stdout.split())
     if before and not before & now:
-        return f"containerd has lost all {len(before)} pods; reset the node before you change containerd's root"
+        return (
+            f"containerd no longer lists any of its {len(before)} pods; to change its root directory, "
+            "reset the node first"
+        )
     before.update(() if before else now)
     return ""
 
@@ -187,16 +190,16 @@ def lease(runner: Runner, node: str, since: float) -> str:
         return result.reason()
     renewed = parse_renew_time(result.stdout)
     if not renewed:
-        return "it has no renewTime"
+        return "the Lease has no renewTime"
     is_new = renewed >= max(since, time.time() - LEASE_SECONDS)
-    return "" if is_new else f"the kubelet has not renewed it since {result.stdout}"
+    return "" if is_new else f"the kubelet has not renewed its Lease since {result.stdout}"
 
 
 def haproxy(disk: Disk) -> str:
     """Check that haproxy forwards to a ready API server on every address in its configuration."""
     binds = balancer_files.read(disk)["binds"]
     if not binds:
-        return "its configuration has no frontend written by this collection"
+        return "haproxy.cfg has no kube_api frontend"
     addresses = (join_host_port(_connect_address(bind.rpartition(":")[0]), bind.rpartition(":")[2]) for bind in binds)
     return next(filter(None, map(api_ready, addresses)), "")
 
@@ -206,10 +209,10 @@ def _connect_address(address: str) -> str:
 
 
 def keepalived(runner: Runner) -> str:
-    """Check that keepalived survived its reload. systemctl only sends a signal, and cannot report a bad config."""
+    """Check that keepalived still runs after a reload. `systemctl reload` succeeds even with an invalid config."""
     time.sleep(RELOAD_SECONDS)
     is_active = runner.run(["systemctl", "is-active", "--quiet", "keepalived.service"], timeout=30).ok
-    return "" if is_active else f"it is not running: {services.log_tail(runner, 'keepalived')}"
+    return "" if is_active else f"keepalived is not running: {services.log_tail(runner, 'keepalived')}"
 
 
 def api_ready(address: str) -> str:

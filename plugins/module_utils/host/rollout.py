@@ -87,7 +87,11 @@ class Rollout:
         except QuorumError as error:
             raise self._roll_back(change, required, error) from error
         except OSError as error:  # a full disk, or a read-only or immutable file
-            cause = QuorumError("E2440", str(error), "make the file writable or free up disk space, then run again")
+            cause = QuorumError(
+                "E2440",
+                f"the change could not be applied: {error}",
+                "make the file writable or free up disk space, then run again",
+            )
             raise self._roll_back(change, required, cause) from error
         change.commit()
         return self.await_recovery([probe for probe in self.probes if probe.vital and probe not in required])
@@ -95,11 +99,11 @@ class Rollout:
     def _require_peers(self, passing: Sequence[Probe]) -> None:
         for name in (probe.name for probe in passing if self.peers.get(probe.name)):
             try:
-                self._wait(partial(self._peer_problems, name), self.timeout)
+                self._wait(partial(self._peer_problems, name), self.timeout, "No other one became healthy")
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",
-                    f"refusing to change the host with the last healthy {name}; waiting for a peer {error.problem}",
+                    f"this host was not changed because it runs the only healthy {name}. {error.problem}",
                     f"repair the {name} on another host, or remove the failed hosts from the inventory, then run again",
                 ) from error
 
@@ -115,14 +119,22 @@ class Rollout:
         since = self.now()
         for probe in probes:
             try:
-                self._wait(partial(probe.run, since), timeout + probe.extra_seconds)
+                self._wait(partial(probe.run, since), timeout + probe.extra_seconds, "did not pass")
             except QuorumError as error:
                 fix = "correct the changed variable and run again; on a slow host, raise host_rollout_timeout"
-                raise QuorumError("E2440", f"the probe '{probe.name}' {error.problem}", fix) from error
+                raise QuorumError("E2440", f"the health check '{probe.name}' {error.problem}", fix) from error
 
-    def _wait(self, check: Callable[[], str], timeout: float) -> None:
+    def _wait(self, check: Callable[[], str], timeout: float, summary: str) -> None:
         wait_until(
-            check, lambda reason: [reason] if reason else [], timeout, "E2440", "", INTERVAL, self.clock, self.sleep
+            check,
+            lambda reason: [reason] if reason else [],
+            timeout,
+            "E2440",
+            "",
+            INTERVAL,
+            self.clock,
+            self.sleep,
+            summary,
         )
 
     def _roll_back(self, change: Change, required: Sequence[Probe], cause: QuorumError) -> QuorumError:

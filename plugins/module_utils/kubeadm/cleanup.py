@@ -167,7 +167,7 @@ def refuse_voting_member(disk: Disk) -> None:
     if len(members) > 1 and membership == host_state.MEMBER_VOTER:
         raise QuorumError(
             "E2113",
-            f"this host is a voting member of an etcd cluster with {len(members)} members",
+            f"this host cannot be reset because it is a voting member of an etcd cluster with {len(members)} members",
             "use remove_node.yml, which removes the etcd member first so that the cluster keeps its quorum",
         )
 
@@ -312,18 +312,19 @@ def _remove_cgroups(paths: Sequence[str]) -> None:
 
 
 def _remove_network(runner: Runner, leftovers: Leftovers) -> None:
+    fix = "reboot the host to clear the remaining Kubernetes network state, then run again"
     for program, script in leftovers.firewall:
-        run_checked(runner, [f"{program}-restore", "--noflush"], "E2118", stdin=script, timeout=60)
+        run_checked(runner, [f"{program}-restore", "--noflush"], "E2118", fix, stdin=script, timeout=60)
     for family, name in leftovers.nft_tables:
-        run_checked(runner, ["nft", "delete", "table", family, name], "E2118")
+        run_checked(runner, ["nft", "delete", "table", family, name], "E2118", fix)
     for arguments in leftovers.ipvs:
-        run_checked(runner, ["ipvsadm", *arguments], "E2118")
+        run_checked(runner, ["ipvsadm", *arguments], "E2118", fix)
     for argv in leftovers.kernel:
-        run_checked(runner, argv, "E2118")
+        run_checked(runner, argv, "E2118", fix)
     # Some interfaces disappear together with their pods, or with their veth peer.
     for name in leftovers.interfaces:
         if name in _interfaces(runner):
-            run_checked(runner, ["ip", "link", "delete", name], "E2119")
+            run_checked(runner, ["ip", "link", "delete", name], "E2119", fix)
 
 
 def _etcd_data_paths(disk: Disk) -> list[str]:

@@ -27,29 +27,29 @@ SYSTEM = "kube-system"
 
 
 class Exited(TypedDict):
-    """A container instance that has exited. `again` is true if the container is in a crash loop."""
+    """A container instance that has exited."""
 
     id: str
     name: str
     pod: str
     namespace: str
     restarts: int
-    again: bool
+    again: bool  # whether the container is in a crash loop
 
 
 class Crash(Exited):
-    """A container that failed or is in a crash loop. `said` holds its last relevant log lines."""
+    """A container that failed or is in a crash loop."""
 
     exit_code: int
-    said: str
+    said: str  # the log line that best explains the exit
 
 
 class Containers(TypedDict, total=False):
-    """Names of `running` system containers, and crashes (`ended`). `wrong` is the runtime's error, if it failed."""
+    """The state of the containers on a host."""
 
-    running: list[str]
+    running: list[str]  # the names of the running kube-system containers
     ended: list[Crash]
-    wrong: str
+    wrong: str  # the error message if the container runtime could not be queried
 
 
 class _Status(TypedDict, total=False):

@@ -100,7 +100,7 @@ class Settings(NamedTuple):
     additions: Mapping[str, Additions] | None = None  # by ClusterConfiguration section
 
 
-def _parse(values: Json) -> Settings:
+def _parse_settings(values: Json) -> Settings:
     """Build Settings from a dict. An empty value selects the default, and unknown keys are ignored."""
     return Settings(**{name: values[name] for name in Settings._fields if values.get(name)})
 
@@ -140,11 +140,15 @@ def kubeadm_documents(values: Json, kind: str) -> list[Document]:
     `values` has the fields of `Settings`, and `NodeSettings` under `node`. Only `version` and `node` are required.
     """
     if kind not in ("init", "join"):
-        raise QuorumError("E2151", f"kubeadm_documents: kind must be init or join, not '{kind}'")
+        raise QuorumError(
+            "E2151", f"kubeadm_documents: kind must be init or join, not '{kind}'", "correct the filter's argument"
+        )
     for key in ("version", "node"):
         if not values.get(key):
-            raise QuorumError("E2151", f"kubeadm_documents: the required setting '{key}' is missing")
-    settings = _parse(values)
+            raise QuorumError(
+                "E2151", f"kubeadm_documents: the required setting '{key}' is missing", "add it to the filter's input"
+            )
+    settings = _parse_settings(values)
     node: NodeSettings = values["node"]
     document = _document(f"{kind.title()}Configuration", nodeRegistration=_node_registration(settings, node))
     if kind == "init":
@@ -159,7 +163,7 @@ def kubeadm_documents(values: Json, kind: str) -> list[Document]:
 
 def cluster_documents(values: Mapping[str, object]) -> list[Document]:
     """The ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration, which all nodes share."""
-    settings = _parse(dict(values))
+    settings = _parse_settings(dict(values))
     kubelet = _document("KubeletConfiguration", "kubelet.config.k8s.io/v1beta1", cgroupDriver="systemd")
     proxy = _document("KubeProxyConfiguration", "kubeproxy.config.k8s.io/v1alpha1", mode=settings.proxy_mode)
     return [
@@ -171,7 +175,7 @@ def cluster_documents(values: Mapping[str, object]) -> list[Document]:
 
 def extra_args(values: Mapping[str, object]) -> dict[str, list[ExtraArg]]:
     """The extraArgs of each ClusterConfiguration section, before `cluster_configuration` is merged."""
-    return _extra_args(_parse(dict(values)))
+    return _extra_args(_parse_settings(dict(values)))
 
 
 def node_init_configuration(name: str, api: tuple[str, str] | None) -> Document:
@@ -195,7 +199,11 @@ def with_discovery(
     Only control planes get the certificate key. It goes into the file because kubeadm rejects the flag with --config.
     """
     if not ca_cert_hashes:
-        raise QuorumError("E2152", "ca_cert_hashes is empty", "pass the ca_cert_hash that kubeadm_token returns")
+        raise QuorumError(
+            "E2152",
+            "ca_cert_hashes is empty, so the joining node cannot verify the cluster CA",
+            "pass the ca_cert_hash that kubeadm_token returns",
+        )
     bootstrap = {"token": token, "apiServerEndpoint": endpoint, "caCertHashes": list(ca_cert_hashes)}
 
     def with_secrets(join: Document) -> Document:
@@ -265,7 +273,7 @@ def _cluster_configuration(settings: Settings) -> Document:
         document["etcd"] = {"external": _external_etcd(settings.external_etcd)}
     merged: Json = merge(document, settings.cluster_configuration)
     for name, additions in (settings.additions or {}).items():
-        _add(merged[name], additions)
+        _apply_additions(merged[name], additions)
     for section in (merged["apiServer"], merged["controllerManager"]):
         section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
     # The generated SANs stay first: `sans.endpoint_sans` relies on the order.
@@ -273,7 +281,7 @@ def _cluster_configuration(settings: Settings) -> Document:
     return merged
 
 
-def _add(section: Json, additions: Additions) -> None:
+def _apply_additions(section: Json, additions: Additions) -> None:
     """Add flags and volumes to a component's section. Admission plugins extend the user's list."""
     args = section["extraArgs"] = list(section["extraArgs"])
     positions = {str(arg.get("name")).replace("_", "-"): position for position, arg in enumerate(args)}

@@ -89,8 +89,9 @@ class Mount(NamedTuple):
 class Configuration:
     """A desired or stored kubeadm configuration. `proxy` is empty without kube-proxy.
 
-    `kubelet_args`: one host's kubelet flags (``{name, value}``), which the cluster does not store. `servers`: the API
-    server URLs in the cluster-info and kube-proxy kubeconfigs. `addons`: the names of the installed add-ons.
+    - `kubelet_args`: one host's kubelet flags (``{name, value}``), which the cluster does not store
+    - `servers`: the API server URLs in the cluster-info and kube-proxy kubeconfigs
+    - `addons`: the names of the installed add-ons
     """
 
     cluster: Json = field(default_factory=dict)
@@ -105,11 +106,14 @@ class Configuration:
 class Running:
     """The running configuration of one host.
 
-    `components`: the settings of each static pod (see `pod_settings`). `sans`: the SANs of the API server certificate.
-    `servers`: the API server URL in each kubeconfig. `applied`: the settings that this collection wrote into each
-    manifest. `patched`: the settings that come from kubeadm patches. `unverified`: parts whose change was interrupted.
-    `shutdown_limit`: the systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, and its seconds.
-    `missing_files`: configuration files that a component's flags name, but that do not exist.
+    - `components`: the settings of each static pod (see `pod_settings`)
+    - `sans`: the SANs of the API server certificate
+    - `servers`: the API server URL in each kubeconfig
+    - `applied`: the settings that this collection wrote into each manifest
+    - `patched`: the settings that come from kubeadm patches
+    - `unverified`: the components and files whose change was interrupted
+    - `shutdown_limit`: the systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, and its value
+    - `missing_files`: configuration files that a component's flags refer to, but that do not exist
     """
 
     components: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -161,7 +165,7 @@ def host_changes(running: Running, stored: Configuration, desired: Configuration
 
 
 def starts_verifying_kubelets(running: Running, desired: Configuration) -> bool:
-    """Whether this API server is about to require kubelet certificates that the cluster CA has issued on request."""
+    """Whether this API server is about to require kubelet serving certificates signed by the cluster CA."""
     flag = f"--kubelet-certificate-authority={CA_CERTIFICATE}"
     is_new = API_SERVER in running.components and flag not in running.components[API_SERVER]
     is_desired = flag in component_settings(desired.cluster, API_SERVER)

@@ -143,7 +143,7 @@ def _missing_file_reasons(observed: Observed, role: str | None) -> list[str]:
         return []
     listed = ", ".join(missing[:MAX_LISTED_FILES])
     more = f" and {len(missing) - MAX_LISTED_FILES} more" if len(missing) > MAX_LISTED_FILES else ""
-    return [f"missing: {listed}{more}"]
+    return [f"missing files: {listed}{more}"]
 
 
 def _unfinished_init_reasons(observed: Observed) -> list[str]:

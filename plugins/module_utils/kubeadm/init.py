@@ -72,7 +72,7 @@ def plan(observed: Observed, current: State, ports: Mapping[str, Listener], loca
         raise QuorumError(
             "E2112",
             f"{paths.ETCD_DATA} contains etcd data, but {paths.PKI} lacks {', '.join(missing)}",
-            "restore that cluster's PKI, or move the data away if it is no longer needed",
+            "restore the missing files from a backup; to create a new cluster instead, move the etcd data elsewhere",
         )
     return InitPlan(True, _derived_files(local_etcd, missing), (*data_check, *_checks_to_ignore(observed, ports)))
 

@@ -39,8 +39,11 @@ def wait_for(
         deadline = clock() + WAIT_SECONDS
         while not _is_voting_member(gateway, addresses[0], address):
             if clock() >= deadline:
-                message = f"cannot join: etcd on {address} is still not a voting member after {WAIT_SECONDS:g} s"
-                raise QuorumError("E2125", message, "fix the error reported for that control plane and run again")
+                message = (
+                    f"this control plane must join after {address}, "
+                    f"whose etcd member did not become a voting member within {WAIT_SECONDS:g} s"
+                )
+                raise QuorumError("E2125", message, f"resolve the error reported for {address}, then run again")
             sleep(POLL_SECONDS)
 
 

@@ -76,8 +76,8 @@ class KubeProxy:
             try:
                 self.roll_back()
             except QuorumError as rollback_error:
-                message = f"{error.problem}; the rollback failed too: {rollback_error.problem}"
-                raise QuorumError("E2579", message, "run cluster.yml again, which repeats the rollback") from error
+                message = f"{error.problem}; the rollback of kube-proxy failed too: {rollback_error.problem}"
+                raise QuorumError("E2579", message, "run cluster.yml again to retry the rollback") from error
             fix = "correct the kube-proxy settings and run again (the previous configuration was restored)"
             raise QuorumError(error.code, error.problem, fix) from error
         self._finish()

@@ -112,7 +112,7 @@ def not_ready_reasons(kubelet_pods: Sequence[Pod], name: str, settings: Sequence
     """
     pod = next((one for one in kubelet_pods if is_static(one) and name in _containers(one)), None)
     if pod is None or drift.pod_settings(pod) != list(settings):
-        return [f"the kubelet has not read the manifest of {name} yet"]
+        return [f"the kubelet has not read the {name} manifest yet"]
     status = _status(pod, name)
     if status.get("ready") or ("running" in (status.get("state") or {}) and passes_probe(pod, name)):
         return []
@@ -153,10 +153,10 @@ def pending_restarts(
         (pod["metadata"].get("uid"), name) for pod in kubelet_pods if is_static(pod) for name in _containers(pod)
     ]
     loaded_names = {name for _uid, name in expected}
-    pending = [f"the kubelet has not read the manifest of {name} yet" for name in manifests if name not in loaded_names]
+    pending = [f"the kubelet has not read the {name} manifest yet" for name in manifests if name not in loaded_names]
     pending += [f"the kubelet is restarting {name}" for uid, name in expected if (uid, name) not in running]
     return pending or [
-        f"the old {_name(one)} is still running" for one in replaced_containers(kubelet_pods, containers)
+        f"the old {_name(one)} container is still running" for one in replaced_containers(kubelet_pods, containers)
     ]
 
 

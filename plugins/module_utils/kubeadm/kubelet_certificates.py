@@ -58,7 +58,7 @@ def elements(der: bytes) -> Iterator[tuple[int, bytes]]:
             start += length & 0x7F
             length = int.from_bytes(der[2:start], "big")
             if length < 0x80 or der[2] == 0:
-                raise ValueError("it is not DER")
+                raise ValueError("it is not DER-encoded")
         if start + length > len(der):
             raise ValueError("it is truncated")
         yield der[0], der[start : start + length]
@@ -85,8 +85,8 @@ def parse_csr(pem: str) -> tuple[dict[bytes, str], list[str]]:
     kind, values = fields(attribute, [IDENTIFIER, SET])
     (extensions,) = fields(values, [SEQUENCE])
     (extension,) = fields(extensions, [SEQUENCE])
-    inner, *_critical, value = fields(extension, [IDENTIFIER, OCTETS], [IDENTIFIER, BOOLEAN, OCTETS])
-    if (kind, inner) != (EXTENSIONS, ALTERNATIVE_NAMES):
+    extension_id, *_critical, value = fields(extension, [IDENTIFIER, OCTETS], [IDENTIFIER, BOOLEAN, OCTETS])
+    if (kind, extension_id) != (EXTENSIONS, ALTERNATIVE_NAMES):
         raise ValueError("it has an extension other than subjectAltName")
     (names,) = fields(value, [SEQUENCE])
     return _subject(subject), [_name(tag, name) for tag, name in elements(names)]
@@ -130,30 +130,30 @@ def refusal(spec: Mapping[str, Any], nodes: Mapping[str, Sequence[str]]) -> str:
         return f"it is not a valid kubelet CSR: {error}"
     if subject != {ORGANIZATION: NODES, COMMON_NAME: user}:
         return "its subject does not match the requesting node"
-    others = set(names) - {name, *(str(ipaddress.ip_address(one)) for one in nodes[name])}
-    return f"its SANs do not match the node: {', '.join(sorted(others))}" if others or not names else ""
+    foreign_sans = set(names) - {name, *(str(ipaddress.ip_address(one)) for one in nodes[name])}
+    return f"its SANs do not match the node: {', '.join(sorted(foreign_sans))}" if foreign_sans or not names else ""
 
 
 def consider(request: dict[str, Any], nodes: Mapping[str, Sequence[str]]) -> str:
     """Approve a CSR if it is valid and still pending. Return the line to log, or ""."""
     if (request.get("status") or {}).get("conditions"):
         return ""
-    about = f"{request['metadata']['name']} of {request['spec'].get('username')}"
+    description = f"CSR {request['metadata']['name']} from {request['spec'].get('username')}"
     reason = refusal(request["spec"], nodes)
     if reason:
-        return f"did not approve {about}: {reason}"
+        return f"did not approve {description}: {reason}"
     message = "All SANs belong to the requesting node."
     approved = {"type": "Approved", "status": "True", "reason": "OwnNames", "message": message}
     # The update includes the resourceVersion, so it cannot approve a different CSR with the same name.
     path = f"{REQUESTS}/{request['metadata']['name']}/approval"
     document = json.dumps({**request, "status": {"conditions": [approved]}})
     argv = ["kubectl", "--kubeconfig", ADMIN, "replace", "--raw", path, "-f", "-"]
-    done = subprocess.run(argv, input=document, capture_output=True, text=True, timeout=60, check=False)
-    if done.returncode == 0:
-        return f"approved {about}"
-    if "Conflict" in done.stderr:  # another control plane was faster
+    result = subprocess.run(argv, input=document, capture_output=True, text=True, timeout=60, check=False)
+    if result.returncode == 0:
+        return f"approved {description}"
+    if "Conflict" in result.stderr:  # another control plane was faster
         return ""
-    return f"could not approve {about}: {done.stderr.strip()}"
+    return f"could not approve {description}: {result.stderr.strip()}"
 
 
 def watch() -> None:
@@ -164,15 +164,15 @@ def watch() -> None:
             event = json.loads(line)
             if event["type"] in ("ADDED", "MODIFIED"):
                 with open(SERVED_NODES, encoding="utf-8") as file:
-                    note = consider(event["object"], json.load(file))
-                if note:
-                    log_once(note)
+                    log_line = consider(event["object"], json.load(file))
+                if log_line:
+                    log_once(log_line)
 
 
 @lru_cache(maxsize=1000)
-def log_once(note: str) -> None:
+def log_once(log_line: str) -> None:
     """Log a line to the journal. The cache suppresses repeats, because each watch lists all CSRs again."""
-    sys.stdout.write(f"{note}\n")
+    sys.stdout.write(f"{log_line}\n")
     sys.stdout.flush()
 
 

@@ -4,9 +4,13 @@
 """Replace a static pod so that the new pod starts as soon as the old one has terminated.
 
 When a manifest changes, the kubelet terminates the old pod, finds that the new one cannot start yet, and retries only
-10 to 15 s later (allowPodStart in the kubelet). A stand-in manifest absorbs that delay: it is the old manifest plus one
-line without effect. The real manifest replaces it once the old pod is gone. After an interruption the stand-in runs
-just like the old pod, whereas a manifest that had been moved away would stay missing.
+10 to 15 s later (allowPodStart in the kubelet). To avoid this delay, the manifest is replaced in two steps:
+
+1. Write a stand-in: the old manifest plus one line that changes only the pod's UID. The kubelet terminates the old pod.
+2. When the old pod is gone, write the new manifest. The kubelet starts the new pod immediately.
+
+Removing the manifest in step 1 would also work, but an interrupted run would then leave the component down. A stand-in
+that is left behind runs with the old settings.
 """
 
 from __future__ import annotations
@@ -63,7 +67,7 @@ class Manifests:
         elif name == ETCD:
             with self._stand_in(paths.API_SERVER):
                 self._replace(name, write)
-                self._await(lambda: self._poll_without_api_server(name))
+                self._wait_for(lambda: self._check_running_or_stop_api_server(name))
         else:
             self._replace(name, write)
 
@@ -74,11 +78,11 @@ class Manifests:
 
     def _replace(self, name: str, write: Callable[[], None]) -> None:
         with self._stand_in(name):
-            self._await(lambda: not self._containers.is_running(name))
+            self._wait_for(lambda: not self._containers.is_running(name))
             self._sleep(CLEANUP_SECONDS)
             write()
 
-    def _poll_without_api_server(self, name: str) -> bool:
+    def _check_running_or_stop_api_server(self, name: str) -> bool:
         """Whether the component is running. If not, stop the API server's stand-in, in case the kubelet started it."""
         if self._containers.is_running(name):
             return True
@@ -99,7 +103,7 @@ class Manifests:
             if self._disk.read(paths.manifest(name)) == stand_in:
                 _rewrite(path, original)
 
-    def _await(self, condition: Callable[[], bool]) -> None:
+    def _wait_for(self, condition: Callable[[], bool]) -> None:
         def pending(done: bool) -> list[str]:
             return [] if done else ["the kubelet has not applied the manifest yet"]
 

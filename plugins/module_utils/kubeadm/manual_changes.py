@@ -148,8 +148,11 @@ def moved_data(running: Running, stored: Configuration) -> MovedData | None:
 def refuse_moved_data(moved: MovedData | None) -> None:
     """Raise QuorumError if the data was moved, because etcd would start with stale data or none."""
     if moved:
-        problem = f"etcd's data is in {moved.actual}, but kubeadm's new manifest would use {moved.generated}"
-        fix = f"preserve the volume with a kubeadm patch in {data_guard.PATCHES}, or move the data"
+        problem = (
+            f"the etcd manifest was edited to store data in {moved.actual}, "
+            f"but kubeadm would regenerate it with {moved.generated}"
+        )
+        fix = f"preserve the volume with a kubeadm patch in {data_guard.PATCHES}, or move the data to {moved.generated}"
         raise QuorumError("E2576", problem, fix)
 
 

@@ -48,9 +48,9 @@ class Removal:
     host: str
     kind: str
     drain: bool
-    member: bool
+    member: bool  # remove its etcd member
     reset: bool
-    node: bool
+    node: bool  # delete its Node object
 
 
 def plan(

@@ -40,7 +40,11 @@ class Repair:
         self._desired = desired
         on_disk = disk_facts.read(disk)
         if on_disk.api is None:
-            raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
+            raise QuorumError(
+                "E2210",
+                "kubeadm's API objects cannot be restored from this host because it has no API server",
+                "run this task on a control plane",
+            )
         # If this process is killed, the next LongCommand deletes its leftover run-* files.
         self._private_file = partial(private_file, disk.path(RUN_DIRECTORY), "run-repair-")
         self._server = server_url(*on_disk.api)
@@ -67,10 +71,13 @@ class Repair:
                 f"--org={SUPERUSERS}",
                 "--validity-period=10m",
             ]
-            with self._private_file(self._kubeadm(kubeconfig_args, [self._running_cluster()])) as kubeconfig:
+            with self._private_file(self._run_kubeadm(kubeconfig_args, [self._running_cluster()])) as kubeconfig:
                 result = Kubectl(self._runner, kubeconfig, self._server).run_once(create_args)
         if self.is_locked_out():
-            problem = f"admin.conf is not authorized, and {ADMIN_BINDING} could not be restored: {result.reason()}"
+            problem = (
+                f"the API server denies requests made with admin.conf, and {ADMIN_BINDING} could not be restored: "
+                f"{result.reason()}"
+            )
             fix = f"use super-admin.conf to bind the ClusterRole cluster-admin to the group {ADMINS}"
             raise QuorumError("E2213", problem, fix)
 
@@ -79,11 +86,11 @@ class Repair:
         configuration = self._configuration()
         for phase in dict.fromkeys(one.phase for one in objects):
             if phase in ADDONS:
-                self._addon(phase, configuration, [one for one in objects if one.phase == phase])
+                self._restore_addon(phase, configuration, [one for one in objects if one.phase == phase])
             elif phase == BOOTSTRAP_TOKEN:
-                self._bootstrap(configuration)
+                self._restore_bootstrap_objects(configuration)
             else:
-                self._phase(phase, configuration)
+                self._run_phase(phase, configuration)
         absent = self.missing()
         still_missing = [str(one) for one in objects if str(one) in absent]
         if still_missing:
@@ -113,10 +120,10 @@ class Repair:
             merged["etcd"].pop("local", None)
         return dict(merged)
 
-    def _addon(self, phase: str, configuration: Configuration, objects: Sequence[ClusterObject]) -> None:
+    def _restore_addon(self, phase: str, configuration: Configuration, objects: Sequence[ClusterObject]) -> None:
         """Create an add-on's missing objects. --print-manifest keeps kubeadm from overwriting existing ones."""
         cluster_config = documents.merge(configuration.cluster, {ADDONS[phase]: {"disabled": False}})
-        output = self._phase(phase, Configuration(cluster_config, proxy=configuration.proxy), "--print-manifest")
+        output = self._run_phase(phase, Configuration(cluster_config, proxy=configuration.proxy), "--print-manifest")
         # kubeadm's log precedes the first document.
         manifests = self._kubectl.yaml_to_json([text for text in _DOCUMENT_START.split(output)[1:] if text.strip()])
         by_name = {(one["kind"], one["metadata"]["name"]): one for one in manifests}
@@ -129,21 +136,21 @@ class Repair:
             restart = ["rollout", "restart", workload.kind.lower(), workload.name, "-n", workload.namespace]
             self._kubectl.checked(restart)
 
-    def _bootstrap(self, configuration: Configuration) -> None:
+    def _restore_bootstrap_objects(self, configuration: Configuration) -> None:
         """Run the bootstrap-token phase, but preserve an existing cluster-info, which may have a second CA."""
         cluster_info = self._kubectl.config_map(CLUSTER_INFO.name, CLUSTER_INFO.namespace) or {}
-        self._phase(BOOTSTRAP_TOKEN, configuration, "--skip-token-print")
+        self._run_phase(BOOTSTRAP_TOKEN, configuration, "--skip-token-print")
         kubeconfig = (cluster_info.get("data") or {}).get("kubeconfig")
         if kubeconfig:
             patch = {"data": {"kubeconfig": kubeconfig}}
             self._kubectl.patch("configmap", CLUSTER_INFO.name, patch, CLUSTER_INFO.namespace, "merge")
 
-    def _phase(self, phase: str, configuration: Configuration, *options: str) -> str:
+    def _run_phase(self, phase: str, configuration: Configuration, *options: str) -> str:
         config = [self._init, *filter(None, (configuration.cluster, configuration.kubelet, configuration.proxy))]
         patched = data_guard.with_patches(config) if self._disk.exists(data_guard.PATCHES) else config
-        return self._kubeadm(["init", "phase", *phase.split(), *options], patched)
+        return self._run_kubeadm(["init", "phase", *phase.split(), *options], patched)
 
-    def _kubeadm(self, arguments: Sequence[str], config: Sequence[Document]) -> str:
+    def _run_kubeadm(self, arguments: Sequence[str], config: Sequence[Document]) -> str:
         with self._private_file(documents.to_text(config)) as path:
             result = self._runner.run(["kubeadm", *arguments, f"--config={path}"], timeout=KUBEADM_SECONDS)
         if not result.ok:

@@ -61,7 +61,7 @@ def reasons(versions: Versions, version: str) -> list[str]:
     The kubelet is upgraded last. An older kubelet therefore means that kubeadm may not have finished.
     """
     outdated = [
-        f"{name} is {versions.manifests[name]}"
+        f"{name} is at version {versions.manifests[name]}"
         for name in COMPONENTS
         if name in versions.manifests and versions.manifests[name] != version
     ]

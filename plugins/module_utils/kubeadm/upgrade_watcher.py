@@ -19,7 +19,7 @@ from .static_pods import API_SERVER_GRACE, Containers
 
 
 class UpgradeWatcher:
-    """Polled during the upgrade. Stops the old API server, and restarts the kubelet once the new one is serving."""
+    """Called repeatedly. Stops the old API server, and restarts the kubelet once the new one is serving."""
 
     def __init__(self, runner: Runner, disk: Disk, containers: Containers, serves_nodes: Callable[[], bool]) -> None:
         self._runner = runner

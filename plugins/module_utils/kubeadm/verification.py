@@ -27,9 +27,9 @@ KUBELET_UNIT = "kubelet.service"
 # Wait this long first: a kubelet looks healthy until its container manager starts and rejects an invalid setting.
 KUBELET_SETTLE_SECONDS = 5.0
 REQUEST_SECONDS = 5
-FIX = "correct the setting and run again"
+FIX = "correct the changed variable and run again"
 
-# A component also exits if its predecessor still has the port, or if etcd or the API server is not back yet.
+# A component also exits if the old container still holds the port, or while etcd or the API server is restarting.
 _TRANSIENT = re.compile(
     r"address already in use|connection refused|deadline exceeded|timed out|leader ?election lost", re.IGNORECASE
 )
@@ -64,13 +64,13 @@ class Verifier:
         text, since = self._disk.read(paths.manifest(name)), self._disk.modified(paths.manifest(name))
         since = stopped_at or since
         if not text:
-            raise QuorumError("E2572", f"the manifest of {name} is empty", FIX)
+            raise QuorumError("E2572", f"the static pod manifest {paths.manifest(name)} is missing or empty", FIX)
         manifest = cast("Pod", self._kubectl.yaml_to_json([text])[0])
         try:
-            self._wait(lambda: self._pod_pending(name, manifest, since, bool(stopped_at)), 0.5)
+            self._wait(lambda: self._pod_problems(name, manifest, since, bool(stopped_at)), 0.5)
         except QuorumError as error:
-            container = self._container(name, since) if error.code == "E2572" else None
-            last_log = self._exit(container)[1] if container else ""
+            container = self._newest_container(name, since) if error.code == "E2572" else None
+            last_log = self._exit_details(container)[1] if container else ""
             if not last_log:
                 raise
             raise QuorumError("E2572", f"{error.problem}; the component logged: {last_log}", FIX) from error
@@ -84,16 +84,19 @@ class Verifier:
     def kubelet(self, ready: bool) -> None:
         """Wait until the kubelet is healthy and has renewed its Lease, and, if `ready`, until the node is Ready."""
         self._sleep(KUBELET_SETTLE_SECONDS)
-        self._wait(lambda: self._kubelet_pending(ready), 1.0)
+        self._wait(lambda: self._kubelet_problems(ready), 1.0)
 
     def _wait(self, pending: Callable[[], list[str]], interval: float) -> None:
         wait_until(pending, list, self._timeout, "E2572", FIX, interval, self._clock, self._sleep)
 
-    def _pod_pending(self, name: str, manifest: Pod, since: float, is_restart: bool) -> list[str]:
-        container = self._container(name, since)
+    def _pod_problems(self, name: str, manifest: Pod, since: float, is_restart: bool) -> list[str]:
+        container = self._newest_container(name, since)
         state = container.get("state") if container else ""
         if container and state == "CONTAINER_EXITED":
-            restarts, (exit_code, reason) = int(container["metadata"].get("attempt") or 0), self._exit(container)
+            restarts, (exit_code, reason) = (
+                int(container["metadata"].get("attempt") or 0),
+                self._exit_details(container),
+            )
             if is_crash_loop(restarts, exit_code, reason):
                 raise QuorumError("E2574", f"{name} is in CrashLoopBackOff (exit code {exit_code}): {reason}", FIX)
         if is_restart:  # the pod's status may still describe the old container
@@ -104,16 +107,18 @@ class Verifier:
         except (OSError, ValueError, http.client.HTTPException) as error:
             # The kubelet needs the API server to authorize the request.
             is_serving = state == "CONTAINER_RUNNING" and kubelet.passes_probe(manifest, name)
-            return [] if is_serving else [f"{name} is not ready, and the kubelet does not list its pods: {error}"]
+            return (
+                [] if is_serving else [f"{name} is not ready, and its status cannot be read from the kubelet: {error}"]
+            )
 
-    def _container(self, name: str, since: float) -> static_pods.CriContainer | None:
+    def _newest_container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
         result = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
         containers = static_pods.component_containers(static_pods.parse(result.stdout), name) if result.ok else ()
         newest = max(containers, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
-    def _exit(self, container: static_pods.CriContainer) -> tuple[int, str]:
+    def _exit_details(self, container: static_pods.CriContainer) -> tuple[int, str]:
         """A container's exit code, and the most relevant line of its log, else the runtime's message."""
         result = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
         try:
@@ -123,7 +128,7 @@ class Verifier:
         last_log = log_lines.exit_reason(crashes.parse_log(self._disk.tail(str(status.get("logPath") or ""))))
         return int(status.get("exitCode") or 0), last_log or log_lines.sanitized(str(status.get("message") or ""))
 
-    def _kubelet_pending(self, ready: bool) -> list[str]:
+    def _kubelet_problems(self, ready: bool) -> list[str]:
         unit = self._runner.run(["systemctl", *services.SHOW, "--property=SubState", KUBELET_UNIT], timeout=30).stdout
         if {"SubState=auto-restart", "SubState=failed"}.intersection(unit.split()):
             raise QuorumError("E2574", f"the kubelet crashed: {services.log_tail(self._runner, 'kubelet')}", FIX)

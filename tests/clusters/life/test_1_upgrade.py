@@ -100,7 +100,7 @@ def test_nobody_notices_the_upgrade_though_its_runs_are_killed_and_a_budget_forb
         assert life.node(first_worker)["spec"]["unschedulable"]
         workload.allow(may_miss=1)
         last = life.succeed("upgrade.yml")
-        assert f"{second_worker.name}  is drained first" in life.last_log()
+        assert f"{second_worker.name}  will be drained first" in life.last_log()
         seen = watch.seen()
     figure(
         f"upgrade.yml killed in the first control plane after {upgraded:.0f} s, {blocked.seconds:.0f} s to the blocked "

@@ -40,7 +40,7 @@ def test_an_archive_is_kept_under_its_digest_and_a_program_can_be_run(archive: A
     ("wrong", "error"),
     [
         ({"checksum": "sha256:" + "0" * 64}, r"E2752 .*net-1.0.0.tgz has the digest"),
-        ({"checksum": "abc"}, "E2750 the checksum 'abc' is not"),
+        ({"checksum": "abc"}, "E2750 the checksum 'abc' for"),
         ({"checksum": ""}, r"E2750 .*net-1\.0\.0\.tgz"),
         ({"url": "file:///nonexistent/a.tgz"}, r"E2751 file:///nonexistent/a\.tgz cannot be downloaded"),
         ({"program": "helm"}, "E2753 .*helm"),

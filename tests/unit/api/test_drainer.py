@@ -141,7 +141,7 @@ def test_a_drain_that_fails_names_the_budget_and_gives_the_node_back() -> None:
     with pytest.raises(QuorumError) as caught:
         host.drainer().drain()
     assert str(caught.value).startswith(
-        "E2502 w1 is not drained after 60 s: default/web: blocked by PodDisruptionBudget default/web "
+        "E2502 the drain of w1 timed out after 60 s: default/web: blocked by PodDisruptionBudget default/web "
         "(0 disruptions allowed, 1 healthy, 1 desired). Fix: "
     )
     assert not host.cordoned
@@ -237,7 +237,7 @@ def test_one_control_plane_at_a_time_is_in_maintenance(labels: Json, purpose: st
     host.others = [node("cp1", unschedulable=True, labels=CONTROL_PLANE, annotations={CORDONED: MAINTENANCE})]
     drainer = host.drainer(purpose=purpose)
     if refused:
-        with pytest.raises(QuorumError, match="E2504 cp1 is in maintenance"):
+        with pytest.raises(QuorumError, match=r"E2504 .* cp1 is in maintenance"):
             drainer.cordon()
     else:
         drainer.cordon()

@@ -97,12 +97,12 @@ def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
         (
             [service(), pod("a", label="wep")],
             {},
-            "app=web; pods in the namespace have app=wep",
+            "app=web; pods in the namespace are labeled app=wep",
         ),
         (
             [service(), pod("a", phase="Failed")],
             {},
-            "app=web; pods in the namespace have app=web",
+            "app=web; pods in the namespace are labeled app=web",
         ),
         (
             [service(ports=[{"port": 80, "targetPort": "web"}]), pod("a")],

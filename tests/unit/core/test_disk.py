@@ -47,7 +47,7 @@ def test_only_a_mount_inside_the_removed_entries_blocks_removal(tmp_path: Path) 
         (tmp_path / name).mkdir(parents=True)
     mounts = tmp_path / "proc/self/mounts"
     mounts.write_text("a /data/copy-1/disk ext4 rw 0 0\nb /data/member/wal ext4 rw 0 0\n")
-    with pytest.raises(QuorumError, match="E2117 /data/copy-1/disk "):
+    with pytest.raises(QuorumError, match=r"E2117 .* /data/copy-1/disk "):
         Disk(str(tmp_path)).empty("/data", "copy-")
     mounts.write_text("b /data/member/wal ext4 rw 0 0\n")
     Disk(str(tmp_path)).empty("/data", "copy-")

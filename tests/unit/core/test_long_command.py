@@ -175,7 +175,7 @@ def test_systemctl_timeout_counts_as_still_running(tmp_path: Path) -> None:
 def test_hanging_command_is_reported_and_not_killed(tmp_path: Path) -> None:
     host = Systemd(tmp_path, polls=10**6)
     host.state = "active"
-    with pytest.raises(QuorumError, match=r"E2102 quorum-kubeadm.service .* after 5 s"):
+    with pytest.raises(QuorumError, match=r"E2102 .*quorum-kubeadm.service.* after 5 s"):
         host.command.wait_for_running(5)
 
 

@@ -19,6 +19,6 @@ def test_two_cas_are_a_problem() -> None:
     two_cas = {"a": report("x", True), "b": report("y", False)}
     assert (
         etcd_certificates.signing_plan(two_cas, ["a", "b"])["problem"]
-        == "the hosts do not have the same CA certificate"
+        == "the hosts have different etcd CA certificates (ca.crt); copy the one that etcd uses to all hosts"
     )
     assert etcd_certificates.signing_plan({"a": report("", False), "b": report("x", True)}, ["a", "b"])["host"] == "b"

@@ -40,7 +40,7 @@ def test_an_endpoint_is_split(endpoint: str, expected: tuple[str, int]) -> None:
 
 @pytest.mark.parametrize("endpoint", ["", "10.0.0.1:2379", "http://10.0.0.1:2379", "https://:2379", "https://h:x"])
 def test_invalid_endpoint_is_rejected(endpoint: str) -> None:
-    with pytest.raises(QuorumError, match=r"E2304 .* is not an etcd endpoint"):
+    with pytest.raises(QuorumError, match=r"E2304 .* is not a valid etcd endpoint"):
         split_endpoint(endpoint)
 
 

@@ -40,7 +40,7 @@ def test_symlink_is_checked_as_its_target(tmp_path: Path) -> None:
 
 def test_shared_directory_is_allowed_if_it_is_a_mount_point(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "listdir", lambda _path: ["lost+found"])
-    with pytest.raises(QuorumError, match="E2317 /srv is a system directory"):
+    with pytest.raises(QuorumError, match=r"E2317 .* /srv is a system directory"):
         data_directory.require_dedicated("/srv")
     monkeypatch.setattr(os.path, "ismount", lambda path: path == "/srv")
     data_directory.require_dedicated("/srv")

@@ -42,5 +42,5 @@ def test_old_copy_counts_as_free_space(host: Host, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: usage._replace(free=128 * MIB))
     kubeadm_copies.require_space_for_copy(host.disk)
     kubeadm_copies.remove(host.disk)
-    with pytest.raises(QuorumError, match=r"E2346 kubeadm's copy of etcd's data needs 129 MiB, .* has 128 MiB free"):
+    with pytest.raises(QuorumError, match=r"E2346 .* needs 129 MiB .* has only 128 MiB free"):
         kubeadm_copies.require_space_for_copy(host.disk)

@@ -55,7 +55,7 @@ def test_three_healthy_members_agree(etcd: FakeEtcd) -> None:
 def test_unreachable_member_is_listed_with_its_error(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
     result = seen(etcd).as_dict()
-    reason = "cp2 is unhealthy: etcd at https://10.0.0.2:2379 does not answer: Connection refused."
+    reason = "etcd member cp2 is unhealthy: etcd at https://10.0.0.2:2379 does not answer: Connection refused."
     assert result["reasons"] == [reason.rstrip(".")]
     assert result["members"][1]["healthy"] is False
     assert result["members"][1]["revision"] is None
@@ -64,7 +64,7 @@ def test_unreachable_member_is_listed_with_its_error(etcd: FakeEtcd) -> None:
 def test_members_without_quorum_respond_but_are_unhealthy(etcd: FakeEtcd) -> None:
     etcd.member("cp1").up = etcd.member("cp2").up = False
     result = seen(etcd).as_dict()
-    assert "there is no leader" in result["reasons"]
+    assert "an etcd member reports that there is no leader" in result["reasons"]
     assert result["members"][2]["version"] == "3.7.0"
     assert result["members"][2]["healthy"] is False
 
@@ -72,7 +72,7 @@ def test_members_without_quorum_respond_but_are_unhealthy(etcd: FakeEtcd) -> Non
 def test_an_alarm_counts_for_the_member_that_raised_it(etcd: FakeEtcd) -> None:
     etcd.member("cp3").alarm = "NOSPACE"
     view = seen(etcd)
-    assert disagreements(view) == ["cp3 has an active NOSPACE alarm"]
+    assert disagreements(view) == ["etcd member cp3 has an active NOSPACE alarm"]
     assert [member.healthy for member in view.members] == [True, True, False]
 
 
@@ -80,19 +80,19 @@ def test_learners_and_members_that_never_started_are_named(etcd: FakeEtcd) -> No
     etcd.members += [FakeMember(4, "cp4", learner=True), FakeMember(5, "", learner=True)]
     never = "(unstarted, https://10.0.0.5:2380)"
     assert disagreements(seen(etcd)) == [
-        f"{never} was added but has never started",
-        f"{never} is a learner, not a voting member yet",
-        "cp4 is a learner, not a voting member yet",
+        f"etcd member {never} was added but has never started",
+        f"etcd member {never} is a learner, not a voting member yet",
+        "etcd member cp4 is a learner, not a voting member yet",
     ]
 
 
 @pytest.mark.parametrize(
     ("field", "value", "reason"),
     [
-        ("leader", "2", "the members do not agree on the leader: 1, 2"),
-        ("leader", "0", "there is no leader"),
-        ("raftTerm", "4", "the members do not agree on the Raft term: 3, 4"),
-        ("raftAppliedIndex", str(5000 - MAX_LAG - 1), f"cp3 is {MAX_LAG + 1} Raft entries behind"),
+        ("leader", "2", "the etcd members do not agree on the leader: 1, 2"),
+        ("leader", "0", "an etcd member reports that there is no leader"),
+        ("raftTerm", "4", "the etcd members do not agree on the Raft term: 3, 4"),
+        ("raftAppliedIndex", str(5000 - MAX_LAG - 1), f"etcd member cp3 is {MAX_LAG + 1} Raft entries behind"),
     ],
 )
 def test_every_disagreement_is_reported(etcd: FakeEtcd, field: str, value: str, reason: str) -> None:
@@ -104,17 +104,17 @@ def test_every_disagreement_is_reported(etcd: FakeEtcd, field: str, value: str, 
 def test_different_cluster_id_is_detected(etcd: FakeEtcd) -> None:
     status = etcd.call("https://10.0.0.3:2379", STATUS, {})
     etcd.overrides["cp3", STATUS] = {**status, "header": {**status["header"], "cluster_id": "16"}}
-    assert disagreements(seen(etcd)) == ["the members do not agree on the cluster ID: 10, ff"]
+    assert disagreements(seen(etcd)) == ["the etcd members do not agree on the cluster ID: 10, ff"]
 
 
 def test_outdated_member_list_is_detected(etcd: FakeEtcd) -> None:
     etcd.overrides["cp3", MEMBER_LIST] = {"members": [member.entry() for member in etcd.members[1:]]}
-    assert disagreements(seen(etcd)) == ["the members do not have the same member list"]
+    assert disagreements(seen(etcd)) == ["the etcd members do not have the same member list"]
 
 
 def test_client_url_served_by_another_member_is_detected(etcd: FakeEtcd) -> None:
     etcd.overrides["cp3", STATUS] = etcd.call("https://10.0.0.1:2379", STATUS, {})
-    assert disagreements(seen(etcd)) == ["cp3 is unhealthy: its client URL is served by member 1"]
+    assert disagreements(seen(etcd)) == ["etcd member cp3 is unhealthy: its client URL is served by member 1"]
 
 
 def test_first_responding_endpoint_is_enough(etcd: FakeEtcd) -> None:
@@ -130,7 +130,7 @@ def test_unreachable_cluster_is_reported_with_the_error(etcd: FakeEtcd) -> None:
 
 def test_missing_members_are_listed(etcd: FakeEtcd) -> None:
     assert missing_members(seen(etcd), []) == []
-    assert missing_members(seen(etcd), ["cp1", "cp2", "cp4"]) == ["cp4 is not a member"]
+    assert missing_members(seen(etcd), ["cp1", "cp2", "cp4"]) == ["cp4 is not an etcd member"]
 
 
 def test_transferee_is_the_healthy_voter_with_the_highest_applied_index(etcd: FakeEtcd) -> None:

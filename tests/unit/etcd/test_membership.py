@@ -62,9 +62,7 @@ def test_learner_is_promoted_once_it_has_caught_up(etcd: FakeEtcd, keys: tuple[s
 
 def test_lagging_learner_is_not_promoted(etcd: FakeEtcd) -> None:
     etcd.members.append(FakeMember(4, "cp4", learner=True, applied=10))
-    with pytest.raises(
-        QuorumError, match="E2305 timed out after 10 s: cp4 has not caught up with the leader: it is behind"
-    ):
+    with pytest.raises(QuorumError, match="E2305 timed out after 10 s: the etcd learner cp4 has not caught up"):
         membership(etcd).promote(*CP4)
     assert etcd.changes() == []
 
@@ -110,7 +108,7 @@ def test_removal_that_risks_quorum_is_refused_without_changes(etcd: FakeEtcd) ->
 
 def test_a_removal_that_leaves_no_healthy_control_plane_is_refused(etcd: FakeEtcd) -> None:
     hosts = [ControlPlane("cp1", False), ControlPlane("cp2", False), ControlPlane("cp3", True)]
-    with pytest.raises(QuorumError, match="E2307 without cp3 no control plane is fully healthy"):
+    with pytest.raises(QuorumError, match="E2307 no control plane other than cp3 is fully healthy"):
         membership(etcd, control_planes=hosts).remove("cp3")
     assert etcd.changes() == []
 
@@ -143,7 +141,7 @@ def test_only_voting_member_stays_leader() -> None:
 def test_leadership_cannot_move_without_a_successor() -> None:
     etcd = FakeEtcd("cp1", "cp2")
     etcd.member("cp2").alarm = "NOSPACE"
-    with pytest.raises(QuorumError, match="E2306 cp1 "):
+    with pytest.raises(QuorumError, match=r"E2306 .* cp1 "):
         membership(etcd).follow("cp1")
 
 

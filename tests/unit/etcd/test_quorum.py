@@ -124,32 +124,36 @@ def test_the_oracle_finds_a_broken_rule(broken: Callable[[list[MemberView], Step
         (
             ["voter", "voter", "dead voter"],
             Step("remove", "m0"),
-            "removing m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed"
+            "removing m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, and quorum requires 2"
             " (unhealthy: m2 (not responding)).",
         ),
         (
             ["voter", "voter", "dead voter"],
             Step("remove", "m2"),
-            "removing m2 is safe: 2 of 2 voting members would be healthy, 2 are needed.",
+            "removing m2 is safe: 2 of 2 voting members would be healthy, and quorum requires 2.",
         ),
         (
             ["voter", "voter", "full voter"],
             Step("restart", "m0"),
-            "restarting m0 would risk etcd's quorum: 1 of 3 voting members would be healthy, 2 are needed"
+            "restarting m0 would risk etcd's quorum: 1 of 3 voting members would be healthy, and quorum requires 2"
             " (unhealthy: m2 (NOSPACE)).",
         ),
         (
             ["voter", "voter"],
             Step("restart", "m0"),
-            "restarting m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, 2 are needed.",
+            "restarting m0 would risk etcd's quorum: 1 of 2 voting members would be healthy, and quorum requires 2.",
         ),
         (
             ["voter", "dead voter", "dead voter"],
             Step("remove", "m1"),
-            "etcd has no quorum: 1 of 3 voting members respond, 2 are needed.",
+            "etcd has no quorum: 1 of 3 voting members respond, but quorum requires 2.",
         ),
         (["voter"], Step("remove", "m0"), "m0 is the last voting etcd member. Removing it would destroy the cluster."),
-        (["voter", "learner"], Step("add", "m2"), "etcd has a learner that was neither promoted nor removed: m1."),
+        (
+            ["voter", "learner"],
+            Step("add", "m2"),
+            "an earlier etcd membership change is unfinished, and left a learner (non-voting member): m1.",
+        ),
         (["voter"], Step("remove", "elsewhere"), "etcd has no member elsewhere."),
         ([], Step("add", "m0"), "the etcd member list is not available."),
     ],
@@ -186,7 +190,7 @@ def test_unstarted_member_is_labelled_with_its_peer_url() -> None:
     members = [*build(["voter", "voter", "voter"]), MemberView("id9", "", ("https://10.0.0.9:2380",), True, False)]
     decision = decide(members, Step("add", "cp5"))
     assert decision.reason == (
-        "etcd has a learner that was neither promoted nor removed: (unstarted, https://10.0.0.9:2380)."
+        "an earlier etcd membership change is unfinished, and left a learner (non-voting member): (unstarted, https://10.0.0.9:2380)."
     )
     assert decide(members, Step("remove", "https://10.0.0.9:2380")).allowed
 

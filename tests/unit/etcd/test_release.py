@@ -33,7 +33,7 @@ def test_the_digest_is_the_given_one_or_a_known_one() -> None:
     assert release.expected_digest("", "3.7.1", "amd64") == release.KNOWN_DIGESTS["3.7.1", "amd64"]
     with pytest.raises(QuorumError, match=r"E2311 .* 3\.7\.0 .* amd64"):
         release.expected_digest("", "3.7.0", "amd64")
-    with pytest.raises(QuorumError, match="E2311 the checksum 'md5:1' is not"):
+    with pytest.raises(QuorumError, match="E2311 the etcd archive checksum 'md5:1' is not"):
         release.expected_digest("md5:1", "3.7.1", "amd64")
 
 

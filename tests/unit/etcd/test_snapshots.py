@@ -52,7 +52,7 @@ def test_missing_directory_uses_the_free_space_of_its_parent(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    with pytest.raises(QuorumError, match=rf"E2346 a lot needs .* MiB, {tmp_path} has \d+ MiB free"):
+    with pytest.raises(QuorumError, match=rf"E2346 a lot needs .* MiB .* {tmp_path} has only \d+ MiB free"):
         snapshots.require_free_space("a lot", directory.format(tmp_path), 1 << 70)
     snapshots.require_free_space("nothing", directory.format(tmp_path), 0)
 
@@ -108,7 +108,7 @@ def test_unhashable_data_is_verified_by_revision_and_keys(tmp_path: Path) -> Non
     live, path = snapshots.parse_hash(LIVE), str(tmp_path / "snapshot.db")
     for status, wrong in (
         (STATUS, ""),
-        (STATUS.replace('"totalKey":6', '"totalKey":5'), "number of keys 5 instead of 6"),
+        (STATUS.replace('"totalKey":6', '"totalKey":5'), "number of keys of the restored data is 5 instead of 6"),
     ):
         runner = FakeRunner().on("snapshot status", Result(0, STATUS), Result(0, status))
         utl = EtcdUtl(runner.on("snapshot restore", Result(0)).on("hashkv", panic), "etcdutl")
@@ -126,9 +126,12 @@ def test_leftovers_of_a_killed_test_restore_are_removed(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("utl", "what"),
     [
-        (restored(status=STATUS.replace("22,", "21,")), "revision 21 instead of 22"),
-        (restored(status=STATUS.replace('"totalKey":6', '"totalKey":5')), "number of keys 5 instead of 6"),
-        (restored(HASH.replace("3768002405", "1")), "hash 1 instead of 3768002405"),
+        (restored(status=STATUS.replace("22,", "21,")), "revision of the restored data is 21 instead of 22"),
+        (
+            restored(status=STATUS.replace('"totalKey":6', '"totalKey":5')),
+            "number of keys of the restored data is 5 instead of 6",
+        ),
+        (restored(HASH.replace("3768002405", "1")), "hash of the restored data is 1 instead of 3768002405"),
     ],
 )
 def test_any_difference_fails_verification(tmp_path: Path, utl: EtcdUtl, what: str) -> None:

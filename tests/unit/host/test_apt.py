@@ -59,9 +59,12 @@ def test_a_repository_with_components_in_deb822_form() -> None:
     ("output", "advice"),
     [
         ("W: GPG error: x InRelease: The following signatures were invalid: EXPKEYSIG 234654DA9A296436", "expired"),
-        ("W: GPG error: x InRelease: The following signatures couldn't be verified: NO_PUBKEY 656052C9", "another key"),
+        (
+            "W: GPG error: x InRelease: The following signatures couldn't be verified: NO_PUBKEY 656052C9",
+            "expected key",
+        ),
         (f"{SQV} Signing key on 668E is bad: The primary key is not live   because: Expired on 2025-01-01", "expired"),
-        (f"{SQV} Missing key 775B56306A15, which is needed to verify signature.", "another key"),
+        (f"{SQV} Missing key 775B56306A15, which is needed to verify signature.", "expected key"),
         (
             f"{SQV} Policy rejected it   because: SHA1 is not considered secure since 2026-02-01",
             "default-sequoia.config",

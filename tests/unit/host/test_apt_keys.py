@@ -50,7 +50,7 @@ def test_key_far_from_expiry_is_not_downloaded(monkeypatch: pytest.MonkeyPatch) 
 def test_warning_if_no_renewed_key_is_available(monkeypatch: pytest.MonkeyPatch, now: float, said: str) -> None:
     text, (warning,) = renewed(monkeypatch, ENDS_IN_2027, ENDS_IN_2027, now)
     assert openpgp.expiry(text) == openpgp.expiry(ENDS_IN_2027)
-    assert said in warning and "https://example.com/key has no renewed key" in warning
+    assert said in warning and "available at https://example.com/key" in warning
 
 
 def test_older_key_from_a_mirror_does_not_replace_a_newer_one(monkeypatch: pytest.MonkeyPatch) -> None:

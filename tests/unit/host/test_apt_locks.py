@@ -61,7 +61,7 @@ def test_lock_timeout_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr(apt_locks, "LOCKS", (str(tmp_path / "free"), path))
     with (
         held(path) as pid,
-        pytest.raises(QuorumError, match=rf"E2415 timed out after 0 s: \S+ \(pid {pid}\) holds {path}\. Fix"),
+        pytest.raises(QuorumError, match=rf"E2415 timed out after 0 s: \S+ \(pid {pid}\) holds the lock {path}\. Fix"),
     ):
         apt_locks.wait_for_locks(0)
     apt_locks.wait_for_locks(0)

@@ -211,7 +211,7 @@ def test_files_of_running_containers_are_kept(prepared: Path) -> None:
         mounts.write("overlay /var/lib/containerd/tmp\\040mounts/1 overlay rw 0 0\n")
     runner = packages()
     apt_get, removal = host(runner, prepared)
-    with pytest.raises(QuorumError, match="E2418 /var/lib/containerd/tmp mounts/1 is still mounted"):
+    with pytest.raises(QuorumError, match=r"E2418 .* /var/lib/containerd/tmp mounts/1 is still mounted"):
         apt_get.remove(removal, [CONTAINERD], ["containerd"])
     assert not any(line.startswith("systemctl") or " purge --yes" in line for line in runner.lines())
     # Before the pods are gone there is something like that on every node, and only a prediction is asked for.
@@ -288,7 +288,7 @@ def test_mount_below_a_symlinked_directory_blocks_removal(prepared: Path) -> Non
     with (prepared / "proc/self/mounts").open("a") as mounts:
         mounts.write(f"overlay {prepared}/disk/1/rootfs overlay rw 0 0\n")
     apt_get, removal = host(packages(), prepared)
-    with pytest.raises(QuorumError, match=f"E2418 {prepared}/disk/1/rootfs is still mounted"):
+    with pytest.raises(QuorumError, match=f"E2418 .* {prepared}/disk/1/rootfs is still mounted"):
         apt_get.remove(removal, [CONTAINERD], [])
 
 

@@ -77,7 +77,7 @@ def test_entries_that_are_not_duplicates_are_kept(path: str, text: str) -> None:
     ],
 )
 def test_entry_with_additional_sources_is_an_error(path: str, text: str, more: str) -> None:
-    with pytest.raises(QuorumError, match=f"{path} lists https://docker.example.com/linux/debian together") as error:
+    with pytest.raises(QuorumError, match=f"E2424 .* https://docker.example.com/linux/debian in {path}") as error:
         disable_entries(path, text, SUITE)
     assert more in str(error.value)
 

@@ -116,7 +116,7 @@ def test_volumes_are_unmounted_too_where_the_directory_is_a_link(tmp_path: Path)
 def test_what_is_mounted_elsewhere_in_a_directory_is_not_emptied(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/var/log/pods/archive/2026.log")
     mounted(host, ["/var/log/pods/archive"])
-    with pytest.raises(QuorumError, match="E2117 /var/log/pods/archive is a mount point"):
+    with pytest.raises(QuorumError, match=r"E2117 .* /var/log/pods/archive is a mount point"):
         clean(programs(), host.disk)
     assert "/var/log/pods/archive/2026.log" in host.files()
 

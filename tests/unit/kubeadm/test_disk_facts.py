@@ -49,7 +49,7 @@ def test_an_init_that_did_not_end_names_its_node(tmp_path: Path) -> None:
 
 def test_empty_files_of_an_interrupted_write_do_not_count(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).worker().write(paths.KUBELET_CONFIG, "").disk)
-    assert host_state.classify(found.observed).reasons == (f"missing: {paths.KUBELET_CONFIG}",)
+    assert host_state.classify(found.observed).reasons == (f"missing files: {paths.KUBELET_CONFIG}",)
 
 
 def test_a_kubelet_with_its_certificates_elsewhere(tmp_path: Path) -> None:

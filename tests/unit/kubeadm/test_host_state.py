@@ -48,7 +48,7 @@ def test_a_manifest_of_somebody_else_alone_is_none() -> None:
 def test_a_control_plane_without_any_one_of_its_files_is_partial(path: str) -> None:
     current = classify(replace(CONTROL_PLANE, files=CONTROL_PLANE.files - {path}))
     assert (current.state, current.role) == (host_state.PARTIAL, host_state.CONTROL_PLANE)
-    assert current.reasons == (f"missing: {path}",)
+    assert current.reasons == (f"missing files: {path}",)
 
 
 def test_a_control_plane_whose_etcd_has_no_data_is_partial_and_has_lost_them() -> None:
@@ -134,7 +134,7 @@ def test_data_of_etcd_alone_is_partial_and_a_control_planes() -> None:
 
 def test_many_missing_files_make_a_short_sentence() -> None:
     current = classify(Observed(files=frozenset({f"{paths.PKI}/ca.key"})))
-    assert current.reasons[0].startswith(f"missing: {paths.KUBELET_CONF}, ")
+    assert current.reasons[0].startswith(f"missing files: {paths.KUBELET_CONF}, ")
     assert "more" in current.reasons[0]
     assert current.reasons[0].count(",") == host_state.MAX_LISTED_FILES - 1
 

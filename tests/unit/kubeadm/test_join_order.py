@@ -39,6 +39,6 @@ def test_each_member_before_has_its_own_time_and_need_not_serve_clients_yet(seco
 
 def test_nobody_asks_for_a_second_learner_when_the_time_is_over():
     etcd = Etcd({"10.0.0.120": 0, "10.0.0.12": 1000})
-    with pytest.raises(QuorumError, match=r"E2125 .* 10\.0\.0\.12 "):
+    with pytest.raises(QuorumError, match=r"E2125 .* 10\.0\.0\.12,"):
         etcd.wait_for("10.0.0.12", "10.0.0.13")
     assert sum(etcd.clock.slept) == 305

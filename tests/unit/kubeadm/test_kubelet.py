@@ -37,10 +37,10 @@ OTHERS = {**OLD_ETCD, "labels": {**OLD_ETCD["labels"], "io.kubernetes.pod.name":
     [
         (WANTED, [API, ETCD, OTHERS], []),
         (WANTED, [OLD_API, ETCD], ["kubelet is restarting kube-apiserver"]),
-        (WANTED, [API, OLD_API, ETCD], ["the old kube-apiserver is still running"]),  # it holds the port
+        (WANTED, [API, OLD_API, ETCD], ["the old kube-apiserver container is still running"]),  # it holds the port
         (WANTED, [API], ["kubelet is restarting etcd"]),
-        (WANTED[:1], [API, OLD_ETCD], ["not read the manifest of etcd"]),
-        ([], [OLD_API], ["manifest of kube-apiserver", "manifest of etcd"]),
+        (WANTED[:1], [API, OLD_ETCD], ["not read the etcd manifest"]),
+        ([], [OLD_API], ["kube-apiserver manifest", "etcd manifest"]),
     ],
 )
 def test_what_does_not_run_as_the_kubelet_wants_it(wanted: list[Json], running: list[Json], lacking: list[str]) -> None:
@@ -66,8 +66,8 @@ def test_a_component_works_with_its_settings_when_the_kubelet_knows_them_and_it_
     container = {"name": "etcd", "command": ["etcd", "--v=3"]}
     status = {"containerStatuses": [{"name": "etcd", "ready": False}]}
     one = {**pod("1", "etcd"), "spec": {"containers": [container]}, "status": status}
-    assert kubelet.not_ready_reasons([one], "etcd", ["--v=4"]) == ["the kubelet has not read the manifest of etcd yet"]
-    assert kubelet.not_ready_reasons([], "etcd", ["--v=3"]) == ["the kubelet has not read the manifest of etcd yet"]
+    assert kubelet.not_ready_reasons([one], "etcd", ["--v=4"]) == ["the kubelet has not read the etcd manifest yet"]
+    assert kubelet.not_ready_reasons([], "etcd", ["--v=3"]) == ["the kubelet has not read the etcd manifest yet"]
     assert kubelet.not_ready_reasons([one], "etcd", ["--v=3"]) == ["etcd is not ready with its new settings"]
     status["containerStatuses"][0]["ready"] = True
     assert kubelet.not_ready_reasons([one], "etcd", ["--v=3"]) == []

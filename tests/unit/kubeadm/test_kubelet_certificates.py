@@ -179,7 +179,7 @@ def test_an_approval_is_for_the_object_that_was_read(
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
     request = {"metadata": {"name": "csr-1", "resourceVersion": "7"}, "spec": spec()}
     (tmp_path / "status").write_text("0")
-    assert consider(request, NODES) == "approved csr-1 of system:node:w1"
+    assert consider(request, NODES) == "approved CSR csr-1 from system:node:w1"
     command, document = said.read_text().splitlines()
     assert "replace --raw" in command and "/csr-1/approval" in command
     sent = json.loads(document)
@@ -189,7 +189,9 @@ def test_an_approval_is_for_the_object_that_was_read(
 
 def test_what_is_decided_or_wrong_is_left_alone(spec: Spec) -> None:
     request = {"metadata": {"name": "csr-1"}, "spec": spec("DNS:cp1"), "status": {}}
-    assert consider(request, NODES) == "did not approve csr-1 of system:node:w1: its SANs do not match the node: cp1"
+    assert (
+        consider(request, NODES) == "did not approve CSR csr-1 from system:node:w1: its SANs do not match the node: cp1"
+    )
     request["status"] = {"conditions": [{"type": "Denied"}]}
     assert consider(request, NODES) == ""
 

@@ -216,10 +216,10 @@ def test_unmanaged_addon_is_skipped(tmp_path: Path, manager: str, unmanaged: dic
     ("broken", "why"),
     [
         ({"available": 0}, "metrics has 0 of 1 replicas available"),
-        ({"measured": "w2"}, f"{METRICS_PATH} has no metrics for w1"),
+        ({"measured": "w2"}, f"the API {METRICS_PATH} has no metrics for node w1"),
         (
             {"verified": Result(1, "", "failed calling webhook: refused")},
-            "its admission webhook is not ready: failed calling",
+            "the add-on's admission webhook is not ready: failed calling",
         ),
     ],
 )

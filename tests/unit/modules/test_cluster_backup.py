@@ -163,7 +163,7 @@ def test_backup_can_be_restored(params: dict[str, Any], tmp_path: Path) -> None:
 
 
 def test_failed_snapshot_verification_leaves_no_files(params: dict[str, Any]) -> None:
-    with pytest.raises(QuorumError, match=r"E2345 .*hash 6 instead of 5"):
+    with pytest.raises(QuorumError, match=r"E2345 .*hash .* 6 instead of 5"):
         cluster_backup.run(FakeModule(params), programs(restored_hash=6))
     assert os.listdir(params["directory"]) == []
 
@@ -230,7 +230,7 @@ def test_check_mode_validates_without_writing(params: dict[str, Any], etcd: Save
     assert not os.path.exists(params["directory"])
     for member in etcd.members:
         member.alarm = "NOSPACE"
-    with pytest.raises(QuorumError, match=r"E2340 .*: cp1 .*NOSPACE.*; cp2 .* Fix: Check these members"):
+    with pytest.raises(QuorumError, match=r"E2340 .* cp1 .*NOSPACE.* cp2 .* Fix: "):
         cluster_backup.run(FakeModule(params, True), programs())
 
 

@@ -217,7 +217,7 @@ def test_a_damaged_snapshot_is_refused(backup: Backup) -> None:
 
 
 def test_snapshot_with_different_etcd_keys_is_refused(tmp_path: Path, runner: FakeRunner) -> None:
-    with pytest.raises(QuorumError, match=r"E2348 .*number of keys 3 instead of 4"):
+    with pytest.raises(QuorumError, match=r"E2348 .*number of keys is 3 instead of 4"):
         Backup(tmp_path, runner, keys=4).restore()
 
 
@@ -234,7 +234,9 @@ def test_free_space_is_checked_before_writing(backup: Backup, tmp_path: Path, mo
     data = tmp_path / "not yet there" / "etcd"
     backup.restore(data_directory=str(data), check_mode=True)
     monkeypatch.setattr(snapshots, "SPARE_MIB", 10**9)
-    with pytest.raises(QuorumError, match=rf"E2346 .* 0 MiB .* needs 1000000000 MiB, {tmp_path} has \d+ MiB free"):
+    with pytest.raises(
+        QuorumError, match=rf"E2346 .* 0 MiB .* needs 1000000000 MiB .* {tmp_path} has only \d+ MiB free"
+    ):
         backup.restore(data_directory=str(data))
     assert os.listdir(backup.pki) == []
     backup.restore()

@@ -191,6 +191,9 @@ def test_second_ca_is_never_created(site: Site, tmp_path: Path) -> None:
     (tmp_path / "etcd1/ca.key").unlink()
     (tmp_path / "etcd2/server.key").unlink()
     plan = site.plan()
-    assert plan["problem"] == "no etcd host has the CA key any more; restore it from a backup"
+    assert (
+        plan["problem"]
+        == "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
+    )
     with pytest.raises(QuorumError, match="E2321"):
         site.sign(plan)

@@ -50,18 +50,20 @@ def test_unhealthy_cluster_does_not_fail_by_default(etcd: FakeEtcd) -> None:
 
 def test_error_names_unhealthy_members(etcd: FakeEtcd) -> None:
     etcd.member("cp2").up = False
-    with pytest.raises(QuorumError, match="E2305 timed out after 0 s: cp2 is unhealthy"):
+    with pytest.raises(QuorumError, match="E2305 timed out after 0 s: etcd member cp2 is unhealthy"):
         run(FakeModule(options(etcd, healthy=True)), etcd)
 
 
 def test_error_names_missing_members(etcd: FakeEtcd) -> None:
-    with pytest.raises(QuorumError, match="cp4 is not a member"):
+    with pytest.raises(QuorumError, match="cp4 is not an etcd member"):
         run(FakeModule(options(etcd, members=["cp1", "cp2", "cp4"])), etcd)
 
 
 def test_safe_step_is_allowed_with_a_reason(etcd: FakeEtcd) -> None:
     result = run(FakeModule(options(etcd, healthy=True, step=step("restart", "cp2"))), etcd)
-    assert result["decision"] == ("restarting cp2 is safe: 2 of 3 voting members would be healthy, 2 are needed.")
+    assert result["decision"] == (
+        "restarting cp2 is safe: 2 of 3 voting members would be healthy, and quorum requires 2."
+    )
 
 
 def test_step_that_endangers_quorum_is_refused(etcd: FakeEtcd) -> None:
@@ -72,7 +74,7 @@ def test_step_that_endangers_quorum_is_refused(etcd: FakeEtcd) -> None:
 
 def test_step_considers_control_plane_health(etcd: FakeEtcd) -> None:
     hosts = [{"name": "cp1", "healthy": True}, {"name": "cp2", "healthy": False}]
-    with pytest.raises(QuorumError, match="without cp1 no control plane is fully healthy"):
+    with pytest.raises(QuorumError, match="no control plane other than cp1 is fully healthy"):
         run(FakeModule(options(etcd, step=step("restart", "cp1"), control_planes=hosts)), etcd)
 
 

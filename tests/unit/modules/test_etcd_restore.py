@@ -126,7 +126,7 @@ def test_verify_only_and_check_mode_change_nothing(site: Site, overrides: dict[s
 def test_unknown_member_and_mismatching_snapshot_are_refused(site: Site) -> None:
     with pytest.raises(QuorumError, match=r"E2334 e9 "):
         site.run(name="e9")
-    with pytest.raises(QuorumError, match=r"E2348 .*revision 7 instead of 8"):
+    with pytest.raises(QuorumError, match=r"E2348 .*revision is 7 instead of 8"):
         site.run(expected={"revision": 8})
     assert site.restores() == []
 

@@ -182,7 +182,7 @@ def test_waits_for_restarting_static_pods(tmp_path: Path, monkeypatch: pytest.Mo
     Host(tmp_path).write(f"{paths.MANIFESTS}/etcd.yaml")
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": []})))
     monkeypatch.setattr(kubelet, "pods", lambda disk: [])
-    with pytest.raises(QuorumError, match=r"E2211 .*: the kubelet has not read the manifest of etcd yet"):
+    with pytest.raises(QuorumError, match=r"E2211 .*: the kubelet has not read the etcd manifest yet"):
         check_health(tmp_path, runner, **only)
 
     def refused(disk: object) -> list[dict[str, Any]]:
@@ -213,7 +213,7 @@ def test_static_pods_are_checked_before_the_api_server(tmp_path: Path, monkeypat
     monkeypatch.setattr(kubelet, "pods", lambda disk: calls.append("kubelet") or [static_pod("new", "kube-apiserver")])
     monkeypatch.setattr(kube_health, "api_server_problem", lambda *_unused: calls.append("API server") or "")
     result = check_health(tmp_path, runner, check=True, api_servers=["10.0.0.11:6443"], **only)
-    assert result["missing"] == ["the old kube-apiserver is still running"]
+    assert result["missing"] == ["the old kube-apiserver container is still running"]
     assert calls == ["kubelet", "API server"], "otherwise the old API server could respond before it stops"
 
 

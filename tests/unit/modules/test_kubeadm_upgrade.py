@@ -149,7 +149,7 @@ def test_check_mode_and_idempotence(tmp_path: Path) -> None:
     done = host.run(command)
     assert predicted == done
     assert done["reasons"] == [
-        *(f"{name} is 1.36.3" for name in COMPONENTS),
+        *(f"{name} is at version 1.36.3" for name in COMPONENTS),
         "the version in kubeadm-config is 1.36.3",
         "the kubelet is 1.36.3",
     ]
@@ -221,7 +221,7 @@ def test_upgrade_needs_free_space_for_the_etcd_backup(
     command = FakeCommand(host)
     usage = shutil.disk_usage(tmp_path)
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: usage._replace(free=127 * MIB))
-    with pytest.raises(QuorumError, match=r"E2346 kubeadm's copy of etcd's data needs 128 MiB, .* has 127 MiB free"):
+    with pytest.raises(QuorumError, match=r"E2346 .* needs 128 MiB .* has only 127 MiB free"):
         host.run(command, check_mode)
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: usage._replace(free=128 * MIB))
     host.run(command, check_mode)
