@@ -34,7 +34,6 @@ OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     "kube_allow_small_disk": (("E0821",), "Continue although a file system has too little free space."),
     "kube_allow_local_resolver": (("E0848",), "Continue although pods would get no usable DNS server from their host."),
     "kube_allow_closed_ports": (("E0850",), "Continue although the firewall of a new host blocks cluster traffic."),
-    "kube_allow_pod_security_violations": (("E2594",), "Enforce a Pod Security level that running pods violate."),
     "kube_allow_not_ready": (("E1010",), "Continue although a node is NotReady."),
 }
 """For each override variable: the codes of the checks that it disables, and its description."""

@@ -488,6 +488,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by="control_planes",
         ),
         Variable(
+            "kube_allow_pod_security_violations",
+            "bool",
+            False,
+            "Enforce that level although running pods violate it.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_control_plane_files",
             "records",
             [],

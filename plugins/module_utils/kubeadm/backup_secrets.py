@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 from collections.abc import Mapping, Sequence
 
@@ -16,6 +15,7 @@ from ..etcd import backups, encryption
 from ..etcd.data_directory import is_inside
 from ..host import files as host_files
 from ..host import sealed
+from .control_plane_files import parse_index
 
 
 def encryption_config_path(runner: Runner, manifest_path: str) -> str:
@@ -32,10 +32,10 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
 
     A missing managed file does not prevent a backup, because cluster.yml can write it again.
     """
-    listed = _parse_index(Disk().read(paths.FILE_INDEX))
+    listed = parse_index(Disk().read(paths.FILE_INDEX))
     problems = [f"{path} is missing" for path in listed or () if not os.path.exists(path)]
     if listed is None:
-        problems.append(f"{paths.FILE_INDEX} is not a JSON list")
+        problems.append(f"{paths.FILE_INDEX} is corrupt")
     directories = [*backups.PKI_DIRECTORIES, paths.MANAGED_FILES]
     files = sorted({encryption_config, *(listed or ())} - {""})
     elsewhere = [path for path in files if not any(is_inside(path, directory) for directory in directories)]
@@ -46,7 +46,7 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
 
 def managed_files(secrets: bytes) -> list[str]:
     """The host paths of the managed files in a backup."""
-    listed = _parse_index(sealed.read_text(secrets, paths.FILE_INDEX.lstrip("/"))) or []
+    listed = parse_index(sealed.read_text(secrets, paths.FILE_INDEX.lstrip("/"))) or {}
     found = (f"/{name}" for name in sealed.files(secrets))
     return sorted(path for path in found if path in listed or is_inside(path, paths.MANAGED_FILES))
 
@@ -56,11 +56,3 @@ def restore_missing(secrets: bytes, files: Sequence[str]) -> list[str]:
     if not os.path.isdir(paths.MANAGED_FILES):  # create it with its original mode
         sealed.unpack(secrets, paths.MANAGED_FILES, without=managed_files(secrets))
     return [written for path in files if not Disk().has_content(path) for written in sealed.unpack(secrets, path)]
-
-
-def _parse_index(text: str) -> list[str] | None:
-    try:
-        listed = json.loads(text or "[]")
-    except ValueError:
-        return None
-    return [str(path) for path in listed] if isinstance(listed, list) else None

@@ -8,7 +8,6 @@ tells backups which files to include. A file that leaves the inventory stays on 
 
 from __future__ import annotations
 
-import contextlib
 import difflib
 import hashlib
 import json
@@ -81,9 +80,16 @@ def _anonymous_section(content: str) -> str:
 
 def index(disk: Disk) -> dict[str, str]:
     """The recorded fingerprints by path."""
-    with contextlib.suppress(ValueError, TypeError):
-        return dict(json.loads(disk.read(paths.FILE_INDEX)))
-    return {}
+    return parse_index(disk.read(paths.FILE_INDEX)) or {}
+
+
+def parse_index(text: str) -> dict[str, str] | None:
+    """None if the index is corrupt."""
+    try:
+        entries = json.loads(text or "{}")
+    except ValueError:
+        return None
+    return entries if isinstance(entries, dict) else None
 
 
 def read(disk: Disk, path: str) -> File | None:

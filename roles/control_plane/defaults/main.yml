@@ -14,7 +14,7 @@ control_plane_first: "{{ quorum_plan.first_control_plane | default(inventory_hos
 control_plane_endpoint: "{{ quorum_plan.endpoint | default('') }}"
 control_plane_sans: "{{ quorum_plan.api_server_sans | default([]) }}"
 control_plane_documents: []
-control_plane_managed_files: "{{ quorum_plan.files | default([]) + kube_control_plane_files }}"
+control_plane_managed_files: "{{ kube_control_plane_files }}"
 control_plane_load_balancers: "{{ quorum_plan.load_balancer.hosts | default([]) }}"
 control_plane_etcd_endpoints: "{{ quorum_plan.etcd.endpoints | default([]) }}"
 control_plane_local_etcd: "{{ control_plane_etcd_endpoints | length == 0 }}"

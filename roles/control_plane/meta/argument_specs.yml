@@ -145,8 +145,7 @@ argument_specs:
         elements: dict
         no_log: true
         description: >-
-          Files that C(tasks_from=files) and C(tasks_from=change) write, in the form of C(kube_control_plane_files). The default
-          adds the generated files to that variable.
+          Files that C(tasks_from=files) and C(tasks_from=change) write, in the form of C(kube_control_plane_files).
       control_plane_timeouts:
         type: dict
         description: The C(timeouts) of the kubeadm configuration.

@@ -3,4 +3,4 @@
   quorum.kubernetes.kubeadm_config:
     documents: []
     part: files
-    files: "{{ query('quorum.kubernetes.control_plane_files', *control_plane_managed_files) }}"
+    files: "{{ __control_plane_files }}"

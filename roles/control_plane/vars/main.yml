@@ -1,6 +1,8 @@
 ---
 # The components to reconfigure on this host, or all of them if there is no plan. A new apiserver.crt needs no restart.
 __control_plane_changes: "{{ quorum_plan.changes[inventory_hostname] | default(['all']) }}"
+__control_plane_files: >-
+  {{ quorum_plan.files | default([]) + query('quorum.kubernetes.control_plane_files', *control_plane_managed_files) }}
 # The other control planes. The node IP of an unreachable one may be unknown.
 __control_plane_others: >-
   {{ quorum_plan.hosts | default({}) | dict2items | rejectattr('key', 'equalto', inventory_hostname)

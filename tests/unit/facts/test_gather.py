@@ -37,6 +37,7 @@ PARAMS: gather.Options = {
     "resolve": [],
     "resolver_file": "",
     "ports": [6443],
+    "files": [],
     "paths": ["/"],
     "api_timeout": 0,
 }

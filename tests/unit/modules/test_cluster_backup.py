@@ -271,7 +271,7 @@ def test_only_missing_managed_files_are_restored(params: dict[str, Any], tmp_pat
     key.parent.chmod(0o700)
     for file in (policy, lost, edited):
         file.write_text("old")
-    Path(paths.FILE_INDEX).write_text(json.dumps([str(key), str(lost), str(edited)]))
+    Path(paths.FILE_INDEX).write_text(json.dumps(dict.fromkeys(map(str, (key, lost, edited)), "")))
     created = cluster_backup.run(FakeModule(params), runner)
     shutil.rmtree(key.parent)
     lost.unlink()

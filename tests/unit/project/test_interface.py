@@ -22,7 +22,8 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
     if isinstance(promised, dict):
         if not isinstance(now, dict):
             return [place]
-        added = [name for name, kind in now.items() if "required" in str(kind).split() and name not in promised]
+        new_options = {name: kind for name, kind in now.items() if isinstance(kind, str) and name not in promised}
+        added = [name for name, kind in new_options.items() if "required" in kind.split()]
         return [f"{place} {name} is required now" for name in added] + [
             one for name, kind in promised.items() for one in missing(kind, now.get(name), f"{place} {name}")
         ]

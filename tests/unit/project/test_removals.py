@@ -103,7 +103,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "In a directory that this run made, or one that is this collection's by its name.": (
         "module_utils/kubeadm/journal.py Journal.end: remove",
-        "modules/kubeadm_config.py Host._generate: remove",
+        "module_utils/kubeadm/reconfiguration.py Host._generate: remove",
         "module_utils/api/charts.py _extract: open, os.fchmod",
         "module_utils/api/charts.py obtain: os.replace",
         "module_utils/api/charts.py patched: open, shutil.copyfile",
@@ -148,6 +148,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/etcd/encryption.py restore: os.chmod",
         "module_utils/kubeadm/cleanup.py _move_unmanaged: shutil.move",
         "module_utils/kubeadm/cleanup.py restore_saved_pki: clear",
+    ),
+    "Control plane files: E1091 protects manual changes, and only files in the index are removed.": (
+        "module_utils/kubeadm/control_plane_files.py remove_all: clear, remove",
+        "module_utils/kubeadm/control_plane_files.py write: os.chmod",
     ),
     "kubeadm's own file, as it was before.": ("module_utils/kubeadm/journal.py Journal._write: os.chmod",),
     "No file, but a setting of the kernel or an object of the cluster.": (
