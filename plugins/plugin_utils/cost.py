@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The costs of a run: round trips, results and changes of each host, and the controller's CPU time."""
+"""Run statistics: round trips, task results and changes per host, and the controller's CPU time."""
 
 from __future__ import annotations
 

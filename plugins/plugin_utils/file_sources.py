@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reads the files on the controller that kube_control_plane_files names. They may be encrypted with ansible-vault."""
+"""Reads the `src` files of kube_control_plane_files on the controller. They may be encrypted with ansible-vault."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ..module_utils.kubeadm.control_plane_files import MAX_BYTES
 
 
 def read(values: Iterable[object], loader: DataLoader) -> dict[str, Source]:
-    """The file of each `src` in these values of the variable. Malformed values are skipped: a check reports them."""
+    """Read every `src` file, keyed by path. Malformed entries are skipped, because a preflight check reports them."""
     entries = (entry for value in values if isinstance(value, list) for entry in value)
     sources = {str(entry["src"]) for entry in entries if isinstance(entry, Mapping) and "src" in entry}
     return {path: _read(path, loader) for path in sources}

@@ -43,7 +43,10 @@ def problems(path: str, text: str) -> Iterator[SkippedSource]:
             name, _equals, value = (part.strip() for part in line.partition("="))
             if name.startswith(_PREFIXES) and re.search(r"(^|\s)[#;](\s|$)|\s[#;]", value) and not _is_literal(value):
                 message = f"has a comment after {name}, and Ansible reads it as part of the value"
-                fix = "move the comment to its own line; if it is part of a passphrase in use, quote the whole value"
+                fix = (
+                    "move the comment to its own line; if the text belongs to the "
+                    "value (such as an existing passphrase), quote the whole value"
+                )
                 yield SkippedSource(path, number, message, fix, code="W0946")
         elif ":" not in section:  # on a host's line, a # starts a comment even inside a word
             host, *words = shlex.split(line, comments=True)

@@ -50,7 +50,10 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[SkippedSource, ...]
         ):
             problems += [] if any(problem.is_fatal for problem in problems) else further_problems
     except AttributeError as error:
-        message = f"was not checked for skipped sources, because this ansible-core has no attribute {error.name}"
+        message = (
+            "skipped inventory files cannot be detected with this "
+            f"ansible-core version (missing attribute {error.name})"
+        )
         return (
             SkippedSource(
                 "inventory", 0, message, "read Ansible's own warnings, or update this collection", code="W0128"
@@ -84,7 +87,10 @@ class _Checker:
         if "," in source and not os.path.exists(source):
             if any(os.path.isfile(part.strip()) for part in source.split(",")):
                 yield SkippedSource(
-                    source, 0, "is read as a list of hosts, not of files", "pass each file with its own -i"
+                    source,
+                    0,
+                    "contains a comma, so Ansible reads it as a list of hosts",
+                    "pass each file with its own -i",
                 )
             return
         files = [path for path in _files(source) if _first_entry(path)]

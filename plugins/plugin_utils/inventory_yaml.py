@@ -57,10 +57,10 @@ class _Checker:
                 continue  # a YAML anchor that other entries refer to
             is_scalar_or_list = not isinstance(value, MappingNode) and value.tag != _NULL
             if is_top_level and name not in GROUPS and (name in VARIABLES or is_scalar_or_list):
-                self._add(key, f"has {name}, which is not a group", "move variables to group_vars/all")
+                self._add(key, f"the top-level key {name} is not a group", "move variables to group_vars/all")
                 return
             if is_scalar_or_list:
-                self._add(key, f"has no hosts: section in group {name}", f"list the hosts under hosts: in {name}")
+                self._add(key, f"group {name} has no 'hosts' section", f"list the hosts of {name} under 'hosts'")
             elif isinstance(value, MappingNode):
                 self._defined_groups.add(name)
                 self._check_group(name, value)
@@ -69,16 +69,27 @@ class _Checker:
         """Warn about child groups without hosts. They are valid, but are often misplaced hosts."""
         for name, key in self._children.items():
             if name not in self._defined_groups:
-                fix = f"list a host under hosts:, or define an empty group as {name}: {{hosts: {{}}}}"
-                self._add(key, f"has {name} under children:, which is a group without hosts", fix, "W0126")
+                fix = (
+                    "if it is a host, move it under 'hosts'; "
+                    f"otherwise define the empty group as {name}: {{hosts: {{}}}}"
+                )
+                self._add(
+                    key, f"{name} is listed under 'children', so Ansible reads it as an empty group", fix, "W0126"
+                )
 
     def _check_group(self, group: str, node: MappingNode) -> None:
         for name, key, value in self._entries(node):
             if name not in _SECTIONS:
-                self._add(key, f"has {name} directly in group {group}", "move it under hosts:, children: or vars:")
+                self._add(
+                    key, f"group {group} has the unexpected key {name}", "move it under 'hosts', 'children' or 'vars'"
+                )
                 return
             if isinstance(value, SequenceNode):
-                self._add(key, f"has a list in {name} of group {group}", "use NAME: entries without a dash")
+                self._add(
+                    key,
+                    f"'{name}' of group {group} is a list, not a mapping",
+                    "write each entry as 'NAME:', without a dash",
+                )
             elif not isinstance(value, MappingNode):
                 if value.tag != _NULL:
                     self._check_name(value)  # a single name needs no colon
@@ -91,19 +102,29 @@ class _Checker:
             else:
                 for variable, variable_value in value.value:
                     if variable.value in ("hosts", "children") and isinstance(variable_value, MappingNode):
-                        self._add(variable, f"has {variable.value}: under vars:", "move it to the level of vars:")
+                        self._add(
+                            variable,
+                            f"'{variable.value}' is nested under 'vars'",
+                            "indent it to the same level as 'vars'",
+                        )
 
     def _check_hosts(self, node: MappingNode) -> None:
         for name, key, value in self._entries(node):
             if name in _SECTIONS or name in VARIABLES or name.startswith("ansible_"):
-                self._add(key, f"has {name} under hosts:, where Ansible reads it as a host", "correct its indentation")
+                self._add(
+                    key, f"{name} is listed under 'hosts', so Ansible reads it as a host", "correct its indentation"
+                )
             elif isinstance(value, MappingNode):
                 for variable, child in value.value:
                     if isinstance(child, yaml.ScalarNode):
                         line = variable.start_mark.line + 1
                         self.problems += self._host_values.conflict(name, str(variable.value), child.value, line)
             elif value.value and value.tag != _NULL:
-                self._add(key, f"has a scalar value for host {name}", f"use {name}: {{ansible_host: ADDRESS}}")
+                self._add(
+                    key,
+                    f"the value of host {name} is not a mapping of variables",
+                    f"use {name}: {{ansible_host: ADDRESS}}",
+                )
 
     def _entries(self, node: MappingNode) -> list[tuple[str, Node, Node]]:
         """The name, key and value of each entry, with merge keys (`<<`) resolved."""
@@ -119,9 +140,13 @@ class _Checker:
 
     def _check_name(self, key: Node) -> None:
         if key.tag != _STRING:
-            self._add(key, f"has the name {key.value}, which YAML does not read as a string", "put it in quotes")
+            self._add(key, f"YAML does not read the name {key.value} as a string", "put it in quotes")
         elif len(key.value.split()) > 1:
-            self._add(key, f"has a space in the name {key.value.split()[0]}", "use one name and a colon per line")
+            self._add(
+                key,
+                f"the name that starts with {key.value.split()[0]} contains a space",
+                "put each name on its own line, followed by a colon",
+            )
 
     def _add(self, node: Node, message: str, fix: str, code: str = "E0118") -> None:
         self.problems.append(SkippedSource(self._path, node.start_mark.line + 1, message, fix, code=code))

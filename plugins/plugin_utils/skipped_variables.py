@@ -49,7 +49,7 @@ def find(
                 fix = f"move its content to {kind}/{owner}{suffix}.yml"
             else:
                 fix = f"move {kind} into {min(searched)}" if directory in outer else f"pass {directory} with -i"
-            message = f"sets {', '.join(sorted(missing))}, but Ansible ignores it because of its name or location"
+            message = f"sets {', '.join(sorted(missing))}, but Ansible ignores the file because of its name or location"
             # A file such as all.yml.prod is often disabled on purpose, but kube_version is always required.
             blocks = IF_CLUSTER_IS_NEW if _VARIANT.search(file.name) else UNLESS_CLUSTER_EXISTS
             yield SkippedSource(

@@ -20,18 +20,18 @@ from .endpoints import PORTS, free_port
 from .findings import Finding
 from .releases import target, untested
 
-NAME, ADDRESSES, PROXY = "kube_addons", "kube_load_balancer_addresses", "kube_proxy_config"
+ADDONS, ADDRESSES, PROXY_CONFIG = "kube_addons", "kube_load_balancer_addresses", "kube_proxy_config"
 LB_ADDON = "load-balancer"
 _USE_FREE_ADDRESSES = "choose unused addresses in the node network"
 
 
 def check_addon_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that each entry names a known add-on."""
-    for name in inventory.strings(NAME):
+    for name in inventory.strings(ADDONS):
         if name not in inventory.addons:
             similar = closest(name, inventory.addons)
             fix = f"change it to {similar}" if similar else f"use one of {', '.join(inventory.addons)}"
-            yield about(inventory, "E0460", NAME, "is not an add-on of this collection", fix, observed=show(name))
+            yield about(inventory, "E0460", ADDONS, "is not an add-on of this collection", fix, observed=show(name))
 
 
 def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
@@ -41,7 +41,9 @@ def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
         min_version = str(addon["kubernetes"])
         if desired and versions.minor_number(desired.line) < versions.minor_number(min_version):
             problem = f"needs Kubernetes {min_version} or later, but kube_version is {desired}"
-            yield about(inventory, "E0461", NAME, problem, "remove it until you have upgraded", observed=name)
+            yield about(
+                inventory, "E0461", ADDONS, problem, "remove the add-on until the cluster is upgraded", observed=name
+            )
         if "tested" in addon:
             yield from untested(inventory, "W0475", f"the {name} add-on", str(addon["tested"]), "collection release")
 
@@ -53,14 +55,14 @@ def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
         name for name, addon in addons.enabled_addons(inventory).items() if addon.get("checks_kubelets")
     ]
     if verifying_addons and settings.get(addons.SERVER_TLS_BOOTSTRAP) is False:
-        problem = f"disables the signed kubelet serving certificates that {verifying_addons[0]} verifies"
+        problem = f"disables the signed kubelet serving certificates that {verifying_addons[0]} requires"
         yield about(
             inventory,
             "E0462",
             "kube_kubelet_config",
             problem,
             "remove it",
-            observed=f"{addons.SERVER_TLS_BOOTSTRAP} false",
+            observed=f"{addons.SERVER_TLS_BOOTSTRAP}: false",
         )
 
 
@@ -70,7 +72,9 @@ def check_required_variables(inventory: Inventory) -> Iterator[Finding]:
         variable = str(addon.get("needs", ""))
         if variable and not inventory.value(variable):
             fix = "list unused addresses in the node network, such as [10.0.0.200-10.0.0.220]"
-            yield about(inventory, "E0463", variable, f"is empty, but the {name} add-on needs it", fix)
+            yield about(
+                inventory, "E0463", variable, f"contains no addresses, but the {name} add-on needs at least one", fix
+            )
 
 
 def _networks_of(text: str) -> tuple[IPNetwork, ...]:
@@ -102,10 +106,10 @@ def check_load_balancer_addresses(inventory: Inventory) -> Iterator[Finding]:
 
 def check_strict_arp(inventory: Inventory) -> Iterator[Finding]:
     """Check for strictARP in IPVS mode. Without it, every node would answer ARP requests for all Service IPs."""
-    is_strict = nested(inventory.mapping(PROXY), "ipvs", "strictARP") is True
+    is_strict = nested(inventory.mapping(PROXY_CONFIG), "ipvs", "strictARP") is True
     if LB_ADDON in addons.enabled_addons(inventory) and inventory.text("kube_proxy_mode") == "ipvs" and not is_strict:
         problem = "lacks strictARP, so in IPVS mode every node would answer ARP requests for LoadBalancer IPs"
-        yield about(inventory, "E0466", PROXY, problem, "add ipvs: {strictARP: true}, or use nftables mode")
+        yield about(inventory, "E0466", PROXY_CONFIG, problem, "add ipvs: {strictARP: true}, or use nftables mode")
 
 
 def check_host_port_conflicts(inventory: Inventory) -> Iterator[Finding]:
@@ -129,8 +133,8 @@ def _cilium_assigns_ips(inventory: Inventory) -> bool:
 def check_single_load_balancer(inventory: Inventory) -> Iterator[Finding]:
     """Check that only one controller assigns LoadBalancer IPs."""
     if LB_ADDON in addons.enabled_addons(inventory) and _cilium_assigns_ips(inventory):
-        problem = "conflicts with Cilium, which kube_cilium_values also configures to assign LoadBalancer IPs"
-        yield about(inventory, "E0469", NAME, problem, "remove the add-on or those Cilium values", observed=LB_ADDON)
+        problem = "conflicts with Cilium, which also assigns LoadBalancer IPs (see kube_cilium_values)"
+        yield about(inventory, "E0469", ADDONS, problem, "remove the add-on or those Cilium values", observed=LB_ADDON)
 
 
 def check_cilium_host_ports(inventory: Inventory) -> Iterator[Finding]:
@@ -165,8 +169,8 @@ def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]
     for name, addon in addons.enabled_addons(context.inventory).items():
         if addon.get("checks_kubelets"):
             problem = "needs signed kubelet serving certificates, which upgrade.yml does not set up"
-            fix = "run cluster.yml with the current kube_version first, or add it after the upgrade"
-            yield about(context.inventory, "E0467", NAME, problem, fix, observed=name)
+            fix = "run cluster.yml with the current kube_version first, or enable the add-on after the upgrade"
+            yield about(context.inventory, "E0467", ADDONS, problem, fix, observed=name)
 
 
 def check_pod_network(context: Context) -> Iterator[Finding]:
@@ -174,8 +178,8 @@ def check_pod_network(context: Context) -> Iterator[Finding]:
     inventory = context.inventory
     is_new = context.purpose == BUILD and not context.existing()
     if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.enabled_addons(inventory):
-        problem = "needs a pod network, which a new cluster with kube_network_plugin: none does not have"
-        yield about(inventory, "E0468", NAME, problem, "add it once the pod network is running", observed=LB_ADDON)
+        problem = "needs a pod network, but kube_network_plugin is none, so the new cluster will have no CNI plugin"
+        yield about(inventory, "E0468", ADDONS, problem, "enable it after installing a CNI plugin", observed=LB_ADDON)
 
 
 HOST_RULES = (

@@ -36,7 +36,7 @@ def check_address_assigned(context: Context) -> Iterator[Finding]:
                 fix = (
                     "correct kube_node_ip" if name == "kube_node_ip" else "set kube_node_ip to an address of this host"
                 )
-                problem = f"is not on any interface (the host has {assigned})"
+                problem = f"is not assigned to any interface (the host has {assigned})"
                 yield about(context.inventory, "E0207", name, problem, fix, host=host, observed=text)
 
 
@@ -54,7 +54,7 @@ def check_address_unchanged(context: Context) -> Iterator[Finding]:
             fix = "assign the address to the host again, if necessary as a secondary address"
             if not set(inventory.control_planes) <= set(moved):  # removing a node needs a working control plane
                 fix += ", or remove the node (remove_node.yml) and add it again"
-            problem = f"was configured when the node joined, but is not on any interface (the host has {assigned})"
+            problem = f"was the node IP at join time, but is no longer assigned (the host has {assigned})"
             yield Finding("E1035", "address", moved[host], problem, fix, host)
         elif (
             facts.state == COMPLETE
@@ -62,7 +62,10 @@ def check_address_unchanged(context: Context) -> Iterator[Finding]:
             and current_address
             and parse_address(current_address) != parse_address(facts.built_with)
         ):
-            problem = f"differs from {facts.built_with}, the address that the node joined with; it cannot be changed"
+            problem = (
+                f"differs from {facts.built_with}, "
+                "the address that the node joined with, and a node IP cannot be changed"
+            )
             fix = f"set kube_node_ip: {facts.built_with}, or remove the node and add it again"
             yield Finding("W1036", "address", current_address, problem, fix, host)
 
@@ -73,7 +76,7 @@ def check_address_known(context: Context) -> Iterator[Finding]:
     servers = {*inventory.control_planes, *inventory.load_balancers, *inventory.etcd_hosts}
     for host in inventory.hosts:
         facts = context.facts.get(host)
-        # A removal or a maintenance does not need the address of an unreachable host.
+        # Node removal and maintenance do not need the address of an unreachable host.
         if context.addresses(host) or (facts is None and (context.maintains or host not in servers)):
             continue
         assigned = ", ".join(address.address for address in facts.addresses or ()) or "none" if facts else ""
@@ -98,7 +101,7 @@ def check_ip_families(context: Context) -> Iterator[Finding]:
     for host, _facts in context.found(context.inventory.nodes):
         assigned = {address.version for text in context.addresses(host) if (address := parse_address(text))}
         for family in sorted(required - assigned) if assigned else ():
-            problem = f"has no IPv{family} address but kube_pod_subnet has an IPv{family} CIDR"
+            problem = f"has no IPv{family} address, but kube_pod_subnet has an IPv{family} CIDR"
             fix = f"assign one, set kube_node_ip to both addresses (IPV4,IPV6), or remove the IPv{family} CIDR"
             yield Finding("E0313", "", "", problem, fix, host)
 
@@ -137,7 +140,7 @@ def check_endpoint_name(context: Context) -> Iterator[Finding]:
         if answers is None:
             continue
         if not answers:
-            fix = "add it to DNS, or to /etc/hosts on every node"
+            fix = "add the name to DNS, or to /etc/hosts on every node"
             yield Finding("E0405", "", "", f"cannot resolve {endpoint.host}", fix, host)
             continue
         reference = reference or (host, answers)
@@ -153,7 +156,9 @@ def check_stable_endpoint(context: Context) -> Iterator[Finding]:
     is_first = context.purpose == BUILD and not context.existing()
     if is_first and inventory.control_planes and plan_endpoint.kind_of(inventory) == plan_endpoint.DIRECT:
         host = inventory.control_planes[0]
-        problem = "its address becomes the API endpoint, which must be changed to add high availability later"
+        problem = (
+            "this host's IP address becomes the API endpoint, so adding high availability later requires a new endpoint"
+        )
         fix = "to avoid this, set kube_api_endpoint to a DNS name and port, such as api.example.com:6443, "
         fix += f"which resolves to {host} now and to a load balancer later"
         yield Finding("W0125", "", "", problem, fix, host)
@@ -172,7 +177,7 @@ def check_virtual_ip(context: Context) -> Iterator[Finding]:
         if not subnets:
             present = ", ".join(dict.fromkeys(address.interface for address in facts.addresses or ())) or "none"
             fix = "set it to one of these interfaces, or unset it"
-            problem = f"is not an interface with an address (the host has {present})"
+            problem = f"does not exist or has no IP address (the host has {present})"
             yield about(inventory, "E0416", "kube_api_vip_interface", problem, fix, host=host, observed=interface)
         elif not any(in_subnet(str(vip), address.address, address.prefix) for address in subnets):
             listed = ", ".join(f"{address.address}/{address.prefix}" for address in subnets)
@@ -192,13 +197,13 @@ def check_flannel_interface(context: Context) -> Iterator[Finding]:
         if one.interface == name
     ]
     for host, other, address in islice(duplicates((host, one.address) for host, one in on_interface), 1):
-        problem = f"has the address {address} on {other} and on {host}, so their pods would not reach each other"
+        problem = f"has the same address {address} on {other} and {host}, so their pods would not reach each other"
         fix = "set it to an interface with a unique address on each node, or unset it"
         yield about(inventory, "E0847", "kube_flannel_interface", problem, fix, observed=name)
     for host, facts in context.found(inventory.nodes) if name else ():
         present = dict.fromkeys(address.interface for address in facts.addresses or ())
         if name not in present:
-            problem = f"is not an interface with an address on {host} (found: {', '.join(present) or 'none'})"
+            problem = f"does not exist on {host} or has no IP address (available: {', '.join(present) or 'none'})"
             fix = "set it to an interface that all nodes have, or unset it"
             yield about(inventory, "E0834", "kube_flannel_interface", problem, fix, observed=name)
 
@@ -215,7 +220,10 @@ def check_mtu(context: Context) -> Iterator[Finding]:
             continue
         max_mtu = link.mtu - _VXLAN_OVERHEAD[link.ip.version]
         if size > max_mtu:
-            problem = f"is too large for VXLAN on {host} {link.interface} (MTU {link.mtu}): at most {max_mtu}"
+            problem = (
+                f"exceeds the maximum of {max_mtu} for VXLAN, "
+                f"because {link.interface} on {host} has an MTU of {link.mtu}"
+            )
             yield about(
                 inventory,
                 "E0805",

@@ -58,9 +58,9 @@ def check_pod_network(inventory: Inventory) -> Iterator[Finding]:
             inventory, "W0802", "kube_network_manifests", f"is ignored because kube_network_plugin is {plugin}", fix
         )
     if nested(inventory.mapping(_CONFIGURATION), "proxy", "disabled") is True and plugin in ("flannel", "calico"):
-        problem = f"requires a CNI plugin that replaces kube-proxy, which {plugin} does not"
+        problem = f"would break all Services, because {plugin} cannot replace kube-proxy"
         fix = "keep kube-proxy enabled, or set kube_network_plugin to cilium"
-        yield about(inventory, "E0803", _CONFIGURATION, problem, fix, observed="proxy disabled")
+        yield about(inventory, "E0803", _CONFIGURATION, problem, fix, observed="proxy.disabled: true")
 
 
 def check_mtu(inventory: Inventory) -> Iterator[Finding]:
@@ -68,7 +68,7 @@ def check_mtu(inventory: Inventory) -> Iterator[Finding]:
     size = inventory.number("kube_network_mtu")
     smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
     if size and not smallest <= size <= _MAX_MTU:
-        problem = f"must be 0 or {smallest}-{_MAX_MTU}"
+        problem = f"is outside the valid MTU range {smallest}-{_MAX_MTU}"
         yield about(inventory, "E0804", "kube_network_mtu", problem, "set it to 0 to let the CNI plugin detect the MTU")
 
 
@@ -173,10 +173,10 @@ def check_repositories(inventory: Inventory) -> Iterator[Finding]:
                 if is_url(url):
                     code, problem, fix = (
                         "W0859",
-                        "ends with a slash",
+                        "ends with a slash, but should point to a file",
                         f"{fix} unless the file really is served at that URL",
                     )
-                yield about(inventory, code, name, problem, fix, host=host, observed=f"url {show(url)}")
+                yield about(inventory, code, name, problem, fix, host=host, observed=show(url))
 
 
 def _suggested_url(text: str, scheme: str) -> str:

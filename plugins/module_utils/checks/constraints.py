@@ -81,7 +81,10 @@ _KUBELET_LABEL = (
 _FORMATS = {
     name: form
     for names, form in (
-        ("cloud-provider", _Format("external", "external", "use external, with your cloud's cloud-controller-manager")),
+        (
+            "cloud-provider",
+            _Format("external", "supported", "use external, with your cloud's cloud-controller-manager"),
+        ),
         ("cidr-allocator-type", _one_of("RangeAllocator")),
         ("tls-min-version tlsMinVersion", _one_of("VersionTLS10 VersionTLS11 VersionTLS12 VersionTLS13")),
         (
@@ -94,12 +97,12 @@ _FORMATS = {
         ("storage-backend", _one_of("etcd3")),
         ("endpoint-reconciler-type", _one_of("lease master-count none")),
         ("oidc-issuer-url service-account-jwks-uri", _Format(r"(?i:https)://\S+", "an https URL")),
-        ("service-node-port-range", _Format(r"\d+([-+]\d+)?", "a port range, FIRST-LAST")),
+        ("service-node-port-range", _Format(r"\d+([-+]\d+)?", "a port range such as 30000-32767")),
         ("evictionHard evictionSoft evictionSoftGracePeriod evictionMinimumReclaim", _EVICTION_SIGNALS),
         ("kubeReserved systemReserved", _one_of("cpu memory ephemeral-storage pid")),
         ("reservedSystemCPUs", _Format(r"\d+(-\d+)?", "a CPU number or a range of them")),
-        ("podLogsDir", _Format(r"[^/].*|(/[^/]+)*|/", "a path without a trailing slash")),
-        ("nodePortAddresses", _Format(r"primary|localhost|all|.+/\d+", "a CIDR or primary")),
+        ("podLogsDir", _Format(r"[^/].*|(/[^/]+)*|/", "a normalized path (no trailing or double slash)")),
+        ("nodePortAddresses", _Format(r"primary|localhost|all|.+/\d+", "a CIDR or the keyword 'primary'")),
         ("node-labels", _Format(_KUBELET_LABEL, "a label that a kubelet may set", "move it to kube_node_labels")),
     )
     for name in names.split()
@@ -178,67 +181,87 @@ def _number(setting: Setting | None) -> float | None:
 
 
 def _value_problems(configured: Settings) -> Iterator[_Problem]:
-    for name, one in configured.items():
+    for name, setting in configured.items():
         if any(
             name.startswith(prefix) and not _find_enabled(configured, switch)
             for prefix, switch in _AUDIT_BACKENDS.items()
         ):
             continue
-        number, (lowest, highest) = _number(one), _LIMITS.get(name, (-inf, inf))
+        number, (lowest, highest) = _number(setting), _LIMITS.get(name, (-inf, inf))
         if number is not None and not lowest <= number <= highest:
-            limits = f"at least {lowest}" if highest == inf else f"from {lowest} to {highest}"
-            yield _Problem(_INVALID, one, f"must be {limits}{' seconds' * one.text[-1].isalpha()}", "correct the value")
-        form = (_ETCD_FORMATS if one.component == ETCD else _FORMATS).get(name)
-        for item in one.items if form else ():
+            limits = f"below the minimum of {lowest}" if highest == inf else f"outside the range {lowest} to {highest}"
+            yield _Problem(
+                _INVALID,
+                setting,
+                f"is {limits}{' seconds' * setting.text[-1].isalpha()}",
+                "use a value in the valid range",
+            )
+        form = (_ETCD_FORMATS if setting.component == ETCD else _FORMATS).get(name)
+        for item in setting.items if form else ():
             if form and not re.fullmatch(form.pattern, item):
-                yield _Problem(_INVALID, one, f"is not {form.description}", form.advice, f"{one.name} {show(item)}")
+                yield _Problem(
+                    _INVALID, setting, f"is not {form.description}", form.advice, f"{setting.name} {show(item)}"
+                )
 
 
 def _find_enabled(configured: Settings, entry: str) -> Setting | None:
     """The first setting that matches an entry of the tables and is not disabled."""
     pattern, _equals, item = entry.partition("=")
-    found = (one for name, one in configured.items() if fnmatchcase(name, pattern) and (not item or item in one.items))
-    return next((one for one in found if one.value and one.text.lower() not in ("false", "0s")), None)
+    found = (
+        setting
+        for name, setting in configured.items()
+        if fnmatchcase(name, pattern) and (not item or item in setting.items)
+    )
+    return next((setting for setting in found if setting.value and setting.text.lower() not in ("false", "0s")), None)
 
 
 def _combination_problems(configured: Settings) -> Iterator[_Problem]:
     excluded = set()
     for first, second in _EXCLUDES:
-        one, other = _find_enabled(configured, first), _find_enabled(configured, second)
-        if one and other:
-            excluded.add(one.name)
-            yield _Problem(_CONFLICT, one, f"cannot be combined with {other.name}", "keep only one of them", one.name)
+        setting, other = _find_enabled(configured, first), _find_enabled(configured, second)
+        if setting and other:
+            excluded.add(setting.name)
+            yield _Problem(
+                _CONFLICT, setting, f"cannot be combined with {other.name}", "keep only one of them", setting.name
+            )
     for first, second in _REQUIRES:
-        one = _find_enabled(configured, first)
-        if one and one.name not in excluded and not _find_enabled(configured, second):
-            observed = first if "=" in first else one.name
-            yield _Problem(_INCOMPLETE, one, f"requires {second}", f"set {second} too", observed)
+        setting = _find_enabled(configured, first)
+        if setting and setting.name not in excluded and not _find_enabled(configured, second):
+            observed = first if "=" in first else setting.name
+            yield _Problem(_INCOMPLETE, setting, f"is set without {second}", f"set {second} too", observed)
 
 
 def _ordering_problems(configured: Settings) -> Iterator[_Problem]:
     for order in _ORDERINGS:
         # Go replaces a duration of zero by the default.
         low, high = (
-            one if one and seconds(one.value) != 0 else None for one in map(configured.get, (order.low, order.high))
+            setting if setting and seconds(setting.value) != 0 else None
+            for setting in map(configured.get, (order.low, order.high))
         )
         smaller = _number(low) if low else order.low_default
         larger = _number(high) if high else order.high_default
-        one = high or low
-        if not one or smaller is None or larger is None or smaller < larger or (order.may_equal and smaller == larger):
+        setting = high or low
+        if (
+            not setting
+            or smaller is None
+            or larger is None
+            or smaller < larger
+            or (order.may_equal and smaller == larger)
+        ):
             continue
         other, limit = (order.low, smaller) if high else (order.high, larger)
-        above, below = ("at least", "at most") if order.may_equal else ("greater than", "less than")
-        relation = above if high else below
-        problem = f"must be {relation} {other}, which is {limit:g}{' seconds' * one.text[-1].isalpha()}"
-        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, one, problem, f"change this value or {other}")
+        too_low, too_high = ("less than", "greater than") if order.may_equal else ("not greater than", "not less than")
+        relation = too_low if high else too_high
+        problem = f"is {relation} {other} ({limit:g}{' seconds' * setting.text[-1].isalpha()})"
+        yield _Problem(_CONFLICT if low and high else _INCOMPLETE, setting, problem, f"change this value or {other}")
 
 
 def _admission_problems(configured: Settings) -> Iterator[_Problem]:
     enabled, disabled = configured.get("enable-admission-plugins"), configured.get("disable-admission-plugins")
     for plugin in disabled.items if disabled else ():
         if disabled and plugin in (enabled.items if enabled else ["NodeRestriction"]):
-            problem = f"is also in {'' if enabled else 'the default of '}enable-admission-plugins"
-            fix = "set enable-admission-plugins without it, to an empty value if necessary"
+            problem = f"is also in enable-admission-plugins{'' if enabled else ' by default'}"
+            fix = "set enable-admission-plugins to a list without this plugin; the list may be empty"
             yield _Problem(_CONFLICT, disabled, problem, fix, f"{disabled.name} {show(plugin)}")
     if "admission-control" in configured:
         problem = "cannot be combined with enable-admission-plugins, which kubeadm sets"
@@ -266,7 +289,7 @@ def _problems(configured: Settings) -> list[_Problem]:
 
 
 def _finding(inventory: Inventory, problem: _Problem, code: str = "", fix: str = "") -> Finding:
-    message = f"{problem.message}: {problem.setting.component} would not start"
+    message = f"{problem.message}, so {problem.setting.component} would not start"
     code = code or (_CONFLICT if problem.code == _INCOMPLETE else problem.code)
     return problem.setting.finding(inventory, code, message, fix or problem.fix, problem.observed)
 
@@ -318,15 +341,19 @@ def check_listen_addresses(inventory: Inventory) -> Iterator[Finding]:
     owners = {parse_address(text): host for host in inventory.hosts for text in inventory.declared_addresses(host)}
     kubelets = ((settings.kubelet_settings(inventory, host), [host]) for host in inventory.nodes)
     for configured, hosts in (*_cluster_wide_settings(inventory), *kubelets):
-        for one in (
-            one for name, one in configured.items() if any(fnmatchcase(name, pattern) for pattern in _LISTEN_SETTINGS)
+        for setting in (
+            setting
+            for name, setting in configured.items()
+            if any(fnmatchcase(name, pattern) for pattern in _LISTEN_SETTINGS)
         ):
-            for item in one.items:
+            for item in setting.items:
                 address = parse_address(item) or parse_address(re.sub(r"^\w+://\[?|\]?:\d+/?$", "", item))
                 if address and address in owners and set(hosts) - {owners[address]}:
-                    problem = f"is an address of {owners[address]}: {one.component} would not start on other hosts"
+                    problem = (
+                        f"is an address of {owners[address]}, so {setting.component} would not start on other hosts"
+                    )
                     fix = "listen on 0.0.0.0 instead, or keep the default"
-                    yield one.finding(inventory, "E0856", problem, fix, f"{one.name} {show(item)}")
+                    yield setting.finding(inventory, "E0856", problem, fix, f"{setting.name} {show(item)}")
 
 
 RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))

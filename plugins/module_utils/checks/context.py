@@ -24,7 +24,7 @@ RESTORE = "restore"
 class Context:
     """The inventory, the facts of the reachable hosts, the purpose of the playbook, and the controller's clock.
 
-    `skipped` are hosts that the playbook does not need, such as workers in a backup. `lost` are hosts whose
+    `skipped` are hosts that the playbook does not need, such as workers in a backup. `lost` has the hosts whose
     facts could not be gathered, with the reason. `delegates` are excluded by --limit and only provide their facts.
     """
 
@@ -62,8 +62,10 @@ class Context:
     def moved(self) -> dict[str, str]:
         """The original IP address of each node that no longer has it."""
         nodes = ((host, facts) for host, facts in self.found(self.inventory.nodes) if facts.state == COMPLETE)
-        built = {host: facts.built_with for host, facts in nodes if facts.built_with and facts.addresses}
-        return {host: address for host, address in built.items() if self.facts[host].interface_of(address) is None}
+        original_ips = {host: facts.built_with for host, facts in nodes if facts.built_with and facts.addresses}
+        return {
+            host: address for host, address in original_ips.items() if self.facts[host].interface_of(address) is None
+        }
 
     def existing(self) -> list[str]:
         """Control planes of an existing cluster. Those with a ready API server come first."""

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks of kube_control_plane_files, and of the files that the flags of control plane components name."""
+"""Checks of kube_control_plane_files, and of the files referenced by control plane flags."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from .findings import Finding
 from .records import Field
 
 # A file's directory is mounted, so /etc/kubernetes itself would expose the kubeconfigs.
-_PATH = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}){2,}")
+_is_valid_path = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}){2,}")
 _FIELDS = {
-    "path": Field(f"a file in a subdirectory of {paths.KUBERNETES}", _PATH, required=True),
+    "path": Field(f"a file in a subdirectory of {paths.KUBERNETES}", _is_valid_path, required=True),
     "content": Field("a string; use the to_nice_yaml filter for a dict", records.STRING.accepts),
     "src": records.STRING,
     "mode": Field(
@@ -32,7 +32,7 @@ _FIELDS = {
     ),
     "secret": records.BOOLEAN,
 }
-_RESERVED = (
+_RESERVED_PATHS = (
     *(paths.MANIFESTS, paths.KUBEADM_SCRATCH, paths.MANAGED_FILES, paths.STACKED_ETCD_PKI),
     *(data_guard.PATCHES, data_guard.LINK, *paths.ALL_FILES),
 )
@@ -53,36 +53,39 @@ def _conflicts(
     file = control_plane.user_file(entry, inventory.sources)
     path, others = file["path"], [str(other.get("path")) for other in earlier]
     if ("src" in entry) == ("content" in entry):
-        yield "needs exactly one of content and src", "give the text in content, or a file on the controller in src"
+        yield (
+            "needs exactly one of content and src",
+            "set either content (inline text) or src (a file on the controller)",
+        )
     elif problem := inventory.sources.get(str(entry.get("src")), Source()).problem:
         yield (
-            f"has the src {entry['src']}, which {problem}",
-            "name a text file; its path may start with {{ inventory_dir }}",
+            f"refers to {entry['src']}, which {problem}",
+            "give src the absolute path of a text file; it may start with {{ inventory_dir }}",
         )
     if len(file["content"].encode(errors="replace")) > MAX_BYTES:
-        yield "is larger than 1 MiB", "distribute such a file with a playbook of your own"
-    if any(is_inside(path, reserved) for reserved in _RESERVED):
-        fix = f"use a subdirectory of your own in {paths.KUBERNETES}"
+        yield "is larger than 1 MiB", "copy large files with your own playbook"
+    if any(is_inside(path, reserved) for reserved in _RESERVED_PATHS):
+        fix = f"use another subdirectory of {paths.KUBERNETES}"
         yield f"has the path {path}, which is reserved for kubeadm or this collection", fix
-    if any(is_inside(path, other) or is_inside(other, path) for other in filter(_PATH, others)):
+    if any(is_inside(path, other) or is_inside(other, path) for other in filter(_is_valid_path, others)):
         yield f"has the path {path}, which conflicts with an earlier item", "list each path once"
     if file["secret"] and not file["mode"].endswith("0"):
         yield f"is secret, but its mode {file['mode']} grants access to all users", "use the mode '0600'"
 
 
 def check_manual_changes(context: Context) -> Iterator[Finding]:
-    """Check that the run overwrites no content that this collection did not write."""
+    """Check that the run does not overwrite a manually created or edited file."""
     files = control_plane.files(context.inventory) if context.purpose == BUILD else []
     for host, facts in context.found(context.inventory.control_planes):
-        # The index lacks the files of an interrupted change.
+        # After an interrupted change, the new files are not recorded yet and would look like manual edits.
         for file in () if host in context.delegates or facts.running_config.unverified else files:
             if control_plane_files.has_manual_change(file, (facts.files or {}).get(file["path"], FileState())):
-                problem = "was written or edited manually, and this run would overwrite it"
-                yield Finding("E1091", file["path"], "", problem, "put its content into the inventory", host)
+                problem = "was created or edited manually, and this run would overwrite it"
+                yield Finding("E1091", file["path"], "", problem, "update the inventory to match the file", host)
 
 
 def check_mounted_files(context: Context) -> Iterator[Finding]:
-    """Check that the files that flags name, unless this run writes them, exist and are equal on all control planes."""
+    """Check that unmanaged files referenced by flags exist and are identical on all control planes."""
     servers = {host: facts.files for host, facts in context.found(context.inventory.control_planes) if facts.files}
     first = context.first_control_plane()
     if context.purpose not in (BUILD, UPGRADE) or not servers:
@@ -105,15 +108,15 @@ def _file_findings(
     is_managed = any(file["path"] == path for file in control_plane.files(context.inventory))
     fix = "run cluster.yml with the cluster's current kube_version" if is_managed else f"distribute it with {VARIABLE}"
     for host in (host for host in fingerprints if not fingerprints[host]):
-        code = "E1092" if _starts(context, host, component) else "W1093"
+        code = "E1092" if _will_start(context, host, component) else "W1093"
         yield Finding(code, path, "", f"does not exist, so {component} cannot start with --{flag}", fix, host)
     versions = {fingerprint: host for host, fingerprint in reversed(list(fingerprints.items())) if fingerprint}
     if len(versions) > 1:
-        problem = f"differs between {' and '.join(sorted(versions.values()))}, where {component} reads it for --{flag}"
+        problem = f"differs between {' and '.join(sorted(versions.values()))} (used by {component} --{flag})"
         yield Finding("W1093", path, "", problem, f"unless that is intended, {fix}")
 
 
-def _starts(context: Context, host: str, component: str) -> bool:
+def _will_start(context: Context, host: str, component: str) -> bool:
     """Whether this run starts or restarts the component on the host."""
     if context.purpose == UPGRADE:
         return bool(cluster.older_kubelet(context.inventory, context.facts[host]))

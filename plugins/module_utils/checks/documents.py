@@ -74,8 +74,8 @@ def _contradictions(inventory: Inventory) -> Iterator[tuple[str, str, str]]:
             )
     for path, directory in _FIXED_DIRECTORIES.items():
         if inventory.nested(CONFIGURATION, path) not in (None, directory):
-            problem = f"is not {directory}, which backups, joins and resets rely on"
-            yield path, problem, "remove it; to use another disk, mount it there"
+            problem = f"must be {directory}, because the playbooks rely on that path"
+            yield path, problem, "remove it; to use another disk, mount the disk at that path"
     if inventory.etcd_hosts and inventory.nested(CONFIGURATION, "etcd.local") is not None:
         problem = "configures stacked etcd, but this cluster has external etcd"
         yield "etcd.local", problem, "remove it and set kube_etcd_config"
@@ -110,9 +110,9 @@ def check_replaced_flags(inventory: Inventory) -> Iterator[Finding]:
             if drift.normalized("=".join(flag)) not in repeated and inventory.value(variable) != default_of(variable)
         }
         if dropped and isinstance(listed, list):
-            problem = f"would replace the flags of {' and '.join(dropped)}"
+            problem = f"would replace the flags set by {' and '.join(dropped)}"
             code, fix = (
-                ("E0831", f"put its flags into {_FLAGS[section]}") if listed else ("W0852", "delete the empty list")
+                ("E0831", f"move these flags to {_FLAGS[section]}") if listed else ("W0852", "delete the empty list")
             )
             yield about(inventory, code, CONFIGURATION, problem, fix, observed=f"{section}.extraArgs")
 
@@ -148,7 +148,7 @@ def problems(table: Table, field_type: str, path: str, value: object) -> Iterato
         choices = field_type[1:].split("|")
         if value not in ("", *choices):
             fix = f"change it to {closest(str(value), choices, likeness=0.6) or 'a supported value'}"
-            one_of = "one of " if len(choices) > 1 else ""
+            one_of = "one of " if len(choices) > 1 else "the supported value, "
             yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
     elif field_type.split("|")[0] not in VALUE_TYPES or not is_of_type(field_type, value):
         name, fix = _expected_type(table, field_type, value)

@@ -45,7 +45,7 @@ def check_move_confirmed(context: Context) -> Iterator[Finding]:
         alternative += f"; if it was the address of {host}, restore that address, or set kube_api_vip: {address}"
     owner = next((host for host in inventory.control_planes if address in context.addresses(host)), "")
     if owner and len(inventory.control_planes) > 1:
-        problem = f"is {current} in all certificates and kubeconfigs; this address of {owner} cannot fail over"
+        problem = f"is currently {current}, the address of {owner}, so it cannot fail over to the other control planes"
         alternative = (
             f"set kube_api_endpoint: '{current}' and kube_allow_single_endpoint: true to continue without failover"
         )
@@ -86,7 +86,8 @@ def check_old_addresses(context: Context) -> Iterator[Finding]:
         yield Finding("W0441", _SUBJECT, "", problem, fix)
     elif uninspected and has_old:
         problem = (
-            f"keeps its old address or port on the load balancers, because {', '.join(uninspected)} may still use it"
+            "the load balancers keep serving the old address or port, "
+            f"because {', '.join(uninspected)} may still use it"
         )
         fix = "run cluster.yml with these nodes reachable and in the inventory, or remove the nodes (remove_node.yml)"
         yield Finding("W0442", _SUBJECT, "", problem, fix)
@@ -111,7 +112,7 @@ def check_vip_ip_family(context: Context) -> Iterator[Finding]:
                 "E0443",
                 "kube_api_vip",
                 problem,
-                "assign such an address, or choose a virtual IP of the other IP family",
+                "assign one to that interface, or choose a virtual IP of the other IP family",
             )
         elif old_vips and context.existing():
             problem = f"has a different IP family than {old_vips[0]}; keepalived cannot serve both during the move"

@@ -119,7 +119,9 @@ def check_virtual_ip(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0404", "kube_api_vip", problem, fix)
     if not inventory.load_balancers:
         fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
-        yield about(inventory, "E0402", "kube_api_vip", "needs hosts in the group load_balancer", fix)
+        yield about(
+            inventory, "E0402", "kube_api_vip", "cannot be assigned, because the load_balancer group is empty", fix
+        )
     for host in inventory.hosts:
         if address is not None and address in [
             parse_address(declared) for declared in inventory.declared_addresses(host)
@@ -136,8 +138,10 @@ def _is_assignable(text: str) -> bool:
 def check_router_id(inventory: Inventory) -> Iterator[Finding]:
     """Check that the VRRP router ID fits into one byte."""
     if not 1 <= inventory.number("kube_api_vip_router_id") <= 255:
-        problem = "must be 1-255 and unique in the network"
-        yield about(inventory, "E0410", "kube_api_vip_router_id", problem, "use a number from 1 to 255, such as 51")
+        problem = "is not a valid VRRP router ID (1-255)"
+        yield about(
+            inventory, "E0410", "kube_api_vip_router_id", problem, "use an ID that is unique in the network, such as 51"
+        )
 
 
 def check_interface_name(inventory: Inventory) -> Iterator[Finding]:

@@ -63,7 +63,7 @@ def check_single_etcd_cluster(context: Context) -> Iterator[Finding]:
     if len(groups) > 1:
         problem = f"run separate etcd clusters: {'; '.join(' and '.join(group) for group in groups)}"
         fix = f"choose the etcd cluster to keep; on the other hosts move {ETCD_MANIFEST} out of {MANIFESTS}, "
-        fix += "then run cluster.yml, which renames their data and joins them again"
+        fix += "then run cluster.yml, which renames their etcd data directories and rejoins them"
         yield Finding("W1040" if context.maintains else "E1031", "control planes", "", problem, fix)
 
 
@@ -93,7 +93,7 @@ def check_replaced_data(context: Context) -> Iterator[Finding]:
 
 
 def check_rejoin_confirmed(context: Context) -> Iterator[Finding]:
-    """Require confirmation to replace the etcd data of most control planes: the minority may have older data.
+    """Require confirmation to replace the etcd data of a majority of control planes: the minority may have older data.
 
     Hosts that the minority's etcd lists as members are exempt: they share its history, e.g. after an interrupted join.
     """
@@ -118,9 +118,9 @@ def check_old_data_copies(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.hosts) if context.purpose == BUILD else ():
         sizes = facts.etcd_data["copies"] if facts.etcd_data else {}
         if sizes:
-            problem = f"takes {sum(sizes.values())} MiB on etcd's disk"
+            problem = f"a copy from before a restore or rejoin uses {sum(sizes.values())} MiB of disk space"
             fix = f"when you no longer need it, delete it: rm -r {' '.join(sorted(sizes))}"
-            yield Finding("W1039", "etcd data from before a restore or rejoin", "", problem, fix, host)
+            yield Finding("W1039", "old etcd data", "", problem, fix, host)
 
 
 def check_member_name_conflict(context: Context) -> Iterator[Finding]:
@@ -138,7 +138,7 @@ def check_member_name_conflict(context: Context) -> Iterator[Finding]:
             and not _runs_on_host(member, facts)
         ):
             urls = ", ".join(member["peer_urls"])
-            problem = f"is healthy on another machine ({urls}); joining this host would remove that member"
+            problem = f"is already running on another machine ({urls}); joining this host would remove that member"
             fix = "correct ansible_host; to replace that machine, shut it down or use remove_node.yml first"
             yield Finding("E1041", "etcd member", member["name"], problem, fix, host)
 

@@ -25,7 +25,7 @@ from .context import BUILD, MAINTAIN, UPGRADE, Context
 from .findings import Finding
 from .releases import target
 
-_REBUILD_FIX = "build a new cluster with this value and migrate the workloads"
+_REBUILD_FIX = "build a new cluster and migrate the workloads"
 
 
 def check_api_available(context: Context) -> Iterator[Finding]:
@@ -96,7 +96,7 @@ def check_postponed_changes(context: Context) -> Iterator[Finding]:
     postponed = cluster.make(context.inventory, context.facts)["postponed"] if replaced else ()
     if postponed:
         problem = (
-            f"has changes for {', '.join(postponed)}, which are postponed until {', '.join(replaced)} has joined again"
+            f"configuration changes on {', '.join(postponed)} are postponed until {', '.join(replaced)} has rejoined"
         )
         yield Finding("W1034", "cluster", "", problem, "run cluster.yml again after this run")
 
@@ -119,8 +119,8 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
             fix = "restore the control planes with restore.yml, or reset this host if that cluster is not needed"
         else:
             expected = _short_digest(reference.ca_sha256 or "")
-            problem = f"belongs to another cluster (CA {_short_digest(facts.ca_sha256)} is not {expected})"
-            fix = "reset it first (kubeadm reset), if that cluster is not needed"
+            problem = f"belongs to another cluster (its CA is {_short_digest(facts.ca_sha256)}, expected {expected})"
+            fix = "run kubeadm reset on this host, if the other cluster no longer needs it"
         yield Finding("E1007", "", "", problem, fix, host)
 
 
@@ -139,7 +139,7 @@ def check_role_unchanged(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes):
         desired = CONTROL_PLANE if context.inventory.is_control_plane(host) else WORKER
         if facts.state == COMPLETE and facts.role and facts.role != desired:
-            problem = f"is already a {facts.role.replace('_', ' ')}"
+            problem = f"is already a {facts.role.replace('_', ' ')}, and kubeadm cannot change a node's role"
             fix = f"remove it (remove_node.yml) before adding it as a {desired.replace('_', ' ')}"
             yield Finding("E1008", "", "", problem, fix, host)
 
@@ -181,7 +181,7 @@ def check_immutable_settings(context: Context) -> Iterator[Finding]:
         current, desired = str(nested(configuration, *path) or ""), inventory.text(name)
         same = parse_networks(current) == parse_networks(desired) if name.endswith("subnet") else current == desired
         if current and not same:
-            problem = f"cannot be changed on the existing cluster, which has {current}"
+            problem = f"differs from the cluster's value ({current}), and this setting is immutable"
             yield about(inventory, code, name, problem, f"set it back to '{current}', or {_REBUILD_FIX}")
     yield from _check_node_cidr_masks(context, configuration)
     yield from _check_etcd_topology(context, configuration)
@@ -192,8 +192,8 @@ def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) 
     inventory = context.inventory
     external = nested(configuration, "etcd", "external") is not None
     if external != bool(inventory.etcd_hosts):
-        old, new = ("external", "local") if external else ("local", "external")
-        problem = f"cannot change between {old} and {new} etcd on the existing cluster"
+        old, new = ("external", "stacked") if external else ("stacked", "external")
+        problem = f"an existing cluster cannot switch from {old} to {new} etcd"
         fix = f"{'add the hosts to the etcd group again' if external else 'empty the etcd group'}, or {_REBUILD_FIX}"
         urls = nested(configuration, "etcd", "external", "endpoints")
         etcd_addresses = (
@@ -226,7 +226,7 @@ def _check_node_cidr_masks(context: Context, configuration: Mapping[str, object]
         DUAL_STACK_MASKS[6]: "kube_node_cidr_mask_ipv6",
     }.items():
         if argument in current and argument in desired and current[argument] != desired[argument]:
-            problem = f"cannot be changed on the existing cluster, which has {current[argument]}"
+            problem = f"differs from the cluster's value ({current[argument]}), and this setting is immutable"
             yield about(
                 context.inventory, "E1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD_FIX}"
             )
@@ -238,7 +238,7 @@ def check_port_unchanged(context: Context) -> Iterator[Finding]:
     for host in context.existing():
         settings = context.facts[host].running_config.components.get(API_SERVER, ())
         if flag_value(settings, "secure-port") not in ("", port):
-            problem = f"is not the port of the API server that runs on {host}"
+            problem = f"differs from the port of the running API server on {host}, which cannot be changed"
             fix = "set it back to the port that the cluster was created with"
             yield about(context.inventory, "E1026", "kube_api_port", problem, fix)
 
@@ -296,10 +296,10 @@ def _check_version_mismatch(
     if joining:
         return
     if desired < current:
-        problem = f"is older than the cluster, {current}: downgrades are not supported"
+        problem = f"is older than the cluster ({current}), and downgrades are not supported"
         yield about(context.inventory, "E0505", "kube_version", problem, f"set it to '{current}'")
     else:
-        problem = f"is newer than the cluster, {current}, and cluster.yml does not upgrade"
+        problem = f"is newer than the cluster ({current}), and cluster.yml does not perform upgrades"
         yield about(context.inventory, "E0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
 
 
@@ -311,7 +311,7 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
         fix = (
             f"set it to '{current}'"
             if code == "E0505"
-            else f"upgrade to the newest {current.major}.{current.minor + 1}"
+            else f"upgrade to the newest {current.major}.{current.minor + 1} patch release first"
         )
         yield about(context.inventory, code, "kube_version", problem, fix)
         return
@@ -319,7 +319,13 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
         problem = versions.kubelet_problem(desired, kubelet) or ""
         if problem:
             fix = f"upgrade the node to {current} first"
-            yield Finding("E0513", f"node {name}", f"kubelet {kubelet} with API server {desired}:", problem, fix)
+            yield Finding(
+                "E0513",
+                f"node {name}",
+                f"kubelet {kubelet} would violate the version skew policy with API server {desired}:",
+                problem,
+                fix,
+            )
     if not context.inventory.etcd_hosts:
         yield from _check_etcd_upgrade(context, desired)
         if not versions.rolls_back_etcd(desired):
@@ -342,7 +348,10 @@ def _check_etcd_upgrade(context: Context, desired: versions.Version) -> Iterator
         problem = f"cannot be upgraded to {target_etcd}, which comes with Kubernetes {desired}: {reason}"
         fix = "first upgrade to the Kubernetes versions that come with the intermediate etcd versions"
         if is_next_minor:
-            problem = f"is upgraded to {target_etcd} with Kubernetes {desired}; etcd's upgrade guide says: {reason}"
+            problem = (
+                f"will be upgraded directly to {target_etcd} with Kubernetes {desired}, "
+                f"contrary to etcd's upgrade guide ({reason})"
+            )
             fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
         yield Finding(
             "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
@@ -366,7 +375,7 @@ def check_hosts_joined(context: Context) -> Iterator[Finding]:
     for host in predicates.unregistered_hosts(names, {node["name"] for node in first.cluster_nodes}):
         current = first.cluster_version.lstrip("v")
         fix = f"join it first with cluster.yml and kube_version '{current}', or remove it from the inventory"
-        yield Finding("E1030", "", "", "is not a node of the cluster that is being upgraded", fix, host)
+        yield Finding("E1030", "", "", "has not joined the cluster, so it cannot be upgraded", fix, host)
 
 
 def nodes_not_in_inventory(context: Context) -> list[str]:

@@ -21,15 +21,15 @@ _COMMANDS = {
         "firewall-cmd --permanent --zone=trusted --add-source={source}",
     ),
     "iptables": (
-        "ip{six}tables -I INPUT -p {protocol} --dport {port} -j ACCEPT",
-        "ip{six}tables -I INPUT -s {source} -j ACCEPT",
+        "ip{ipv6_suffix}tables -I INPUT -p {protocol} --dport {port} -j ACCEPT",
+        "ip{ipv6_suffix}tables -I INPUT -s {source} -j ACCEPT",
     ),
     "nft": (
         "nft insert rule {chain} {protocol} dport {port} accept",
-        "nft insert rule {chain} ip{six} saddr {source} accept",
+        "nft insert rule {chain} ip{ipv6_suffix} saddr {source} accept",
     ),
 }
-_NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{six} daddr {source} accept"
+_NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{ipv6_suffix} daddr {source} accept"
 
 
 def check_blocked_traffic(context: Context) -> Iterator[Finding]:
@@ -92,8 +92,10 @@ def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, sourc
         tool = "ufw" if " ufw" in str(rules) else "iptables"
     by_source = not packet.port or packet.interface == "cni0"
     command = _COMMANDS[tool][by_source] + (f"; {_NFT_ALLOW_REPLIES}" if packet.out and tool == "nft" else "")
-    six = "6" if ":" in source else ""
-    return command.format(port=packet.port, protocol=packet.protocol, source=source, chain=chain, six=six)
+    ipv6_suffix = "6" if ":" in source else ""
+    return command.format(
+        port=packet.port, protocol=packet.protocol, source=source, chain=chain, ipv6_suffix=ipv6_suffix
+    )
 
 
 RULES = (Rule("E0850", check_blocked_traffic),)

@@ -86,7 +86,7 @@ _MANAGED_FLAGS = {
 }
 # Kubelet settings that a node relies on: the required value, and the effect of any other.
 _KUBELET_REQUIREMENTS: dict[str, tuple[object, str]] = {
-    "staticPodPath": (paths.MANIFESTS, f"is not {paths.MANIFESTS}, where kubeadm puts the control plane"),
+    "staticPodPath": (paths.MANIFESTS, f"is not {paths.MANIFESTS}, where kubeadm writes the static pod manifests"),
     "enableServer": (True, "disables the kubelet API, which kubectl logs and exec need"),
     "registerNode": (True, "keeps the kubelet from registering its node"),
     "cert-dir": (
@@ -113,7 +113,7 @@ def check_flag_names(inventory: Inventory) -> Iterator[Finding]:
         may_override = flag.variable == CONFIGURATION and variable in ("", "kube_leader_election")
         if not _FLAG.fullmatch(flag.name):
             fix = f"change it to '{flag.name.lstrip('-').split('=')[0]}', without leading dashes and without the value"
-            yield _finding(inventory, "E0913", flag, "is not a flag name", fix)
+            yield _finding(inventory, "E0913", flag, "is malformed", fix)
         elif variable is None or may_override or _is_harmless(inventory, flag, variable):
             yield from accepted(inventory, flag)
         elif flag.name == "allocate-node-cidrs":
@@ -145,7 +145,7 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
     elif known:
         kind = VALUE_TYPES[known[section][flag.name]]
         if not re.fullmatch(kind.form, flag.text):
-            message = f"must be {kind.name}, or the {flag.component} would not start"
+            message = f"is not {kind.name}, so the {flag.component} would not start"
             observed = f"{flag.component} flag {flag.name} {show(flag.value)}"
             yield _finding(inventory, "E0842", flag, message, f"set its value to {kind.example}", observed)
         elif flag.component == KUBELET:
@@ -172,9 +172,9 @@ def _describe_unknown(flag: Setting, section: str, name: str, known: Iterable[st
     """The message and the fix for a name that this version does not have."""
     release = removed_in(section, name)
     suggestion = "" if release else closest(name, known)
-    problem = f"was removed in Kubernetes {release}" if release else "is unknown to this version of Kubernetes"
+    problem = f"was removed in Kubernetes {release}" if release else "does not exist in this version of Kubernetes"
     return (
-        f"{problem}: the {flag.component} would not start",
+        f"{problem}, so the {flag.component} would not start",
         f"remove it{', or use ' + suggestion if suggestion else ''}",
     )
 
@@ -212,7 +212,7 @@ def check_feature_gates(inventory: Inventory) -> Iterator[Finding]:
             problem = _describe_unknown(gate.flag, gate.section, gate.name, known)
         elif locked and is_true(gate.value) != is_true(locked):
             locked_value = "true" if is_true(locked) else "false"
-            problem = f"is locked to {locked_value}: the {gate.flag.component} would not start", "remove it"
+            problem = f"is locked to {locked_value}, so the {gate.flag.component} would not start", "remove it"
         else:
             continue
         yield _finding(inventory, "E0830", gate.flag, *problem, f"feature gate {show(gate.name)}")
@@ -228,7 +228,7 @@ def check_api_server_usable(inventory: Inventory) -> Iterator[Finding]:
 
 def _availability_problem(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
-        problem = "breaks the kubelet's and haproxy's health checks of the API server, which are anonymous"
+        problem = "breaks the API server's health checks, because the kubelet and haproxy send them without credentials"
         return problem, "remove it; to restrict anonymous access, use the authentication-config flag"
     if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
         return "denies access to nodes and control plane components", "use Node,RBAC, followed by any other modes"
@@ -281,24 +281,24 @@ def _missing_reservations(configured: Mapping[str, object], args: Mapping[str, s
     by_flag = "reserved-cpus" in args or any("cpu=" in args.get(f"{part}-reserved", "") for part in _RESERVATIONS)
     is_static = configured.get("cpuManagerPolicy") == "static" and "cpu-manager-policy" not in args
     if is_static and not (has_cpu or configured.get("reservedSystemCPUs") or by_flag):
-        problem = "requires reserved CPUs: the kubelet would not start"
+        problem = "is set without reserved CPUs, so the kubelet would not start"
         yield "cpuManagerPolicy", problem, "cpu in kubeReserved, or reservedSystemCPUs"
     enforced = configured.get("enforceNodeAllocatable") if "enforce-node-allocatable" not in args else None
     for part in _RESERVATIONS:
         cgroup = f"{part}ReservedCgroup"
         is_enforced = isinstance(enforced, list) and any(str(one).startswith(f"{part}-reserved") for one in enforced)
         if is_enforced and not (configured.get(cgroup) or args.get(f"{part}-reserved-cgroup")):
-            yield "enforceNodeAllocatable", f"requires {cgroup}: the kubelet would not start", cgroup
+            yield "enforceNodeAllocatable", f"is set without {cgroup}, so the kubelet would not start", cgroup
 
 
 def check_mounted_files(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the files that a flag names are mounted into the component's container."""
+    """Check that the files referenced by flags are mounted into the component's container."""
     for flag in all_flags(inventory):
         if flag.component not in SECTIONS or not FILE_FLAG.fullmatch(flag.name):
             continue
         for path in split_list(flag.text.partition(":")[0]) if flag.name == "tls-sni-cert-key" else [flag.text]:
             if path.startswith("/") and _volume_for(inventory, flag.component, path) is None:
-                problem = f"is not mounted into the container of the {flag.component}, so it would not start"
+                problem = f"is not mounted into the static pod, so the {flag.component} would not start"
                 volumes = f"{SECTIONS[flag.component]}.extraVolumes of {CONFIGURATION}"
                 fix = f"add the file to {control_plane.VARIABLE}, or its directory to {volumes}"
                 yield _finding(inventory, "E0836", flag, problem, fix, f"{flag.name} {show(path)}")
@@ -328,19 +328,21 @@ def check_audit(inventory: Inventory) -> Iterator[Finding]:
     policy, log = configured.get("audit-policy-file"), configured.get("audit-log-path")
     has_both = hardening.is_enabled(inventory, cis.AUDIT)
     if backends and not (policy or has_both):
-        yield backends[0].finding(inventory, "W0857", "records no events without a policy", "set audit-policy-file too")
+        yield backends[0].finding(
+            inventory, "W0857", "has no effect without an audit policy", "set audit-policy-file too"
+        )
     if policy and not (backends or has_both):
         fix = f"set {' or '.join(_AUDIT_BACKENDS)} too"
-        yield policy.finding(inventory, "W0857", "records no events without a backend", fix)
+        yield policy.finding(inventory, "W0857", "has no effect without an audit backend", fix)
     if log and log.text != "-" and not log.text.startswith("/dev/"):
         volume = _volume_for(inventory, API_SERVER, log.text)
         fix = f"mount its directory writable with apiServer.extraVolumes in {CONFIGURATION}"
         if volume is None:
             yield log.finding(
-                inventory, "W0857", "is inside the container, and is lost when the container restarts", fix
+                inventory, "W0857", "is not on a host volume, so the audit log is lost when the container restarts", fix
             )
         elif volume.get("readOnly") is True:
-            yield log.finding(inventory, "E0836", f"is on a read-only volume: the {API_SERVER} would not start", fix)
+            yield log.finding(inventory, "E0836", f"is on a read-only volume, so the {API_SERVER} would not start", fix)
 
 
 def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
@@ -353,7 +355,10 @@ def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
         if not any(
             name in configured and configured[name].value for name in (addons.SERVER_TLS_BOOTSTRAP, "tlsCertFile")
         ):
-            problem = "rejects the kubelets' self-signed certificates, so logs, exec and port-forward fail"
+            problem = (
+                "makes the API server reject self-signed kubelet certificates, "
+                "so kubectl logs, exec and port-forward fail"
+            )
             yield flag.finding(
                 inventory, "W0857", problem, f"set {addons.SERVER_TLS_BOOTSTRAP}: true in {KUBELET_CONFIG}"
             )

@@ -72,10 +72,22 @@ def check_control_plane_count(inventory: Inventory) -> Iterator[Finding]:
         fix = "add 1, 3 or 5 hosts to this group"
         yield Finding("E0101", "inventory", "group 'kube_control_plane'", present, fix)
     elif count > _MAX_CONTROL_PLANES:
-        yield Finding("E0103", "kube_control_plane", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7")
+        yield Finding(
+            "E0103",
+            "kube_control_plane",
+            f"the group has {count} hosts,",
+            "but the maximum is 7",
+            "use 3, 5 or 7 control planes",
+        )
     elif count % 2 == 0 and not inventory.etcd_hosts:
-        problem = f"give etcd the same fault tolerance ({(count - 1) // 2}) as {count - 1}"
-        yield Finding("W0102", "kube_control_plane", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
+        problem = f"but an even number of etcd members tolerates no more failures than {count - 1} would"
+        yield Finding(
+            "W0102",
+            "kube_control_plane",
+            f"the group has {count} hosts,",
+            problem,
+            f"use {count - 1} or {count + 1} control planes",
+        )
 
 
 def check_schedulable_nodes(inventory: Inventory) -> Iterator[Finding]:
@@ -91,7 +103,7 @@ def check_load_balancer_port(inventory: Inventory) -> Iterator[Finding]:
     port = inventory.number("kube_load_balancer_port")
     for host in inventory.load_balancers:
         if inventory.is_control_plane(host) and port == inventory.number("kube_api_port"):
-            problem = f"would bind port {port} twice, for haproxy and for the API server"
+            problem = f"haproxy and the API server would both listen on port {port}"
             suggested_port = free_port(inventory, "kube_load_balancer_port")
             fix = f"set kube_load_balancer_port to {suggested_port}, or use another host"
             yield Finding("E0110", "load_balancer", "", problem, fix, host)
@@ -110,7 +122,7 @@ def check_vip_required(inventory: Inventory) -> Iterator[Finding]:
     """Check that multiple load balancers have a virtual IP, or a user-provided endpoint in front of them."""
     count = len(inventory.load_balancers)
     if count > 1 and not inventory.text("kube_api_vip") and not inventory.text("kube_api_endpoint"):
-        problem = "need kube_api_vip, the virtual IP that fails over between them"
+        problem = "need a virtual IP for failover, but none is set"
         fix = "set kube_api_vip to a free address in their subnet"
         yield Finding("E0112", "kube_api_vip", f"{count} load balancers", problem, fix)
 
@@ -121,11 +133,9 @@ def check_loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
         address = inventory.plain_text(host, "ansible_host")
         by_name = endpoint.is_loopback(host)
         if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
-            subject, shown = ("", host) if by_name else ("ansible_host", f"ansible_host {address}")
+            subject, shown = ("", host) if by_name else ("ansible_host", address)
             fix = "list it by its routable address" if by_name else "set kube_node_ip to its routable address"
-            yield Finding(
-                "E0113", subject, f"host {shown}", "is a loopback address, which other nodes cannot reach", fix, host
-            )
+            yield Finding("E0113", subject, shown, "is a loopback address, which other nodes cannot reach", fix, host)
 
 
 def check_duplicate_connections(inventory: Inventory) -> Iterator[Finding]:

@@ -38,7 +38,9 @@ def check_flag_lists(inventory: Inventory) -> Iterator[Finding]:
         for name in _JOIN_CONTROLLERS:
             if f"-{name}" in defaults.list_items(args, "controllers"):
                 problem = f"disables {name}, so no node can join"
-                yield configured["controllers"].finding(inventory, "W0852", problem, "enable it before you add nodes")
+                yield configured["controllers"].finding(
+                    inventory, "W0852", problem, "enable that controller before you add nodes"
+                )
 
 
 def check_eviction_thresholds(inventory: Inventory) -> Iterator[Finding]:
@@ -66,7 +68,10 @@ def check_immediate_eviction(context: Context) -> Iterator[Finding]:
             space = (facts.disk or {}).get(path)
             if space and space["available_mib"] < disk_limits.threshold_mib(added, path, space["total_mib"]):
                 free = f"{space['available_mib']} of {space['total_mib']} MiB"
-                problem = f"has {free} available: the default {signal}<{added[signal]} would evict pods"
+                problem = (
+                    f"has only {free} available, "
+                    f"so adding the default threshold {signal}<{added[signal]} would evict pods"
+                )
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
                 yield Finding("E0821", path, "", problem, fix, host)
 

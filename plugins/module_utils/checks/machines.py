@@ -45,12 +45,12 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.hosts):
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
         if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
-            observed = f"runs {os['pretty'] or os['id']} on {arch}"
+            observed = f"{os['pretty'] or os['id']} on {arch}"
             yield Finding(
                 "E0809",
                 "",
                 observed,
-                "and is not supported",
+                "is not supported",
                 f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})",
                 host,
             )
@@ -64,11 +64,11 @@ def check_control_plane_size(context: Context) -> Iterator[Finding]:
         memory, cpus = facts.machine["memory_mib"], facts.machine["cpus"]
         if 0 < memory < _CONTROL_PLANE_MIB and not context.ignores(host, "Mem"):
             problem = f"is less than the {_CONTROL_PLANE_MIB} MiB that a control plane needs"
-            fix = "give it more memory, or add Mem to kube_ignore_preflight_errors"
+            fix = "add memory to the host, or add Mem to kube_ignore_preflight_errors"
             yield Finding("E0810", "memory", f"{memory} MiB", problem, fix, host)
         if 0 < cpus < _CONTROL_PLANE_CPUS and not context.ignores(host, "NumCPU"):
-            problem = f"is less than the {_CONTROL_PLANE_CPUS} that a control plane needs"
-            fix = "give it another CPU, or add NumCPU to kube_ignore_preflight_errors"
+            problem = f"is below the minimum of {_CONTROL_PLANE_CPUS} CPUs for a control plane"
+            fix = "add a CPU to the host, or add NumCPU to kube_ignore_preflight_errors"
             yield Finding("E0812", "CPU count", str(cpus), problem, fix, host)
 
 
@@ -93,7 +93,7 @@ def check_swap(context: Context) -> Iterator[Finding]:
         devices = facts.machine["swap"] if facts.machine else []
         if predicates.swap_blocks_kubelet(devices, is_allowed) and not inventory.flag("kube_swap_off", host):
             fix = "set kube_swap_off: true, or failSwapOn: false in kube_kubelet_config"
-            yield Finding("E0814", "swap", ", ".join(devices), "is on, and the kubelet would not start", fix, host)
+            yield Finding("E0814", "swap", ", ".join(devices), "is active, so the kubelet would not start", fix, host)
 
 
 def check_cgroups(context: Context) -> Iterator[Finding]:
@@ -106,7 +106,7 @@ def check_cgroups(context: Context) -> Iterator[Finding]:
         has_v1 = facts.machine and facts.machine["cgroup_version"] == 1
         if has_v1 and not (tolerated and context.ignores(host, "SystemVerification")):
             fix = (
-                "boot it with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or set failCgroupV1: false in"
+                "boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or set failCgroupV1: false in"
                 " kube_kubelet_config and add SystemVerification to kube_ignore_preflight_errors"
             )
             problem = f"is not supported by Kubernetes {desired.line}"
@@ -121,7 +121,7 @@ def check_kernel(context: Context) -> Iterator[Finding]:
         release = facts.machine["kernel"] if facts.machine else ""
         match = re.match(r"(\d+)\.(\d+)", release)
         if match and (int(match[1]), int(match[2])) < _NFTABLES_KERNEL:
-            problem = "is too old for kube_proxy_mode nftables, which needs 5.13"
+            problem = "is too old for kube_proxy_mode nftables, which needs Linux 5.13 or later"
             yield Finding("E0832", "kernel", release, problem, "use iptables mode, or upgrade the kernel", host)
 
 
@@ -136,7 +136,7 @@ def check_clocks(context: Context) -> Iterator[Finding]:
     if gap > predicates.MAX_CLOCK_SKEW_SECONDS:
         code = "E0818" if gap > _CLOCK_ERROR_S else "W0819"
         fix = "synchronize all clocks with NTP (systemd-timesyncd or chrony)"
-        yield Finding(code, f"{ahead} and {behind}", "", f"have clocks at least {gap:.0f} s apart", fix)
+        yield Finding(code, f"{ahead} and {behind}", "", f"the clocks differ by at least {gap:.0f} s", fix)
 
 
 def check_free_ports(context: Context) -> Iterator[Finding]:
@@ -148,8 +148,8 @@ def check_free_ports(context: Context) -> Iterator[Finding]:
             listener = facts.ports.get(str(port))
             if listener is not None and listener["process"] not in expected_processes:
                 problem = f"is in use by {listener['process'] or 'an unknown process'}"
-                owner = listener["unit"] or listener["process"] or "it"
-                yield Finding("E0820", "port", str(port), problem, f"stop {owner}, or configure another port", host)
+                owner = listener["unit"] or listener["process"] or "that process"
+                yield Finding("E0820", "", f"port {port}", problem, f"stop {owner}, or configure another port", host)
 
 
 def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tuple[str, ...]]:
@@ -186,7 +186,9 @@ def check_free_disk_space(context: Context) -> Iterator[Finding]:
                 continue
             if disk["free_mib"] < needed_mib:
                 problem = f"has {disk['free_mib']} MiB free, less than the required {needed_mib} MiB"
-                yield Finding("E0821", path, "", problem, "free up space, or move it to a separate file system", host)
+                yield Finding(
+                    "E0821", path, "", problem, "free up space, or move the directory to a separate file system", host
+                )
             elif is_etcd and quota.isdigit():
                 yield from _check_etcd_quota(context.inventory, host, int(quota) / 2**20, disk["free_mib"])
 
@@ -210,7 +212,7 @@ def check_disk_pressure(context: Context) -> Iterator[Finding]:
 
 def _check_etcd_quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterator[Finding]:
     if quota > free / 2:
-        problem = f"is more than half of the free disk ({host} has {free:.0f} MiB free)"
+        problem = f"is more than half of the free disk space ({host} has {free:.0f} MiB free)"
         observed = f"etcd quota-backend-bytes {quota:.0f} MiB"
         yield about(
             inventory,
@@ -254,8 +256,8 @@ def check_containerd_version(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes):
         installed = versions.parse_package((facts.versions or {}).get("containerd", ""))
         if installed is not None and not versions.containerd_accepted(desired, installed):
-            floors = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
-            problem = f"is too old for Kubernetes {desired}, which needs one of {floors} or a later patch release"
+            minimums = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
+            problem = f"is too old for Kubernetes {desired} (minimum supported versions: {minimums})"
             fix = f"first run cluster.yml with -e kube_containerd_version='{default_of('kube_containerd_version')}'"
             yield Finding("E0512", "containerd", str(installed), problem, fix, host)
 

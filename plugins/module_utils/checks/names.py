@@ -41,12 +41,16 @@ def check_node_names(inventory: Inventory) -> Iterator[Finding]:
 
 def _name_problems(name: str) -> Iterator[tuple[str, str]]:
     if name != name.lower():
-        yield "E0201", "must be lower case (RFC 1123)"
+        yield "E0201", "contains uppercase letters, which RFC 1123 names do not allow"
     lower = name.lower()
     if re.search(r"[^a-z0-9.-]", lower):
-        yield "E0202", "may only contain a-z, 0-9, '-' and '.'"
+        yield "E0202", "contains characters other than a-z, 0-9, '-' and '.'"
     elif not is_dns_name(lower):
-        yield "E0203", "is not a DNS name: at most 253 characters, 1-63 per label, alphanumeric at both ends of a label"
+        yield (
+            "E0203",
+            "is not a valid DNS name (at most 253 characters; "
+            "each label must have 1-63 characters, and start and end with a letter or digit)",
+        )
 
 
 def _sanitized_name(name: str) -> str:
@@ -57,14 +61,17 @@ def _sanitized_name(name: str) -> str:
 def check_duplicate_names(inventory: Inventory) -> Iterator[Finding]:
     """Check that node names are unique. Otherwise two hosts would use the same Node object."""
     for host, other, name in duplicates((host, inventory.node_name(host)) for host in inventory.nodes):
-        problem = f"is also used by {other}"
+        problem = f"is also the node name of host {other}"
         yield about(inventory, "E0204", "kube_node_name", problem, "use a unique name", host=host, observed=show(name))
 
 
 def check_cluster_name(inventory: Inventory) -> Iterator[Finding]:
     """Check that the cluster name can be used in file names and kubeconfig contexts."""
     if not _CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
-        problem = "must be 1-63 letters, digits, '.', '_' or '-', and start and end with a letter or digit"
+        problem = (
+            "is invalid: a name must have 1-63 letters, digits, '.', "
+            "'_' or '-', and start and end with a letter or digit"
+        )
         suggestion = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
         fix = f"use a valid name, such as '{suggestion if _CLUSTER_NAME.fullmatch(suggestion) else 'production'}'"
         yield about(inventory, "E0206", "kube_cluster_name", problem, fix)
@@ -183,7 +190,7 @@ def _key_problem(key: str) -> str:
     prefix, slash, name = key.rpartition("/")
     if slash and not is_dns_name(prefix):
         return f"has the prefix {show(prefix)}, which is not a DNS name"
-    return "" if _LABEL_NAME.fullmatch(name) else f"has the name {show(name)}, which is not a valid label name"
+    return "" if _LABEL_NAME.fullmatch(name) else f"has an invalid name segment {show(name)}"
 
 
 def _label_value_problem(value: object) -> str:

@@ -100,7 +100,9 @@ def _check_rejected_values(inventory: Inventory) -> Iterator[Finding]:
             yield _finding(inventory, "E0453", path, f"was removed in Cilium 1.{since}", fix)
     replacement = as_text(cilium_value(inventory, "kubeProxyReplacement", ""))
     if minor >= _BOOLEAN_REPLACEMENT_SINCE and replacement not in ("", "true", "false"):
-        yield _finding(inventory, "E0453", "kubeProxyReplacement", "is rejected by the chart", "use true or false")
+        yield _finding(
+            inventory, "E0453", "kubeProxyReplacement", "is rejected by the Cilium Helm chart", "use true or false"
+        )
     mode = cilium_value(inventory, "ipam.mode")
     derived = mode == "cluster-pool" and cilium_value(inventory, "nativeRoutingCIDRFromClusterPool")
     exempt = derived or mode in ("eni", "alibabacloud") or cilium_value(inventory, "ipMasqAgent.enabled")
@@ -159,9 +161,7 @@ def _check_pod_cidrs(inventory: Inventory) -> Iterator[Finding]:
         if not pools or any(
             pool.network_address not in pod_cidr or pool.prefixlen < pod_cidr.prefixlen for pool in pools
         ):
-            problem = (
-                "assigns pod IPs outside kube_pod_subnet, which are not checked for overlap with hosts and Services"
-            )
+            problem = "assigns pod IPs outside kube_pod_subnet, so they may overlap with host or Service addresses"
             fix = f"before you build the cluster, add {path}: [{cidr}]"
             yield _finding(inventory, "W0455", "ipam.mode", problem, fix)
 

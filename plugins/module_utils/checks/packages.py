@@ -54,7 +54,7 @@ def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
             fix = "finish the upgrade with upgrade.yml"
         else:
             fix = f"run upgrade.yml with kube_version {newest}, or downgrade on the node: {downgrade}"
-        problem = f"is newer than {planned}, which this run installs; packages are not downgraded"
+        problem = f"is newer than the desired version {planned}, and packages are not downgraded"
         yield Finding("E0517", ", ".join(newer), str(newest), problem, fix, host)
 
 
@@ -105,10 +105,13 @@ def check_apparmor_restriction(context: Context) -> Iterator[Finding]:
         is_needed = packages.disables_apparmor_restriction(inventory, context.facts, host)
         if is_needed and facts.machine and facts.machine["apparmor"] == apparmor.RESTRICTED:
             problem = (
-                "will be changed from 1 to 0 (unless node_sysctls sets it), because at 1 containerd before 2.3.8 and "
-                "2.4.3 denies signals inside containers"
+                "will be changed from 1 to 0 (unless node_sysctls sets it), because it blocks signals inside "
+                "containers with containerd older than 2.3.8 or 2.4.3"
             )
-            fix = f"restart this host's pods; to keep it at 1 on new hosts, use {CONTAINERD_VARIABLE} '2.4.3*' or later"
+            fix = (
+                "restart this host's pods; to keep the restriction on new hosts, "
+                f"use {CONTAINERD_VARIABLE} '2.4.3*' or later"
+            )
             yield Finding("W0890", apparmor.RESTRICTION, "", problem, fix, host)
 
 

@@ -56,7 +56,7 @@ def check_tested_versions(context: Context) -> Iterator[Finding]:
 
 
 def check_cni_takeover(context: Context) -> Iterator[Finding]:
-    """Check that an unmanaged CNI plugin keeps its settings when cluster.yml takes it over."""
+    """Check that an unmanaged CNI plugin keeps its settings when cluster.yml will manage it from now on."""
     inventory, name, cni = context.inventory, "kube_network_plugin", _pod_network(context).unmanaged
     if context.maintains or cni is None or cni.plugin != inventory.text(name):
         return
@@ -69,7 +69,7 @@ def check_cni_takeover(context: Context) -> Iterator[Finding]:
         yield about(inventory, code, name, problem, cni_takeover.advice(changes))
     elif cni.helm:
         fix = "stop using helm upgrade and helm uninstall for it, or set kube_network_plugin: none"
-        yield about(inventory, "W1062", name, f"{installed}, and cluster.yml takes it over", fix)
+        yield about(inventory, "W1062", name, f"{installed}, and cluster.yml will manage it from now on", fix)
 
 
 def check_existing_calico(context: Context) -> Iterator[Finding]:
@@ -80,7 +80,11 @@ def check_existing_calico(context: Context) -> Iterator[Finding]:
     if any(network.version == 6 for network in inventory.pod_networks()):
         fix = "remove the IPv6 CIDR, or set kube_network_plugin: cilium"
         yield about(
-            inventory, "E0450", "kube_pod_subnet", "includes IPv6, which this Calico setup does not support", fix
+            inventory,
+            "E0450",
+            "kube_pod_subnet",
+            "includes IPv6, but this collection supports Calico only with IPv4",
+            fix,
         )
     namespace, mode = running.calico, running.vxlan
     keep_fix = "set kube_network_plugin: none to leave it unchanged"

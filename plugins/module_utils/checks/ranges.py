@@ -147,10 +147,16 @@ def check_node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
         mask = inventory.number(name)
         width = network.max_prefixlen
         if mask <= network.prefixlen or mask > width - 2:
-            problem = f"must be longer than the pod CIDR's prefix /{network.prefixlen} and at most {width - 2}"
+            problem = (
+                "is out of range: the mask size must be greater than the pod CIDR's "
+                f"prefix length ({network.prefixlen}) and at most {width - 2}"
+            )
             yield about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
         elif mask - network.prefixlen > MAX_MASK_DIFFERENCE:
-            problem = f"is more than 16 bits longer than the pod CIDR's prefix /{network.prefixlen}"
+            problem = (
+                f"exceeds the pod CIDR's prefix length ({network.prefixlen}) "
+                "by more than the 16 bits that Kubernetes allows"
+            )
             yield about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
         elif len(inventory.nodes) > 1 << (mask - network.prefixlen):
             capacity = 1 << (mask - network.prefixlen)
@@ -178,7 +184,7 @@ def check_pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         capacity = (1 << (network.max_prefixlen - mask)) - 2
         if limit <= capacity:
             continue
-        problem = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
+        problem = f"exceeds the {capacity} usable addresses of a /{mask} node CIDR"
         new_mask = node_mask(inventory, network)
         fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {new_mask}" if new_mask else "")
         yield about(
@@ -196,7 +202,7 @@ def check_max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
             mask = inventory.number(NODE_MASKS[network.version])
             capacity = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
             if flag.value > capacity:
-                problem = f"needs more addresses than a /{mask} node CIDR has ({capacity})"
+                problem = f"exceeds the {capacity} usable addresses of a /{mask} node CIDR"
                 yield flag.finding(inventory, "W0317", problem, f"remove it, or lower it to {capacity}")
 
 

@@ -20,14 +20,19 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             if not context.maintains:
                 fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
                 yield Finding(
-                    "E1012", "", "returned no facts,", "so it is unknown whether it runs a cluster", fix, host
+                    "E1012",
+                    "",
+                    "",
+                    "is unreachable or excluded by --limit, and may already belong to a cluster",
+                    fix,
+                    host,
                 )
         elif host not in context.lost:
             yield Finding(
-                "W1011", "", "", "is excluded by --limit and is not changed", "include it in a later run", host
+                "W1011", "", "", "is excluded by --limit and will be skipped", "include it in a later run", host
             )
         elif context.maintains or (host in inventory.workers and host not in inventory.load_balancers):
-            fix = "run again when it is back, or remove it with remove_node.yml"
+            fix = "run again when it is reachable, or remove it with remove_node.yml"
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
             fix = f"make it reachable, or continue without it: --limit '!{host}'"

@@ -44,7 +44,7 @@ def problems(record: Mapping[str, object], fields: Mapping[str, Field]) -> Itera
         if name != key:
             yield f"has the unknown key {key}", f"rename it to {name}" if name else f"use only {', '.join(fields)}"
         elif not fields[key].accepts(record[key]):
-            yield f"has an invalid value in {key}", f"set {key} to {fields[key].expected}"
+            yield f"has an invalid value for {key}", f"set {key} to {fields[key].expected}"
     for name, field in fields.items():
         if field.required and name not in intended.values():
-            yield f"has no {name}", f"set {name} to {field.expected}"
+            yield f"is missing the required key {name}", f"set {name} to {field.expected}"

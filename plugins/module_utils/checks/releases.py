@@ -56,7 +56,7 @@ def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
     release = versions.RELEASES.get(version.line)
     if version.line not in versions.SUPPORTED:
         supported = ", ".join(versions.SUPPORTED)
-        problem = f"is not a minor version that this collection supports ({supported})"
+        problem = f"is not supported by this collection (supported minor versions: {supported})"
         fix = f"use a supported version, such as '{versions.DEFAULT}'"
         yield about(inventory, "E0503", "kube_version", problem, fix)
     elif release is not None and inventory.today > release.end_of_life:
@@ -98,11 +98,11 @@ def _check_containerd_release(inventory: Inventory, host: str, pattern: str) -> 
     newest, fix = matched[1], f"set it to '{default_of(name)}'"
     if not versions.containerd_accepted(desired, newest):
         minimums = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
-        problem = f"is too old for Kubernetes {desired}, which needs one of {minimums} or a later patch release"
+        problem = f"is too old for Kubernetes {desired} (minimum supported versions: {minimums})"
         yield about(inventory, "E0512", name, problem, fix, host=host)
     elif newest.major < versions.CONTAINERD_CONFIG_MAJOR:
         major = versions.CONTAINERD_CONFIG_MAJOR
-        problem = f"cannot read the containerd {major} configuration that this collection writes"
+        problem = f"is too old: this collection's configuration requires containerd {major} or later"
         yield about(inventory, "E0512", name, problem, fix, host=host)
     end_of_life = versions.containerd_end_of_life(newest, inventory.today)
     if end_of_life:
@@ -116,7 +116,7 @@ def check_package_repository(inventory: Inventory) -> Iterator[Finding]:
         found = _MINOR_IN_URL.search(inventory.text(name, host))
         if desired and found and found[1] != desired.line:
             problem = f"is the repository for Kubernetes {found[1]}, which has no packages for {desired}"
-            fix = f"replace {found[1]} in the URL with {{minor}}, which follows kube_version"
+            fix = f"replace {found[1]} in the URL with {{minor}}, a placeholder for the minor version of kube_version"
             yield about(inventory, "W0518", name, problem, fix, host=host, observed="")
 
 
@@ -129,7 +129,7 @@ def check_flannel_version(inventory: Inventory) -> Iterator[Finding]:
     version = versions.parse(text)
     families = {network.version for network in inventory.pod_networks()}
     if version and families == {6} and version < versions.FLANNEL_IPV6_ONLY_SINCE:
-        problem = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE}"
+        problem = f"does not support IPv6-only clusters, which need {versions.FLANNEL_IPV6_ONLY_SINCE} or later"
         fix = f"use a newer flannel, such as '{default_of(name)}'"
         yield about(inventory, "E0806", name, problem, fix, observed=f"flannel {show(text)}")
 

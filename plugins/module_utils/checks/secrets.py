@@ -83,7 +83,7 @@ def check_passphrase(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_backup_passphrase"
     text = inventory.text(name)
     if text and (len(text) < MINIMUM_LENGTH or "\n" in text):
-        problem = f"has fewer than {MINIMUM_LENGTH} characters or a line break, so backup.yml would fail"
+        problem = f"has fewer than {MINIMUM_LENGTH} characters or contains a line break, so backup.yml would fail"
         fix = "choose a longer passphrase without line breaks"
         yield replace(about(inventory, "E0713", name, problem, fix, observed=""), blocks=UNLESS_CLUSTER_EXISTS)
 

@@ -32,7 +32,7 @@ def _is_certificate(value: object) -> bool:
     return "PRIVATE KEY" not in str(value)
 
 
-def _are_audiences(value: object) -> bool:
+def _is_audience_list(value: object) -> bool:
     return isinstance(value, list) and list_of(matching(".+"), 1)(value) and len(set(value)) == len(value)
 
 
@@ -44,8 +44,8 @@ _ISSUER_FIELDS = {
         matching(r"(?!.*/\.well-known/)https://([\w.-]+|\[[\w:]+\])(:\d+)?(/[^\s?#]*)?"),
         required=True,
     ),
-    "audiences": Field("a list of distinct client IDs, as strings", _are_audiences, required=True),
-    "ca": Field("the text of a PEM certificate, for example with the file lookup", _is_certificate),
+    "audiences": Field("a list of distinct client IDs, as strings", _is_audience_list, required=True),
+    "ca": Field("a PEM-encoded certificate (use the file lookup to read one)", _is_certificate),
     "username_claim": _CLAIM,
     "username_prefix": _PREFIX,
     "groups_claim": _CLAIM,
@@ -56,7 +56,7 @@ _ISSUER_FIELDS = {
 }
 
 _STAGE = one_of(("RequestReceived", "ResponseStarted", "ResponseComplete", "Panic"))
-_OMISSIONS = {
+_OMIT_FIELDS = {
     "omitStages": Field(f"a list of {_STAGE.expected}", list_of(_STAGE.accepts)),
     "omitManagedFields": BOOLEAN,
 }
@@ -65,14 +65,14 @@ _POLICY_FIELDS = {
     "kind": one_of(["Policy"]),
     "metadata": DICT,
     "rules": Field("a list of at least one rule", list_of(DICT.accepts, 1), required=True),
-    **_OMISSIONS,
+    **_OMIT_FIELDS,
 }
 _RULE_FIELDS = {
     "level": one_of(("None", "Metadata", "Request", "RequestResponse"), required=True),
     **dict.fromkeys(("users", "userGroups", "verbs", "namespaces"), STRINGS),
     "resources": Field("a list of dicts with group and resources", list_of(DICT.accepts)),
-    "nonResourceURLs": Field("a list of paths, each with * only at its end", list_of(matching(r"\*|/[^*]*\*?"))),
-    **_OMISSIONS,
+    "nonResourceURLs": Field("a list of URL paths (* is allowed only at the end)", list_of(matching(r"\*|/[^*]*\*?"))),
+    **_OMIT_FIELDS,
 }
 _RESOURCE_FIELDS = {
     "group": Field("an API group without a version", matching(r"\*|[a-z0-9.-]*")),
@@ -99,7 +99,7 @@ def check_issuers(inventory: Inventory) -> Iterator[Finding]:
         (item, repr(one.get("username_prefix", api_server_files.DEFAULT_OIDC_PREFIX))) for item, one in issuers.items()
     )
     for item, other, _prefix in duplicates(prefixes):
-        problem = f"has the same username_prefix as {other}, so each issuer can log in the other's users"
+        problem = f"has the same username_prefix as {other}, so either issuer can impersonate the other's users"
         fix = "give each issuer its own username_prefix and groups_prefix"
         yield about(inventory, "W0755", OIDC, problem, fix, observed=item)
 
@@ -120,32 +120,41 @@ def check_audit_policy(inventory: Inventory) -> Iterator[Finding]:
 
 
 def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
-    """Check that no setting of the user disables a feature that the inventory also asks for."""
+    """Check that user-defined flags and kubelet settings do not conflict with the enabled security features."""
     authentication = (AUTHENTICATION_FLAG, "oidc-issuer-url")
-    by_variable = {OIDC: authentication, POLICY: (AUDIT_FLAG,)}
-    by_item = {
+    conflicts_by_variable = {OIDC: authentication, POLICY: (AUDIT_FLAG,)}
+    conflicts_by_item = {
         cis.ANONYMOUS: (*authentication, "anonymous-auth"),
         cis.POD_SECURITY: (ADMISSION_FLAG,),
         cis.EVENT_RATE_LIMIT: (ADMISSION_FLAG,),
     }
     for name, flag in settings.control_plane_settings(inventory, cis.API_SERVER).items():
-        for variable in (one for one, flags in by_variable.items() if name in flags and inventory.value(one)):
+        for variable in (one for one, flags in conflicts_by_variable.items() if name in flags and inventory.value(one)):
             yield flag.finding(inventory, "E0753", f"cannot be combined with {variable}", "use only one of the two")
-        if items := [one for one, flags in by_item.items() if name in flags and hardening.is_enabled(inventory, one)]:
-            fix = f"drop the flag, or list {' and '.join(items)} in {SKIP}"
-            yield flag.finding(inventory, "E0753", "conflicts with a file that kube_hardening generates", fix)
+        if items := [
+            one for one, flags in conflicts_by_item.items() if name in flags and hardening.is_enabled(inventory, one)
+        ]:
+            fix = f"remove the flag, or list {' and '.join(items)} in {SKIP}"
+            yield flag.finding(
+                inventory, "E0753", "conflicts with the API server configuration that kube_hardening generates", fix
+            )
     field = addons.SERVER_TLS_BOOTSTRAP
     if field in hardening.kubelet_config(inventory) and inventory.mapping(settings.KUBELET_CONFIG).get(field) is False:
         problem = "conflicts with kube_hardening, which makes API servers reject self-signed kubelet certificates"
-        fix = f"drop the setting, or list kubelet-certificates in {SKIP}"
+        fix = f"remove the setting, or list kubelet-certificates in {SKIP}"
         yield about(inventory, "E0753", settings.KUBELET_CONFIG, problem, fix, observed=f"{field}: false")
 
 
 def check_unused_settings(inventory: Inventory) -> Iterator[Finding]:
-    """Warn of settings for a feature that is off."""
+    """Warn about settings for a disabled feature."""
     if inventory.value(POLICY) and not hardening.is_enabled(inventory, cis.AUDIT):
         yield about(
-            inventory, "W0754", POLICY, "has no effect without an audit log", "set kube_audit: true", observed=""
+            inventory,
+            "W0754",
+            POLICY,
+            "has no effect while audit logging is disabled",
+            "set kube_audit: true",
+            observed="",
         )
     for name in (SKIP, "kube_hardening_pod_security"):
         if inventory.deciding_host(name) and inventory.value(name) and inventory.text("kube_hardening") == "none":

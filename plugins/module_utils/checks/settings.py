@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The settings that each component gets from the inventory, whichever variable they are written in.
+"""The settings that each component gets from the inventory, collected from all variables.
 
 The kubelet accepts most settings both as a field and as a flag. Such flags are converted to their field, so that one
 rule covers both.

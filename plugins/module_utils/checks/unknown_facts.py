@@ -15,7 +15,7 @@ from .findings import Finding
 # Without these queries the plan would miss changes and errors. The token query is optional: cleanup runs without it.
 _REQUIRED_QUERIES = ("nodes", "configuration", "objects", "network", "flannel")
 _KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
-_RESTORE_FIX = "run cluster.yml with the cluster's current kube_version first, which restores it"
+_RESTORE_FIX = "run cluster.yml with the cluster's current kube_version first, to recreate the missing objects"
 
 
 def check_failed_queries(context: Context) -> Iterator[Finding]:
@@ -27,7 +27,7 @@ def check_failed_queries(context: Context) -> Iterator[Finding]:
             continue  # reported by check_deleted_objects
         needed = {} if context.maintains else {name: failed[name] for name in _REQUIRED_QUERIES if name in failed}
         if needed:
-            problem = f"is ready, but the cluster's state is unknown: {_describe_failures(needed)}"
+            problem = f"is ready, but these queries for the cluster's state failed: {_describe_failures(needed)}"
             fix = f"run '{_KUBECTL}' on this host, correct what it reports, and run again; check.yml gives more detail"
             yield Finding("E1080", "API server", "", problem, fix, host)
         yield from _unknown_facts_warning(host, {name: reason for name, reason in failed.items() if name not in needed})
@@ -56,7 +56,7 @@ def check_deleted_objects(context: Context) -> Iterator[Finding]:
     found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
     if not found or context.maintains:
         return
-    problem = f"lacks {', '.join(map(str, found))}"
+    problem = f"is missing {', '.join(map(str, found))}"
     cluster = context.facts[existing[0]].cluster
     if cluster and ADMIN_BINDING in found:
         reason = cluster.failed["nodes"].rstrip(".")
@@ -66,7 +66,7 @@ def check_deleted_objects(context: Context) -> Iterator[Finding]:
         yield Finding("E1081", "cluster", "", problem, _RESTORE_FIX)
     elif context.purpose == BUILD:
         later = "; until then --check cannot show changed settings" if is_config_unreadable else ""
-        yield Finding("W1083", "cluster", "", problem, f"run cluster.yml to restore it{later}")
+        yield Finding("W1083", "cluster", "", problem, f"run cluster.yml to recreate the missing objects{later}")
     else:
         yield Finding("W1083", "cluster", "", problem, _RESTORE_FIX)
 

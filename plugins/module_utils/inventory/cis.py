@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The items of `kube_hardening: cis`, with the recommendations of the CIS Kubernetes Benchmark 1.12 that each meets."""
+"""The controls of `kube_hardening: cis`. The numbers refer to the CIS Kubernetes Benchmark 1.12."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ _CIPHERS = [
 
 @dataclass(frozen=True)
 class Item:
-    """The flags (by component), KubeletConfiguration fields and admission plugin of an item."""
+    """One hardening control: the component flags, KubeletConfiguration fields and admission plugin that it sets."""
 
     flags: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     kubelet: Mapping[str, object] = field(default_factory=dict)
     admission_plugin: str = ""
 
 
-# These items also need files. See plan/api_server_files.py, plan/encryption.py and the role node.
+# These items also need files. See plan/api_server_files.py, plan/encryption.py and the node role.
 ANONYMOUS, AUDIT, ENCRYPTION = "anonymous-auth", "audit", "encryption"
 EVENT_RATE_LIMIT, FILE_PERMISSIONS, POD_SECURITY = "event-rate-limit", "file-permissions", "pod-security"
 

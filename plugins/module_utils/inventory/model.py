@@ -128,9 +128,9 @@ class RawInventory:
     partly_applied: dict[str, str] = field(default_factory=dict)
     """Role variables that conflict with a kube_* variable used by other roles, with their file."""
     missing_files: frozenset[str] = frozenset()
-    """Files on the controller that a variable names but that do not exist."""
+    """Files on the controller that are referenced by a variable but do not exist."""
     sources: dict[str, Source] = field(default_factory=dict)
-    """The files on the controller that kube_control_plane_files names in `src`."""
+    """The files on the controller referenced by `src` in kube_control_plane_files."""
     occupied: dict[str, str] = field(default_factory=dict)
     """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
     orphans: tuple[Orphan, ...] = ()

@@ -67,7 +67,7 @@ def typed(variable: Variable, value: object) -> object:
     INI files and `-e` produce strings, so `"6443"` counts as a number, `"false"` as a boolean and `"a,b"` as a list.
     """
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
-        raise WrongType(f"expects a string, {_got(value)}", f"write '{','.join(map(str, value))}'")
+        raise WrongType(f"expects a string, {_describe_actual(value)}", f"write '{','.join(map(str, value))}'")
     converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
         return re.sub(r"^v(?=[0-9])", "", str(converted))
@@ -120,17 +120,18 @@ def _is_same_number(number: Misread) -> bool:
         return False
 
 
-def _got(value: object) -> str:
+def _describe_actual(value: object) -> str:
     return f"got the {type_name(value)} {show(value)}" if value is not None else "got null"
 
 
 def _to_string(value: object) -> str:
     if isinstance(value, bool):
         raise WrongType(
-            f"expects a string, {_got(value)}", "quote the value: YAML reads yes, no, on and off as booleans"
+            f"expects a string, {_describe_actual(value)}",
+            "quote the value: YAML reads yes, no, on and off as booleans",
         )
     if isinstance(value, (list, dict)) or value is None:
-        raise WrongType(f"expects a string, {_got(value)}", "use a quoted string, or unset it")
+        raise WrongType(f"expects a string, {_describe_actual(value)}", "use a quoted string, or unset it")
     return str(value)
 
 
@@ -141,7 +142,9 @@ def _to_int(value: object) -> int:
         return int(value)
     # Do not suggest dropping the unit of 5m or 8G, which would change the meaning.
     digits = re.fullmatch(r"[^0-9]*([0-9]{1,18})(?!\s*[A-Za-z])[^0-9]*", value) if isinstance(value, str) else None
-    raise WrongType(f"expects a whole number, {_got(value)}", f"write {int(digits[1]) if digits else 'a whole number'}")
+    raise WrongType(
+        f"expects a whole number, {_describe_actual(value)}", f"write {int(digits[1]) if digits else 'a whole number'}"
+    )
 
 
 def _to_bool(value: object) -> bool:
@@ -151,7 +154,7 @@ def _to_bool(value: object) -> bool:
         return _BOOLEANS[value.lower()]
     intended = _BOOLEANS.get(str(value).strip(" '\"").lower())
     fix = "use true or false" if intended is None else f"use {str(intended).lower()}"
-    raise WrongType(f"expects true or false, {_got(value)}", fix)
+    raise WrongType(f"expects true or false, {_describe_actual(value)}", fix)
 
 
 def _to_string_list(value: object) -> list[str]:
@@ -160,23 +163,27 @@ def _to_string_list(value: object) -> list[str]:
         parts = [part for text in value.split(",") if (part := text.strip(" '\"[]"))]
         if not parts or value != ",".join(parts):
             fix = f"write '{','.join(parts)}'" if parts else "remove the variable"
-            raise WrongType(f"expects a list of strings, {_got(value)}", fix)
+            raise WrongType(f"expects a list of strings, {_describe_actual(value)}", fix)
         return parts
     if not isinstance(value, list):
-        raise WrongType(f"expects a list of strings, {_got(value)}", "use a list of strings")
+        raise WrongType(f"expects a list of strings, {_describe_actual(value)}", "use a list of strings")
     for item in value:
         if isinstance(item, (bool, list, dict)) or item is None:
-            raise WrongType(f"expects a list of strings, but has the {type_name(item)} {show(item)}", "quote each item")
+            raise WrongType(
+                f"expects a list of strings, but contains the {type_name(item)} {show(item)}", "quote each item"
+            )
     return [str(item) for item in value]
 
 
 def _to_dict_list(value: object, keys: frozenset[str], shape: str) -> list[dict[str, object]]:
     if not isinstance(value, list):
-        raise WrongType(f"expects a list of {shape}, {_got(value)}", f"define it in a YAML file as a list of {shape}")
+        raise WrongType(
+            f"expects a list of {shape}, {_describe_actual(value)}", f"define it in a YAML file as a list of {shape}"
+        )
     result: list[dict[str, object]] = []
     for item in value:
         if not isinstance(item, dict) or not set(item) <= keys:
-            raise WrongType(f"expects a list of {shape}, but has {show(item)}", f"write each item as {shape}")
+            raise WrongType(f"expects a list of {shape}, but contains {show(item)}", f"write each item as {shape}")
         result.append({str(key): part for key, part in item.items()})
     return result
 
@@ -185,7 +192,9 @@ def _to_args(value: object) -> list[dict[str, object]]:
     records = _to_dict_list(value, _ARG_KEYS, "{name: flag, value: text}")
     for record in records:
         if not isinstance(record.get("name"), str) or "value" not in record:
-            raise WrongType(f"lacks name or value in {show(record)}", "write each item as {name: flag, value: text}")
+            raise WrongType(
+                f"has an item without a name or a value: {show(record)}", "write each item as {name: flag, value: text}"
+            )
         if isinstance(record["value"], (list, dict)) or record["value"] is None:
             raise WrongType(f"has a non-string value in {show(record)}", "use a quoted string as the value")
     return [{"name": record["name"], "value": str(record["value"])} for record in records]
@@ -209,7 +218,7 @@ def _to_records(value: object) -> list[dict[str, object]]:
 
 def _to_dict(value: object) -> dict[str, object]:
     if not isinstance(value, Mapping):
-        raise WrongType(f"expects a dict, {_got(value)}", "define it in a YAML file as key: value pairs")
+        raise WrongType(f"expects a dict, {_describe_actual(value)}", "define it in a YAML file as key: value pairs")
     return {str(key): item for key, item in value.items()}
 
 

@@ -15,16 +15,16 @@ from ..kubeadm.documents import Document
 from . import hardening
 
 AUDIT_FLAG, ADMISSION_FLAG = "audit-policy-file", "admission-control-config-file"
-#: The CNI plugins and add-ons run here, or in namespaces that have their own Pod Security label.
+#: Exempt from Pod Security admission. Other CNI and add-on namespaces have their own Pod Security label.
 EXEMPT_NAMESPACES = ("kube-system",)
-#: For the probes of kubelets and load balancers, and for kubeadm's token discovery.
+#: Paths that allow anonymous access, for health checks and for kubeadm's token discovery.
 ANONYMOUS_PATHS = ("/healthz", "/livez", "/readyz", "/api/v1/namespaces/kube-public/configmaps/cluster-info")
 DEFAULT_OIDC_PREFIX = "oidc:"
 
 _CONFIG_API = "apiserver.config.k8s.io/v1"
 _SYSTEM_USERS = ["system:apiserver", "system:kube-controller-manager", "system:kube-scheduler"]
 _LEASES = [{"group": "coordination.k8s.io", "resources": ["leases"]}]
-_READS = ["get", "list", "watch"]
+_READ_VERBS = ["get", "list", "watch"]
 # The first matching rule applies.
 _AUDIT_RULES: list[Document] = [
     # Every access to credentials is logged, but never with a body.
@@ -35,17 +35,17 @@ _AUDIT_RULES: list[Document] = [
             {"group": "authentication.k8s.io", "resources": ["tokenreviews"]},
         ],
     },
-    # Routine traffic would rotate everything else out of the log.
+    # Routine requests are not logged, because they would flood the audit log.
     {"level": "None", "nonResourceURLs": ["/healthz*", "/livez*", "/readyz*", "/version"]},
     {
         "level": "None",
-        "verbs": [*_READS, "create", "update", "patch"],
+        "verbs": [*_READ_VERBS, "create", "update", "patch"],
         "resources": [{"group": group, "resources": ["events"]} for group in ("", "events.k8s.io")],
     },
     *(
         {"level": "None", **subjects, **requests}
         for subjects in ({"users": _SYSTEM_USERS}, {"userGroups": ["system:nodes"]})
-        for requests in (Document(verbs=_READS), Document(resources=_LEASES))
+        for requests in (Document(verbs=_READ_VERBS), Document(resources=_LEASES))
     ),
     # Changes to access control are logged in full.
     {
@@ -58,7 +58,7 @@ _AUDIT_RULES: list[Document] = [
 
 
 def by_flag(inventory: Inventory) -> dict[str, File]:
-    """The files that the enabled features need, by the flag that names each. The user's own flag replaces a file."""
+    """The generated files, keyed by API server flag. A file is omitted if the user sets that flag."""
     documents = {
         AUDIT_FLAG: (f"{paths.MANAGED_FILES}/audit-policy.json", _audit_policy(inventory)),
         AUTHENTICATION_FLAG: (paths.AUTHENTICATION_CONFIG, _authentication(inventory)),
@@ -109,7 +109,7 @@ def _jwt_authenticator(entry: Mapping[str, object]) -> Document:
             {"claim": claim, "requiredValue": value}
             for claim, value in (required.items() if isinstance(required, Mapping) else ())
         ],
-        # Without a prefix, an issuer could otherwise put a user into system:masters.
+        # Prevents an issuer with an empty prefix from adding users to system:masters.
         "userValidationRules": [
             {
                 "expression": "!user.username.startsWith('system:') && user.groups.all(g, !g.startsWith('system:'))",

@@ -20,7 +20,7 @@ _CILIUM_VARIABLE = "kube_cilium_values"
 class Change(NamedTuple):
     """A CNI setting that the role would change. `running` is its current value.
 
-    The user can preserve it by setting `value` at the key `path` in `variable`, which is "" if that is not possible.
+    To preserve it, the user sets the key `path` of `variable` to `value`. `variable` is "" if it cannot be preserved.
     """
 
     setting: str

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The files that control planes need, and the flags and mounts that the security features add to their components."""
+"""Extra files, flags and volume mounts for the control plane components."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from . import api_server_files, hardening
 from .model import PodSecurity
 
 VARIABLE = "kube_control_plane_files"
-#: The variables from which the additions are derived, besides those of kubeadm's own settings.
+#: The feature variables that add flags or mounts to a component.
 VARIABLES = (VARIABLE, "kube_audit", "kube_encrypt_secrets", "kube_hardening", "kube_hardening_skip", "kube_oidc")
 AUDIT_LOG = "/var/log/kubernetes/audit/audit.log"
-# The minimum of the CIS benchmark: 30 days, in up to 1.1 GB.
+# The minimum retention that the CIS benchmark requires: 30 days and 10 rotated files of 100 MB.
 _AUDIT_ROTATION = {"audit-log-maxage": "30", "audit-log-maxbackup": "10", "audit-log-maxsize": "100"}
 
 
@@ -37,7 +37,7 @@ def user_file(entry: Mapping[str, object], sources: Mapping[str, Source]) -> Fil
 
 
 def files(inventory: Inventory) -> list[File]:
-    """The generated files and the user's. The EncryptionConfiguration is not among them: only hosts know its key."""
+    """All generated and user-defined files, except the EncryptionConfiguration, whose key is stored on the hosts."""
     user_files = [user_file(entry, inventory.sources) for entry in inventory.records(VARIABLE)]
     return [*api_server_files.by_flag(inventory).values(), *user_files]
 
@@ -60,19 +60,26 @@ def additions(inventory: Inventory, component: str, has_encryption_key: bool = F
 
 
 def _user_directories(inventory: Inventory, component: str) -> list[str]:
-    """The directories of the user's files that a flag of the component points into. The API server gets the rest."""
+    """The directories of kube_control_plane_files to mount into a component.
+
+    A directory is mounted into each component whose flags reference it, or into the API server if none does.
+    """
     directories = sorted({posixpath.dirname(str(entry.get("path"))) for entry in inventory.records(VARIABLE)})
 
-    def readers(directory: str) -> list[str]:
+    def components_using(directory: str) -> list[str]:
         flags = {name: filter(drift.flag_name, hardening.user_settings(inventory, name)) for name in paths.COMPONENTS}
         return [name for name in flags if any(f"={directory}/" in flag for flag in flags[name])] or [API_SERVER]
 
-    has_pki = component != cis.SCHEDULER  # kubeadm mounts it
-    return [one for one in directories if component in readers(one) and not (has_pki and is_inside(one, paths.PKI))]
+    mounts_pki = component != cis.SCHEDULER  # kubeadm already mounts the PKI directory into the other two
+    return [
+        one
+        for one in directories
+        if component in components_using(one) and not (mounts_pki and is_inside(one, paths.PKI))
+    ]
 
 
 def paths_to_inspect(inventory: Inventory) -> list[str]:
-    """The files whose state kubeadm_info must report: the managed ones, and those that the user's flags name."""
+    """The files whose state kubeadm_info must report: managed files, and files referenced by user-defined flags."""
     found = [file["path"] for file in files(inventory)]
     for name in paths.COMPONENTS:
         mounts = [drift.mount(directory, directory, True) for directory in _user_directories(inventory, name)]
@@ -81,15 +88,18 @@ def paths_to_inspect(inventory: Inventory) -> list[str]:
 
 
 def pod_security(inventory: Inventory, servers: Iterable[HostFacts]) -> PodSecurity:
-    """The level against which running pods must be checked, because no control plane in `servers` enforces it yet."""
+    """The Pod Security level to check running pods against. It is "" unless this run starts to enforce it."""
     flag = api_server_files.ADMISSION_FLAG
     file = api_server_files.by_flag(inventory).get(flag)
     is_new = False
     if file and hardening.is_enabled(inventory, cis.POD_SECURITY):
-        active = [
+        active_fingerprints = [
             (server.files or {}).get(drift.flag_value(server.api_server_settings, flag), FileState()).recorded
             for server in servers
         ]
-        is_new = bool(active) and control_plane_files.fingerprint(file["path"], file["content"]) not in active
+        is_new = (
+            bool(active_fingerprints)
+            and control_plane_files.fingerprint(file["path"], file["content"]) not in active_fingerprints
+        )
     level = inventory.text("kube_hardening_pod_security") if is_new else ""
     return {"level": level, "exempt": list(api_server_files.EXEMPT_NAMESPACES)}

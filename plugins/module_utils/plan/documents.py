@@ -29,7 +29,7 @@ def settings(
     etcd: Sequence[str] = (),
     has_encryption_key: bool = False,
 ) -> dict[str, object]:
-    """The `Settings` that all hosts share. `sans`: SANs of the API server certificates; `etcd`: external etcd URLs."""
+    """The cluster-wide `Settings`, with the API server's `sans` and the URLs of external `etcd`."""
     return {
         **{name: inventory.value(f"kube_{name}") for name in SETTINGS},
         "kubelet_config": {**addons.kubelet_settings(inventory), **inventory.mapping("kube_kubelet_config")},

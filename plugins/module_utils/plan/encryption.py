@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The steps that remain to turn the encryption of Secrets on or off. They are derived from facts, so a run can resume.
+"""Plans how to enable or disable encryption at rest. Progress is derived from facts, so an interrupted run can resume.
 
 1. One control plane generates the key, and the others get a copy.
 2. The API servers restart with the key. They can now read encrypted Secrets, but do not write any.
-3. When all have loaded it, they switch to writing with it.
+3. Once all API servers have loaded the key, they start to encrypt new writes.
 4. The existing Secrets are rewritten.
 
-Turning encryption off repeats steps 3 and 4 the other way. The key and its flags stay, because backups need them.
+To disable encryption, steps 3 and 4 run with the identity provider. The key and flags are kept for older backups.
 """
 
 from __future__ import annotations
@@ -39,7 +39,8 @@ def files_in_use(server: HostFacts) -> set[str]:
 def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) -> Encryption:
     """The remaining steps. `source` is empty if the cluster neither has nor needs a generated key."""
     servers = {host: facts[host] for host in (first_host, *inventory.control_planes) if host in facts}
-    # A key on a host that is yet to join may be another cluster's. After a restore, no host has joined.
+    # Prefer joined control planes, because other hosts may have a leftover key from another cluster.
+    # After a restore none has joined yet, so all are considered.
     members = {host: server for host, server in servers.items() if server.state == COMPLETE} or servers
     keys = {host: server.encryption for host, server in members.items() if server.encryption}
     is_new, encrypt = all(server.state == NONE for server in servers.values()), is_requested(inventory)

@@ -39,12 +39,12 @@ def split_host_port(value: str) -> tuple[str, int]:
     Raises BadPort for an invalid port, and ValueError for any other error.
     """
     if "/" in value:
-        raise ValueError("must be host:port, without a scheme or path")
+        raise ValueError("contains a scheme or path, but only host:port is allowed")
     if "," in value:
-        raise ValueError("must be a single host:port (the address of your load balancer)")
+        raise ValueError("lists several endpoints, but only one host:port (your load balancer) is allowed")
     host, colon, port = value.rpartition(":")
     if not colon or not host:
-        raise ValueError("must be host:port")
+        raise ValueError("is not of the form host:port")
     if host.startswith("[") and host.endswith("]"):
         host = host[1:-1]
         if ":" not in host:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The interface that flannel uses between nodes."""
+"""Selects the interface that flannel uses for traffic between nodes."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which security features the inventory turns on. A setting of the user takes precedence over the profile."""
+"""Resolves which security features are enabled. Explicit settings take precedence over the kube_hardening profile."""
 
 from __future__ import annotations
 
@@ -8,27 +8,27 @@ from ..inventory import cis
 from ..inventory.model import Inventory
 from ..kubeadm import drift, manual_changes
 
-_SWITCHES = {cis.AUDIT: "kube_audit", cis.ENCRYPTION: "kube_encrypt_secrets"}
+_VARIABLE_BY_ITEM = {cis.AUDIT: "kube_audit", cis.ENCRYPTION: "kube_encrypt_secrets"}
 
 
 def is_enabled(inventory: Inventory, item: str) -> bool:
-    """Whether an item of the profile is on, by its own variable if that is set, or else by kube_hardening."""
-    if item in _SWITCHES and inventory.deciding_host(_SWITCHES[item]):
-        return inventory.flag(_SWITCHES[item])
+    """Whether a hardening control is enabled. A dedicated variable, such as kube_audit, overrides kube_hardening."""
+    if item in _VARIABLE_BY_ITEM and inventory.deciding_host(_VARIABLE_BY_ITEM[item]):
+        return inventory.flag(_VARIABLE_BY_ITEM[item])
     return inventory.text("kube_hardening") == "cis" and item not in inventory.strings("kube_hardening_skip")
 
 
-def _items(inventory: Inventory) -> list[cis.Item]:
+def _enabled_items(inventory: Inventory) -> list[cis.Item]:
     return [item for name, item in cis.ITEMS.items() if is_enabled(inventory, name)]
 
 
 def kubelet_config(inventory: Inventory) -> dict[str, object]:
-    return {field: value for item in _items(inventory) for field, value in item.kubelet.items()}
+    return {field: value for item in _enabled_items(inventory) for field, value in item.kubelet.items()}
 
 
 def flags(inventory: Inventory, component: str) -> dict[str, str]:
     """The profile's flags for a control plane component."""
-    items = _items(inventory)
+    items = _enabled_items(inventory)
     found = {name: value for item in items for name, value in item.flags.get(component, {}).items()}
     disabled = user_flag(inventory, "disable-admission-plugins").split(",")
     plugins = [item.admission_plugin for item in items if item.admission_plugin not in ("", *disabled)]

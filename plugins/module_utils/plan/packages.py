@@ -59,7 +59,7 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: 
     retained = retained_containerd(inventory, facts, host)
     if retained:
         return f"{retained.line}.*"
-    for node in (*inventory.control_planes, *inventory.workers):  # fall back to workers after a disaster
+    for node in (*inventory.control_planes, *inventory.workers):  # use workers if all control planes are lost
         version = retained_containerd(inventory, facts, node)
         if version and facts[node].state == COMPLETE and not versions.containerd_end_of_life(version, inventory.today):
             return f"{version.line}.*"

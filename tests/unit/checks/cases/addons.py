@@ -72,7 +72,7 @@ WRONG = [
         "E0463",
         BALANCED,
         FREE,
-        "load-balancer add-on needs it",
+        "load-balancer add-on needs",
         fix=value(FREE, ["10.0.0.200-10.0.0.220"]),
     ),
     *(
@@ -113,7 +113,7 @@ WRONG = [
         "E0468",
         both(both(BALANCED, value(FREE, ["10.0.0.200/32"])), value("kube_network_plugin", "none")),
         "kube_addons",
-        "load-balancer needs a pod network, which a new cluster",
+        "load-balancer needs a pod network",
         fix=value("kube_network_plugin", "flannel"),
     ),
     Case(
@@ -160,7 +160,7 @@ WRONG = [
         "E0462",
         both(value("kube_addons", ["metrics-server"]), value(KUBELET, {"serverTLSBootstrap": False})),
         KUBELET,
-        "serverTLSBootstrap false",
+        "serverTLSBootstrap: false",
         fix=unset(KUBELET),
     ),
 ]

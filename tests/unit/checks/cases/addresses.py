@@ -45,7 +45,7 @@ WRONG = [
         "E0207",
         value("kube_node_ip", "10.0.0.99", "cp1"),
         "cp1 kube_node_ip",
-        "is not on any interface (the host has 10.0.0.11)",
+        "is not assigned to any interface (the host has 10.0.0.11)",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),
     ),
     Case(
@@ -59,7 +59,7 @@ WRONG = [
         "E1035",
         moved("w1", "10.0.0.77"),
         "w1 address",
-        "10.0.0.21 was configured when the node joined, but is not on any interface (the host has 10.0.0.77). Fix:"
+        "10.0.0.21 was the node IP at join time, but is no longer assigned (the host has 10.0.0.77). Fix:"
         " assign the address to the host again, if necessary as a secondary address, or remove the node"
         " (remove_node.yml) and add it again.",
         living,
@@ -85,7 +85,7 @@ WRONG = [
         "E1035",
         both(*(moved(f"cp{number}", f"10.0.7.{number}") for number in (1, 2, 3)), no_api),
         "cp3 address",
-        "10.0.0.13 was configured when the node joined, but is not on any interface (the host has 10.0.7.3). Fix:"
+        "10.0.0.13 was the node IP at join time, but is no longer assigned (the host has 10.0.7.3). Fix:"
         " assign the address to the host again, if necessary as a secondary address.",
         living,
         fix=both(*(moved(f"cp{number}", f"10.0.0.1{number}") for number in (1, 2, 3)), repaired),
@@ -108,7 +108,7 @@ WRONG = [
         "E0313",
         value("kube_pod_subnet", "10.244.0.0/16,fd00:10:244::/56"),
         "cp1",
-        "has no IPv6 address but kube_pod_subnet has an IPv6 CIDR",
+        "has no IPv6 address, but kube_pod_subnet has an IPv6 CIDR",
         fix=value("kube_pod_subnet", "10.244.0.0/16"),
     ),
     Case(
@@ -154,7 +154,7 @@ WRONG = [
         "E0834",
         value("kube_flannel_interface", "eth1"),
         "kube_flannel_interface",
-        "eth1 is not an interface with an address on cp1 (found: eth0",
+        "eth1 does not exist on cp1 or has no IP address (available: eth0",
     ),
     Case(
         "E0847",
@@ -163,13 +163,13 @@ WRONG = [
             value("kube_flannel_interface", "enp0s3"),
         ),
         "kube_flannel_interface",
-        "enp0s3 has the address 10.0.2.15 on cp1 and on cp2, so their pods would not reach each other",
+        "enp0s3 has the same address 10.0.2.15 on cp1 and cp2, so their pods would not reach each other",
     ),
     Case(
         "E0805",
         value("kube_network_mtu", 1500),
         "kube_network_mtu",
-        "w1 eth0 (MTU 1500): at most 1450",
+        "1450 for VXLAN, because eth0 on w1",
     ),
 ]
 

@@ -31,14 +31,14 @@ WRONG = [
         "E0803",
         value(CONF, {"proxy": {"disabled": True}}),
         CONF,
-        "proxy disabled",
+        "proxy.disabled",
         fix=(
             value(CONF, {}),
             both(value("kube_network_plugin", "manifests"), value("kube_network_manifests", ["/srv/cni.yml"])),
         ),
     ),
-    Case("E0804", value("kube_network_mtu", 100), "kube_network_mtu", "must be 0 or 576-65535"),
-    Case("E0804", value("kube_network_mtu", 1000), "kube_network_mtu", "must be 0 or 1280-65535", dual_stack),
+    Case("E0804", value("kube_network_mtu", 100), "kube_network_mtu", "576-65535"),
+    Case("E0804", value("kube_network_mtu", 1000), "kube_network_mtu", "1280-65535", dual_stack),
     Case(
         "W0807",
         value("kube_proxy_mode", "ipvs"),

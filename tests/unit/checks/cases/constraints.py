@@ -60,7 +60,7 @@ WRONG = [
     of("E0853", SCHEDULER, "tls-cipher-suites=ECDHE-RSA-AES128-GCM-SHA256", "tls-cipher-suites", ""),
     of("E0853", API, "service-node-port-range=30000:32767", "port-range", "service-node-port-range=30000-32767"),
     of("E0853", API, "goaway-chance=0.5", "0 to 0.02", "goaway-chance=0.001"),
-    of("E0853", API, f"{AUDIT} audit-log-maxage=-1", "at least 0", f"{AUDIT} audit-log-maxage=30"),
+    of("E0853", API, f"{AUDIT} audit-log-maxage=-1", "minimum of 0", f"{AUDIT} audit-log-maxage=30"),
     of("E0853", API, f"{AUDIT} audit-log-format=text", "audit-log-format", f"{AUDIT} audit-log-format=json"),
     of("E0853", API, OIDC.replace("https", "http"), "oidc-issuer-url", OIDC),
     of("E0853", KUBELET, {"containerLogMaxFiles": 1}, "containerLogMaxFiles", {"containerLogMaxFiles": 2}),

@@ -28,7 +28,7 @@ def unreadable_source(site):
 
 WRONG = [
     entry("subdirectory", path="/etc/kubernetes/audit.yaml"),
-    entry("in path", path="/etc/kubernetes/a/../admin.conf"),
+    entry("for path", path="/etc/kubernetes/a/../admin.conf"),
     entry("reserved", path="/etc/kubernetes/pki/ca.key"),
     entry("manifests", path="/etc/kubernetes/manifests/pod.yaml"),
     entry("src", src="/site/keys"),

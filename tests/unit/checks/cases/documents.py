@@ -41,8 +41,8 @@ WRONG = [
     of("kube_timeouts", "E0828", {"discovery": 300}, "must be a duration", {"discovery": "5m"}),
     elsewhere({"networking": {"podSubnet": "10.1.0.0/16"}}, "remove it and set kube_pod_subnet"),
     elsewhere({"controlPlaneEndpoint": "x:1"}, "set kube_api_endpoint"),
-    elsewhere({"etcd": {"local": {"dataDir": "/data"}}}, "dataDir is not /var/lib/etcd"),
-    elsewhere({"certificatesDir": "/pki"}, "certificatesDir is not /etc/kubernetes/pki"),
+    elsewhere({"etcd": {"local": {"dataDir": "/data"}}}, "dataDir must be /var/lib/etcd"),
+    elsewhere({"certificatesDir": "/pki"}, "certificatesDir must be /etc/kubernetes/pki"),
     elsewhere({"etcd": {"external": {"endpoints": ["http://192.0.2.31:2379"]}}}, "into the group etcd"),
     of(CONF, "E0840", {"apiServer": {"certSANs": "k8s.example.com"}}, "certSANs must be a list", {}),
     Case(
@@ -57,7 +57,7 @@ WRONG = [
         "E0831",
         both(value(CONF, {"scheduler": FLAGS}), value("kube_leader_election", {"leaseDuration": "30s"})),
         CONF,
-        "scheduler.extraArgs would replace the flags of kube_leader_election",
+        "scheduler.extraArgs would replace the flags set by kube_leader_election",
         fix=both(value(CONF, {}), value("kube_scheduler_extra_args", FLAGS["extraArgs"])),
     ),
     # Unknown settings

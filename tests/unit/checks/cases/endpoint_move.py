@@ -85,7 +85,7 @@ WRONG = [
         "E0412",
         more_control_planes,
         "API endpoint",
-        "is 10.0.0.11:6443 in all certificates and kubeconfigs; this address of cp1 cannot fail over."
+        "10.0.0.11:6443, the address of cp1, so it cannot fail over to the other control planes."
         " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=127.0.0.1:8443; or set kube_api_endpoint:"
         " '10.0.0.11:6443' and kube_allow_single_endpoint: true",
         began_alone,

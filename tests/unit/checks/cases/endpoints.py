@@ -12,17 +12,17 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import ipv6, 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world
 
 WRONG = [
-    Case("E0401", value("kube_api_endpoint", "api.example.com"), "kube_api_endpoint", "must be host:port"),
+    Case("E0401", value("kube_api_endpoint", "api.example.com"), "kube_api_endpoint", "form host:port"),
     Case("E0401", value("kube_api_endpoint", "https://api.example.com:6443"), "kube_api_endpoint", "scheme"),
     Case("E0401", value("kube_api_endpoint", "fd00::1:6443"), "kube_api_endpoint", "[address]:port"),
-    Case("E0401", value("kube_api_endpoint", "cp1:6443,cp2:6443"), "kube_api_endpoint", "single host:port"),
+    Case("E0401", value("kube_api_endpoint", "cp1:6443,cp2:6443"), "kube_api_endpoint", "one host:port"),
     Case("E0401", value("kube_api_endpoint", "10.0.0.300:6443"), "kube_api_endpoint", "DNS name"),
     Case("E0401", value("kube_api_endpoint", "api_1:6443"), "kube_api_endpoint", "DNS name"),
     Case(
         "E0402",
         value("kube_api_vip", "10.0.0.100"),
         "kube_api_vip",
-        "needs hosts in the group load_balancer",
+        "load_balancer group is empty",
         fix=(
             both(grouped("load_balancer", "lb1"), value("kube_api_vip", "10.0.1.100")),
             both(unset("kube_api_vip"), value("kube_api_endpoint", "10.0.0.100:6443")),
@@ -64,8 +64,8 @@ WRONG = [
         behind_a_vip,
         fix=value("kube_api_vip", "10.0.0.100"),
     ),
-    Case("E0410", value("kube_api_vip_router_id", 256), "kube_api_vip_router_id", "must be 1-255", behind_a_vip),
-    Case("E0410", value("kube_api_vip_router_id", 0), "kube_api_vip_router_id", "must be 1-255", behind_a_vip),
+    Case("E0410", value("kube_api_vip_router_id", 256), "kube_api_vip_router_id", "1-255", behind_a_vip),
+    Case("E0410", value("kube_api_vip_router_id", 0), "kube_api_vip_router_id", "1-255", behind_a_vip),
     Case("E0411", value("kube_api_endpoint", "127.0.0.1:6443"), "kube_api_endpoint", "is a loopback address"),
     Case("E0411", value("kube_api_endpoint", "localhost:6443"), "kube_api_endpoint", "is a loopback address"),
     Case(

@@ -51,7 +51,7 @@ WRONG = [
         "E0816",
         value("kube_kubelet_extra_args", args("pod-infra-container-image")),
         "kube_kubelet_extra_args",
-        "is unknown to this version",
+        "does not exist in this version",
     ),
     Case(
         "E0816",
@@ -75,7 +75,7 @@ WRONG = [
         "E0816",
         value("kube_apiserver_extra_args", args("enable-admission-plugins", value="NodeRestriction,PodSecurityPolicy")),
         "kube_apiserver_extra_args",
-        "admission plugin 'PodSecurityPolicy' is unknown",
+        "admission plugin 'PodSecurityPolicy' does not exist",
     ),
     Case(
         "E0816",
@@ -105,9 +105,9 @@ WRONG = [
             fix=value("kube_controller_manager_extra_args", args(name, value=right)),
         )
         for name, wrong, text, right in (
-            ("node-monitor-grace-period", "40", "must be a duration, or the kube-controller-manager would", "40s"),
+            ("node-monitor-grace-period", "40", "is not a duration, so the kube-controller-manager would", "40s"),
             ("profiling", "no", "Fix: set its value to true or false", "false"),
-            ("concurrent-gc-syncs", "many", "must be a whole number", "20"),
+            ("concurrent-gc-syncs", "many", "is not a whole number", "20"),
         )
     ),
     Case(

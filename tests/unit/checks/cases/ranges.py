@@ -96,11 +96,11 @@ WRONG = [
         "/124",
         dual_stack,
     ),
-    Case("E0308", value("kube_node_cidr_mask", 16), "kube_node_cidr_mask", "/16 and at most 30"),
-    Case("E0308", value("kube_node_cidr_mask", 12), "kube_node_cidr_mask", "must be longer"),
+    Case("E0308", value("kube_node_cidr_mask", 16), "kube_node_cidr_mask", "(16) and at most 30"),
+    Case("E0308", value("kube_node_cidr_mask", 12), "kube_node_cidr_mask", "out of range"),
     Case("E0308", value("kube_node_cidr_mask", 32), "kube_node_cidr_mask", "at most 30"),
-    Case("E0308", value("kube_pod_subnet", "32.0.0.0/7"), "kube_node_cidr_mask", "more than 16 bits longer"),
-    Case("E0308", value("kube_node_cidr_mask_ipv6", 56), "kube_node_cidr_mask_ipv6", "must be longer", dual_stack),
+    Case("E0308", value("kube_pod_subnet", "32.0.0.0/7"), "kube_node_cidr_mask", "more than the 16 bits"),
+    Case("E0308", value("kube_node_cidr_mask_ipv6", 56), "kube_node_cidr_mask_ipv6", "out of range", dual_stack),
     Case(
         "E0309",
         value("kube_pod_subnet", "10.244.0.0/22"),
@@ -111,7 +111,7 @@ WRONG = [
         "E0310",
         value(KUBELET, {"maxPods": 300}),
         KUBELET,
-        "/24 node CIDR has (254)",
+        "254 usable addresses of a /24",
     ),
     Case("E0311", value("kube_pod_subnet", "10.1.0.0/16,10.2.0.0/16"), "kube_pod_subnet", "two IPv4"),
     Case(
@@ -138,7 +138,7 @@ WRONG = [
     Case("E0308", value("kube_pod_subnet", "10.244.0.0/16,fd00:1::/64"), "mask_ipv6", "mask_ipv6 to 80", dual_stack),
     Case("E0315", value("kube_pod_subnet", "127.0.0.0/16"), "kube_pod_subnet", "127.0.0.0/8"),
     Case("E0315", value("kube_pod_subnet", "224.0.0.0/8"), "kube_pod_subnet", "range 224.0.0.0/4"),
-    Case("W0317", value("kube_node_cidr_mask", 26), KUBELET, "maxPods 110 needs more addresses"),
+    Case("W0317", value("kube_node_cidr_mask", 26), KUBELET, "maxPods 110 exceeds the 62"),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

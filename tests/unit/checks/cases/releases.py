@@ -37,7 +37,7 @@ WRONG = [
         "E0512",
         value("kube_containerd_version", "1.7.*"),
         "kube_containerd_version",
-        "containerd 2 configuration",
+        "containerd 2 or later",
         lambda: world().set("kube_version", "1.35.4"),
     ),
     Case("E0512", value("kube_containerd_version", "2.1.9-1"), "kube_containerd_version", "is too old"),
