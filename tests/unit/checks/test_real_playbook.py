@@ -443,7 +443,7 @@ def test_a_confirmation_counts_from_the_command_line_alone(site: Site) -> None:
     play = site.playbook.read_text(encoding="utf-8")
     site.playbook.write_text(play.replace("  become: true\n", "  vars: {kube_confirm_reset: kubernetes}\n", 1))
     assert site.run() == 2
-    assert [line.split(": would")[0] for line in site.lines] == [
+    assert [line.split(": ")[0] for line in site.lines] == [
         "E0915 kube_confirm_reset (check.yml)",
         "E0915 reset_confirm (group_vars/all/own.yml)",
         "E0915 w1 kube_confirm_restore (host_vars/w1.yml)",
