@@ -107,10 +107,10 @@ def check_member_count(inventory: Inventory) -> Iterator[Finding]:
     """Check that there is an odd number of external members, at most seven."""
     count = len(inventory.etcd_hosts)
     if count > _MAX_MEMBERS:
-        yield Finding("E0601", "etcd", f"{count} hosts", "exceed the limit of 7", "use 3, 5 or 7 members")
+        yield Finding("E0601", "etcd", f"the group has {count} hosts,", "but the maximum is 7", "use 3, 5 or 7 members")
     elif count and count % 2 == 0:
-        problem = f"give etcd the same fault tolerance ({(count - 1) // 2}) as {count - 1}"
-        yield Finding("W0602", "etcd", f"{count} hosts", problem, f"use {count - 1} or {count + 1}")
+        problem = f"but an even number of members tolerates no more failures than {count - 1} would"
+        yield Finding("W0602", "etcd", f"the group has {count} hosts,", problem, f"use {count - 1} or {count + 1}")
 
 
 def check_quota(inventory: Inventory) -> Iterator[Finding]:
@@ -118,14 +118,14 @@ def check_quota(inventory: Inventory) -> Iterator[Finding]:
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
         yield about(
-            inventory, "E0604", "kube_etcd_quota_mib", "must be 2-8 GiB", "use a value from 2048 to 8192, such as 4096"
+            inventory, "E0604", "kube_etcd_quota_mib", "is outside the range of 2 to 8 GiB", "use a value from 2048 to 8192, such as 4096"
         )
     text = extra_flags(inventory).get(_QUOTA)
     if text is None:
         return
     size = int(text) if text.isdigit() else 0
     if not 2 * GIB <= size <= 8 * GIB:
-        problem = "must be 2-8 GiB"
+        problem = "is outside the range of 2 to 8 GiB"
         fix = f"use a number of bytes from {2 * GIB} to {8 * GIB}"
         yield about(inventory, "E0604", _VARIABLE, problem, fix, observed=f"etcd quota-backend-bytes {text}")
 

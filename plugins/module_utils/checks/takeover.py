@@ -184,7 +184,7 @@ def check_api_downtime(context: Context) -> Iterator[Finding]:
     restarting = [name for name in (drift.ETCD, API_SERVER) if name in parts or RESTART.get(name) in parts]
     if restarting:
         problem = (
-            f"restarts {' and '.join(restarting)}, so the API is unavailable for up to a minute; pods keep running"
+            f"this run restarts {' and '.join(restarting)}, so the API is down for up to a minute; pods keep running"
         )
         yield Finding("W1051", "", "", problem, "run the playbook when this downtime is acceptable", existing[0])
 

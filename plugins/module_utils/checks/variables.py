@@ -268,10 +268,10 @@ def _mismatch_finding(inventory: Inventory, name: str, first: str, host: str) ->
 def check_minimums(inventory: Inventory) -> Iterator[Finding]:
     for name, variable in VARIABLES.items():
         if (minimum := variable.minimum) is not None and inventory.number(name) < minimum:
-            yield about(inventory, "E0912", name, f"must be at least {minimum}", f"set it to {minimum} or more")
+            yield about(inventory, "E0912", name, f"is below the minimum of {minimum}", f"set it to {minimum} or more")
     batch = inventory.text("kube_upgrade_batch")
     if not _BATCH.fullmatch(batch):
-        problem = "must be a number of hosts or a percentage of them, at least 1"
+        problem = "is not a positive number or percentage of hosts"
         fix = correction_fix(batch, lambda text: bool(_BATCH.fullmatch(text)), "set it to '1' or '25%'")
         yield about(inventory, "E0912", "kube_upgrade_batch", problem, fix)
 
@@ -299,7 +299,7 @@ def check_paths(inventory: Inventory) -> Iterator[Finding]:
         for text in inventory.strings(name) if variable.kind == "list" else [inventory.text(name)]:
             path = text if variable.path_on == "hosts" else posixpath.normpath(text)  # {{ inventory_dir }}/../manifests
             if (text or name != "kube_backup_fetch_directory") and not _is_clean_absolute_path(path):
-                problem = "must be an absolute path without '..' and quotes"
+                problem = "is not an absolute path, or contains '..' or quotes"
                 yield about(
                     inventory,
                     "E0910",

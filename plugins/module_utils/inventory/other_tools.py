@@ -94,13 +94,13 @@ _IN_CONTAINERD_CONFIG = "in kube_containerd_config"
 
 FEATURES: dict[str, str] = {
     "kubernetes_audit kubernetes_audit_webhook audit_log_path audit_log_max* audit_policy_* audit_webhook_*": (
-        f"set kube_audit: true, your policy in kube_audit_policy, and other audit flags in {_API_ARGS}"
+        f"use kube_audit and kube_audit_policy, and put other audit flags into {_API_ARGS}"
     ),
-    "kube_encrypt_secret_data kube_encryption_*": "set kube_encrypt_secrets: true",
+    "kube_encrypt_secret_data kube_encryption_*": "use kube_encrypt_secrets",
     "kube_oidc_*": "list the issuer in kube_oidc",
     "kube_apiserver_*_admission_plugins": f"set enable-admission-plugins or disable-admission-plugins in {_API_ARGS}",
     "kube_pod_security_* kube_apiserver_admission_*": (
-        f"set kube_hardening: cis, or admission-control-config-file in {_API_ARGS} with kube_control_plane_files"
+        f"use kube_hardening, or set admission-control-config-file in {_API_ARGS} with kube_control_plane_files"
     ),
     "kube_apiserver_node_port_range": f"set service-node-port-range in {_API_ARGS}",
     "authorization_modes": f"set authorization-mode in {_API_ARGS}",

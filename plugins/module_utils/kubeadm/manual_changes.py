@@ -198,7 +198,8 @@ def _placeholder_values(name: str, running: Running, cluster: Json) -> dict[str,
     """The values of the placeholders in _FLAGS and _MOUNTS."""
     fallback = Settings()
     pki = cluster.get("certificatesDir") or paths.PKI
-    network, external = cluster.get("networking") or {}, drift.value_at(cluster, drift.EXTERNAL_ETCD) or {}
+    sections = (drift.value_at(cluster, path) for path in (("networking",), drift.EXTERNAL_ETCD))
+    network, external = (section if isinstance(section, Mapping) else {} for section in sections)
     address = drift.flag_value(running.components.get(API_SERVER, ()), "advertise-address")
     loopback = "[::1]" if ":" in address else "127.0.0.1"
     local_url = drift.flag_value(drift.component_settings(cluster, ETCD), "advertise-client-urls")

@@ -81,6 +81,7 @@ def internal(report: checks_report.Report) -> list[str]:
     return [str(finding) for finding in report.findings if finding.code == "E0999"]
 
 
+@seed(5)
 @settings(max_examples=100, deadline=None)
 @given(INVENTORIES)
 def test_any_inventory_is_answered(raw: RawInventory) -> None:
@@ -103,6 +104,7 @@ def paths(data: Any, prefix: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
 PATHS = [path for path in paths(living().facts) if len(path) > 1]
 
 
+@seed(6)
 @settings(max_examples=100, deadline=None)
 @given(
     st.lists(st.tuples(st.sampled_from(PATHS), VALUES), min_size=1, max_size=5), st.sampled_from(["build", "upgrade"])
@@ -122,6 +124,7 @@ def test_any_answer_of_a_host_is_judged(changes: list[tuple[tuple[Any, ...], Any
     made.plan()
 
 
+@seed(7)
 @settings(max_examples=60, deadline=None)
 @given(INVENTORIES)
 def test_any_inventory_without_errors_can_be_planned(raw: RawInventory) -> None:

@@ -285,7 +285,7 @@ def test_only_missing_managed_files_are_restored(params: dict[str, Any], tmp_pat
     assert key.read_text() == ENCRYPTION_CONFIG
 
 
-@pytest.mark.parametrize(("index", "warnings"), [("[]", 0), ("[", 1), ("{}", 1), ('["/no/such/file"]', 1)])
+@pytest.mark.parametrize(("index", "warnings"), [("{}", 0), ("{", 1), ("[]", 1), ('{"/no/such/file": ""}', 1)])
 def test_missing_managed_files_do_not_prevent_a_backup(params: dict[str, Any], index: str, warnings: int) -> None:
     os.mkdir(paths.MANAGED_FILES)
     Path(paths.FILE_INDEX).write_text(index)

@@ -46,11 +46,11 @@ WRONG = [
     *(
         Case("W0925", value(name, setting), name, text)
         for name, setting, text in (
-            ("kubernetes_audit", True, "audit-policy-file"),
+            ("kubernetes_audit", True, "kube_audit"),
             ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "kube_registries"),
             ("containerd_max_container_log_line_size", 16384, "kube_containerd_config"),
-            ("kube_encrypt_secret_data", True, "encryption-provider-config"),
-            ("kube_oidc_url", "https://id.example.com", "oidc-issuer-url"),
+            ("kube_encrypt_secret_data", True, "kube_encrypt_secrets"),
+            ("kube_oidc_url", "https://id.example.com", "in kube_oidc"),
             ("kubelet_rotate_server_certificates", True, "serverTLSBootstrap"),
             ("cilium_kube_proxy_replacement", True, "proxy.disabled"),
             ("lb_vip", "10.0.0.100", "kube_api_vip"),

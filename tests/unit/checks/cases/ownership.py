@@ -66,9 +66,9 @@ WRONG = [
     Case("W0945", value("kube_backup_directory", "/tmp/backups"), "kube_backup_directory", "inside /tmp,"),
     Case(
         "E0914",
-        lambda w: [w.set("kube_kubeconfig_path", "/srv/site"), w.raw.occupied.update({"/srv/site": "is a folder"})],
+        lambda w: [w.set("kube_kubeconfig_path", "/srv/site"), w.raw.occupied.update({"/srv/site": "is a directory"})],
         "kube_kubeconfig_path",
-        "'/srv/site' is a folder",
+        "'/srv/site' is a directory",
     ),
     Case(
         "E0915",

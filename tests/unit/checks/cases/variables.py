@@ -209,10 +209,10 @@ WRONG = [
         "E0910",
         value("kube_kubeconfig_path", "backup/../../etc"),
         "kube_kubeconfig_path",
-        "must be an absolute path without '..'",
+        "absolute path without '..'",
     ),
-    Case("E0910", value("kube_backup_directory", "/srv/../etc/x"), "kube_backup_directory", "without '..'"),
-    Case("E0910", value("kube_etcd_data_directory", "etcd"), "kube_etcd_data_directory", "must be an absolute path"),
+    Case("E0910", value("kube_backup_directory", "/srv/../etc/x"), "kube_backup_directory", "'..'"),
+    Case("E0910", value("kube_etcd_data_directory", "etcd"), "kube_etcd_data_directory", "absolute path"),
     Case(
         "E0911",
         lambda w: [
@@ -281,10 +281,10 @@ WRONG = [
         "kube_kubelet_extra_args",
         fix=both(unset(KUBELET), value("kube_kubelet_extra_args", [{"name": "max-pods", "value": "50"}], "w2")),
     ),
-    Case("E0912", value("kube_drain_timeout", 0), "kube_drain_timeout", "0 must be at least 1"),
-    Case("E0912", value("kube_renew_days", -1), "kube_renew_days", "-1 must be at least 0"),
+    Case("E0912", value("kube_drain_timeout", 0), "kube_drain_timeout", "0 is below the minimum of 1"),
+    Case("E0912", value("kube_renew_days", -1), "kube_renew_days", "-1 is below the minimum of 0"),
     *(
-        Case("E0912", value("kube_upgrade_batch", text), "kube_upgrade_batch", "must be a number of hosts")
+        Case("E0912", value("kube_upgrade_batch", text), "kube_upgrade_batch", "percentage of hosts")
         for text in ("0", "all", "0%", "101%", "-1")
     ),
     Case("E0919", value("kube_api_port", Misread("06443", 3363)), "kube_api_port", "06443 is read as the number 3363"),
