@@ -242,14 +242,34 @@ plan:
                 load_balancer_peers: {type: list, elements: str, description: "The other load balancers."}
             keeps_runtime: {type: bool, description: "Whether containerd's configuration is left unchanged."}
         documents: {type: list, elements: dict, description: "kubeadm configuration for the action."}
+        file_permissions: {type: bool, description: "Whether the hardening profile restricts the permissions of files."}
         no_proxy: {type: str, description: "Value of C(no_proxy), empty without an HTTP proxy."}
     rollout_order: {type: list, elements: str, description: "Running nodes and load balancers, in the order in which
       host settings are applied."}
     changes: {type: dict, description: "Components whose configuration differs from the inventory, by host."}
     change_order: {type: list, elements: str, description: "Control planes, in the order in which they are
       reconfigured."}
-    kubelet_canary: {type: list, elements: str, description: "The worker that gets new kubelet settings first, if there
-      is one."}
+    kubelet_canary: {type: list, elements: str, description: "Nodes that get new kubelet settings before any static pod
+      changes, in order."}
+    files: {type: list, elements: dict, description: "Generated control plane files. The user's are not listed, as they
+      may be secret."}
+    encryption:
+      type: dict
+      description: "Remaining steps of the encryption of Secrets."
+      contains:
+        encrypt: {type: bool, description: "Whether Secrets are to be stored encrypted with the generated key."}
+        source: {type: str, description: "The control plane that has or generates the key, empty if the cluster needs
+          none."}
+        generate: {type: bool, description: "Whether the key must be generated."}
+        copy_to: {type: list, elements: str, description: "Control planes that need a copy of the key."}
+        finish: {type: str, description: "The last step of kube_encryption, V(rewrite) or V(record). Empty if none is
+          needed."}
+    pod_security:
+      type: dict
+      description: "Default Pod Security level."
+      contains:
+        level: {type: str, description: "The level, if this run starts to enforce it in a running cluster."}
+        exempt: {type: list, elements: str, description: "Namespaces to which it does not apply."}
     postponed: {type: list, elements: str, description: "Hosts not changed because a control plane is being replaced or
       C(--limit) has none."}
 """

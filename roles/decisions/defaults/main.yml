@@ -84,6 +84,7 @@ kube_oidc: []
 kube_hardening: none
 kube_hardening_skip: []
 kube_hardening_pod_security: restricted
+kube_allow_pod_security_violations: false
 kube_control_plane_files: []
 kube_etcd_snapshot_schedule: ''
 kube_etcd_snapshot_keep: 24
@@ -152,5 +153,4 @@ kube_allow_ports_in_use: false
 kube_allow_small_disk: false
 kube_allow_local_resolver: false
 kube_allow_closed_ports: false
-kube_allow_pod_security_violations: false
 kube_allow_not_ready: false
