@@ -9,5 +9,5 @@ scenario:
     - destroy
     - create
     - converge
-    - verify ../../tests/clusters/hardened/test_1_enable.py ../../tests/clusters/hardened/test_2_lifecycle.py
+    - verify ../../tests/clusters/hardened/enable ../../tests/clusters/hardened/lifecycle
     - destroy

@@ -9,9 +9,11 @@ scenario:
   test_sequence:
     - destroy
     - create
+    - prepare
     - side_effect harden.yml
     - converge
+    - side_effect
     - idempotence
-    - verify ../../tests/clusters/cluster/test_network.py
+    - verify
     - verify ../../tests/clusters/addons
     - destroy

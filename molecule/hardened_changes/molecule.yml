@@ -8,5 +8,5 @@ scenario:
     - destroy
     - create
     - converge
-    - verify ../../tests/clusters/hardened/test_1_enable.py ../../tests/clusters/hardened/test_3_changes.py
+    - verify ../../tests/clusters/hardened/enable ../../tests/clusters/hardened/reconfigure
     - destroy

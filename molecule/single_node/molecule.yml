@@ -15,5 +15,5 @@ scenario:
     - idempotence
     - verify
     - verify ../../tests/clusters/certificates
-    - verify ../../tests/clusters/hardened/test_1_enable.py
+    - verify ../../tests/clusters/hardened/enable
     - destroy
