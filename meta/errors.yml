@@ -985,6 +985,9 @@ The existing cluster:
     title: Encryption cannot be changed without all control planes
     explanation: >-
       An API server that is left out could not read the Secrets that the others write.
+  W1097:
+    title: Secrets stay encrypted although the inventory does not ask for it
+    explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
 The API server and kubectl:
   E2011:
@@ -1590,6 +1593,9 @@ Changing settings:
       the service quorum-kubelet-certificates on a control plane says why a request is not approved.
 
 Encryption at rest and Pod Security:
+  E2590:
+    title: A changed EncryptionConfiguration lacks a key that is in use
+    explanation: The Secrets that are stored with that key would become unreadable. Rewrite them before you remove or change the key.
   E2591:
     title: The EncryptionConfiguration is missing or was edited
     explanation: >-

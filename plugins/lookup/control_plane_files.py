@@ -44,7 +44,7 @@ from ..plugin_utils import file_sources
 class LookupModule(LookupBase):
     def run(self, terms: list[dict[str, object]], variables: object = None, **_options: object) -> list[File]:
         sources = file_sources.read([list(terms)], self._loader)
-        for path, source in sources.items():
+        for source in sources.values():
             if source.problem:
-                raise AnsibleLookupError(f"E0750 {path} {source.problem}")
+                raise AnsibleLookupError(f"E0750 the src of a control plane file {source.problem}")
         return [control_plane.user_file(entry, sources) for entry in terms]

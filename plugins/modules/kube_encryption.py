@@ -66,7 +66,6 @@ content:
 """
 
 import json
-import posixpath
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TypedDict
@@ -75,16 +74,14 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api import config_reload
 from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import log_lines, paths
+from ..module_utils.core import log_lines
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import stored_secrets
-from ..module_utils.etcd.membership import Membership
-from ..module_utils.kubeadm import cluster_facts, control_plane_files, pod_manifest, secret_encryption
+from ..module_utils.kubeadm import cluster_facts, control_plane_files, secret_encryption
 from ..module_utils.kubeadm.secret_encryption import PATH, Config
+from ..module_utils.kubeadm.secret_store import SecretStore
 
 STEPS = ("generate", "export", "install", "verify", "switch", "rewrite", "record")
 REQUEST_SECONDS = 30
@@ -146,14 +143,10 @@ class Steps:
         config = Config(_parse(self.disk.read(PATH)).key, self.params["encrypt"])
         if secret_encryption.recorded_provider(self._kubectl) == config.provider:
             return changed([])
-        manifest = self.disk.read(paths.API_SERVER_MANIFEST)
-        endpoints, credentials = etcd_client.api_server_connection(manifest) or ([], etcd_client.Credentials())
-        gateway = etcd_client.HttpGateway(credentials, REQUEST_SECONDS)
-        membership = Membership(gateway, endpoints, self.params["timeout"])
-        prefix = posixpath.join("/", pod_manifest.flags(manifest).get("etcd-prefix", "registry")).rstrip("/")
-        steps = [f"rewrite {self._rewrite_secrets(config, membership, prefix)} Secrets"]
+        store = SecretStore(self.disk, self.params["timeout"])
+        steps = [f"rewrite {self._rewrite_secrets(config, store)} Secrets"]
         if config.encrypts:
-            steps += stored_secrets.purge_plaintext(gateway, membership, prefix)
+            steps += store.purge_plaintext()
         secret_encryption.record_provider(self._kubectl, config.provider)
         return {**changed(steps), "warnings": [BACKUP_WARNING] if config.encrypts else []}
 
@@ -181,13 +174,11 @@ class Steps:
     def _kubectl(self) -> Kubectl:
         return cluster_facts.own_api_server(self.runner, self.disk, REQUEST_SECONDS)
 
-    def _rewrite_secrets(self, config: Config, membership: Membership, prefix: str) -> int:
+    def _rewrite_secrets(self, config: Config, store: SecretStore) -> int:
         """Rewrite Secrets until etcd has none in the old form, and return their number."""
 
         def outdated() -> list[str]:
-            endpoint = max(membership.query().members, key=lambda member: member.healthy).client_urls[0]
-            values = stored_secrets.read(membership.gateway, endpoint, prefix)
-            return [name for name, value in values if not config.is_current(value)]
+            return [name for name, value in store.values() if not config.is_current(value)]
 
         remaining = initial = outdated()
         for _pass in range(REWRITE_PASSES):

@@ -59,7 +59,7 @@ def _conflicts(
         )
     elif problem := inventory.sources.get(str(entry.get("src")), Source()).problem:
         yield (
-            f"refers to {entry['src']}, which {problem}",
+            f"has a src that {problem}",
             "give src the absolute path of a text file; it may start with {{ inventory_dir }}",
         )
     if len(file["content"].encode(errors="replace")) > MAX_BYTES:
@@ -102,6 +102,22 @@ def check_mounted_files(context: Context) -> Iterator[Finding]:
             yield from () if path in written else _file_findings(context, name, flag, path, fingerprints)
 
 
+def check_files_of_replacements(context: Context) -> Iterator[Finding]:
+    """Check the files of replacement control planes. They join with the stored flags, because changes are postponed."""
+    first = context.first_control_plane()
+    if first is None or context.purpose != BUILD:
+        return
+    managed = {path for path, state in (first.files or {}).items() if state.recorded}
+    dropped = managed.difference(file["path"] for file in control_plane.files(context.inventory))
+    for host, facts in context.found(cluster.replaced_control_planes(context.inventory, context.facts)):
+        for name in paths.COMPONENTS:
+            by_flag = control_plane_files.files_by_flag(drift.component_settings(first.stored_config.cluster, name))
+            for flag, path in by_flag.items():
+                if path in dropped and not (facts.files or {}).get(path, FileState()).fingerprint:
+                    problem = f"is no longer in the inventory, but {name} would start with the cluster's --{flag}"
+                    yield Finding("E1092", path, "", problem, "keep the setting until this host has joined", host)
+
+
 def _file_findings(
     context: Context, component: str, flag: str, path: str, fingerprints: Mapping[str, str]
 ) -> Iterator[Finding]:
@@ -125,4 +141,8 @@ def _will_start(context: Context, host: str, component: str) -> bool:
 
 
 RULES = (Rule("E0750", check_entries),)
-HOST_RULES = (Rule("E1091", check_manual_changes), Rule("E1092", check_mounted_files))
+HOST_RULES = (
+    Rule("E1091", check_manual_changes),
+    Rule("E1092", check_mounted_files),
+    Rule("E1092", check_files_of_replacements),
+)

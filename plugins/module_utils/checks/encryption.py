@@ -7,21 +7,26 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..api.nodes import CONTROL_PLANE_ROLE
-from ..kubeadm.control_plane_files import ENCRYPTION_FLAG
-from ..kubeadm.secret_encryption import IDENTITY, PATH
-from ..plan import cluster, encryption, hardening
+from ..core import log_lines
+from ..core.paths import API_SERVER
+from ..kubeadm import drift
+from ..kubeadm.control_plane_files import ENCRYPTION_FLAG, FileState, fingerprint
+from ..kubeadm.host_state import NONE
+from ..kubeadm.secret_encryption import IDENTITY, PATH, configured_file
+from ..plan import cluster, control_plane, encryption, hardening
 from ..plan.model import Encryption
 from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
+from .scope import AFTER_RESTORE
 
 _SUBJECT = "encryption at rest"
+_APPLY_FIRST = "run cluster.yml with the cluster's current kube_version first"
 
 
 def _plan(context: Context) -> Encryption:
-    return encryption.plan(
-        context.inventory, context.facts, cluster.first_control_plane(context.inventory, context.facts)
-    )
+    first_host = cluster.first_control_plane(context.inventory, context.facts)
+    return encryption.plan(context.inventory, context.facts, first_host)
 
 
 def check_replaced_configuration(context: Context) -> Iterator[Finding]:
@@ -32,7 +37,11 @@ def check_replaced_configuration(context: Context) -> Iterator[Finding]:
     in_use = {path for _host, facts in context.found(context.existing()) for path in encryption.files_in_use(facts)}
     if _plan(context)["source"] and (others := sorted(in_use - {PATH})):
         problem = f"is configured in {others[0]}; switching to a generated key would make existing Secrets unreadable"
-        yield Finding("E1094", _SUBJECT, "", problem, f"keep --{ENCRYPTION_FLAG} and its volume in the inventory")
+        fix = (
+            f"keep --{ENCRYPTION_FLAG} in the inventory; or decrypt all Secrets, "
+            "and run cluster.yml once with neither the flag nor kube_encrypt_secrets"
+        )
+        yield Finding("E1094", _SUBJECT, "", problem, fix)
     user_file = hardening.user_flag(context.inventory, ENCRYPTION_FLAG)
     is_decrypted = first.cluster is not None and first.cluster.encryption == IDENTITY
     if user_file not in ("", PATH) and PATH in in_use and not is_decrypted:
@@ -41,68 +50,96 @@ def check_replaced_configuration(context: Context) -> Iterator[Finding]:
         yield Finding("E1094", _SUBJECT, "", problem, fix)
 
 
+def check_restored_configuration(context: Context) -> Iterator[Finding]:
+    """Check that a lost cluster is rebuilt with the keys from its backup, not newer ones from the inventory."""
+    user_file = hardening.user_flag(context.inventory, ENCRYPTION_FLAG)
+    if context.purpose != BUILD or context.existing() or user_file in ("", PATH):
+        return
+    files = [file for file in control_plane.files(context.inventory) if file["path"] == user_file]
+    for host, facts in context.found(context.inventory.control_planes):
+        restored = (facts.files or {}).get(user_file, FileState()).fingerprint
+        differs = any(restored not in ("", fingerprint(user_file, file["content"])) for file in files)
+        is_restored = facts.state != NONE and context.inventory.deferred.get("operation") == AFTER_RESTORE
+        if is_restored and (differs or (facts.encryption and facts.encryption.encrypts)):
+            problem = "has the keys of the restored Secrets, but the inventory specifies other keys"
+            fix = "use the encryption settings from the time of the backup, and change them after the restore"
+            yield Finding("E1094", user_file if differs else PATH, "", problem, fix, host)
+
+
+def check_key_files(context: Context) -> Iterator[Finding]:
+    """Check that each control plane's key file is usable, or can be copied from another one."""
+    if context.purpose not in (BUILD, UPGRADE) or not (source := _plan(context)["source"]):
+        return
+    for host, facts in context.found(context.existing() or [source]):
+        if "encryption" in facts.failed:
+            problem, fix = f"cannot be read: {facts.failed['encryption']}", "resolve this error and run again"
+        elif facts.encryption and not facts.encryption.key_name:
+            problem, fix = "was edited manually", "undo the change, or copy the file from another control plane"
+        elif context.purpose == UPGRADE and not facts.encryption and PATH in encryption.files_in_use(facts):
+            problem, fix = "is missing, so the API server could not restart", _APPLY_FIRST
+        else:
+            continue
+        yield Finding("E1095", PATH, "", problem, fix, host)
+
+
 def check_key(context: Context) -> Iterator[Finding]:
-    """Check that all control planes have the same encryption key. A lost key is never replaced by a new one."""
-    plan = _plan(context)
+    """Check that the control planes and the stored Secrets have the same key. A lost key is never replaced."""
+    plan, first = _plan(context), context.first_control_plane()
     if context.purpose not in (BUILD, UPGRADE) or not plan["source"]:
         return
-    servers = dict(context.found(context.existing() or [plan["source"]]))
-    key_names = {host: facts.encryption.key_name for host, facts in servers.items() if facts.encryption}
-    for host, facts in servers.items():
-        if "encryption" in facts.failed:
-            yield Finding(
-                "E1095",
-                PATH,
-                "",
-                f"cannot be read: {facts.failed['encryption']}",
-                "resolve this error and run again",
-                host,
-            )
-        elif key_names.get(host) == "":
-            yield Finding(
-                "E1095",
-                PATH,
-                "",
-                "was edited manually",
-                "undo the change, or copy the file from another control plane",
-                host,
-            )
-        elif (
-            host not in key_names
-            and key_names
-            and context.purpose == UPGRADE
-            and PATH in encryption.files_in_use(facts)
-        ):
-            fix = "run cluster.yml with the cluster's current kube_version, which restores the file"
-            yield Finding("E1095", PATH, "", "is missing, so the API server could not restart", fix, host)
+    servers = context.found(context.existing() or [plan["source"]])
+    key_names = {f"on {host}": facts.encryption.key_name for host, facts in servers if facts.encryption}
     if not key_names and not plan["generate"]:
-        problem = "is missing on all control planes in this run, so the API servers will fail at their next restart"
-        yield Finding("E1095", PATH, "", problem, "copy it from another control plane, or run restore.yml")
-    if len(set(key_names.values()) - {""}) > 1:
-        problem = f"has different keys: {', '.join(f'{name} on {host}' for host, name in key_names.items() if name)}"
-        fix = (
-            "look up the active key in the ConfigMap kube-system/quorum-encryption, "
-            "and rename the file on hosts that have another key"
-        )
+        problem = "is missing on all control planes in this run, so API servers cannot start or read encrypted Secrets"
+        fix = "copy it from another control plane, or run restore.yml with a backup that was taken with encryption on"
         yield Finding("E1095", PATH, "", problem, fix)
+    if first and first.cluster and first.cluster.encryption and first.cluster.encryption != IDENTITY:
+        key_names["for the Secrets in etcd"] = first.cluster.encryption
+    if len(set(key_names.values()) - {""}) > 1:
+        keys = ", ".join(f"{log_lines.sanitized(name)} {place}" for place, name in key_names.items() if name)
+        fix = "put the file with the key of the Secrets on all control planes"
+        yield Finding("E1095", PATH, "", f"does not have the same key everywhere: {keys}", fix)
+
+
+def check_stored_flag(context: Context) -> Iterator[Finding]:
+    """Check that kubeadm writes no manifest without the key. A restore can roll back its stored configuration."""
+    first = context.first_control_plane()
+    if not (first and first.encryption and first.encryption.encrypts and first.stored_config.cluster):
+        return
+    if not configured_file(drift.component_settings(first.stored_config.cluster, API_SERVER)):
+        problem = "is missing from the ConfigMap kubeadm-config, so kubeadm would start an API server without the key"
+        if context.purpose == UPGRADE:
+            yield Finding("E1094", _SUBJECT, "", problem, _APPLY_FIRST)
+        elif context.purpose == BUILD and (hosts := cluster.replaced_control_planes(context.inventory, context.facts)):
+            yield Finding("E1094", _SUBJECT, "", problem, f"run remove_node.yml for {', '.join(hosts)} first")
 
 
 def check_all_control_planes(context: Context) -> Iterator[Finding]:
     """Check that the run includes all control planes when encryption is enabled or disabled."""
     inventory, first = context.inventory, context.first_control_plane()
-    if (
-        context.purpose != BUILD
-        or first is None
-        or not first.api_ready
-        or context.delegates
-        or not _plan(context)["finish"]
-    ):
+    if context.purpose != BUILD or first is None or not first.api_ready or context.delegates:
         return
     nodes = {node["name"] for node in first.cluster_nodes if CONTROL_PLANE_ROLE in node["roles"]}
     reached = {inventory.node_name(host) for host, _facts in context.found(inventory.control_planes)}
-    if absent := sorted(nodes.union(map(inventory.node_name, inventory.control_planes)) - reached):
+    absent = sorted(nodes.union(map(inventory.node_name, inventory.control_planes)) - reached)
+    if absent and _plan(context)["finish"]:
         problem = f"cannot be enabled or disabled while control planes are missing from the run: {', '.join(absent)}"
         yield Finding("E1096", _SUBJECT, "", problem, "include them in the run, or remove them with remove_node.yml")
 
 
-RULES = (Rule("E1094", check_replaced_configuration), Rule("E1095", check_key), Rule("E1096", check_all_control_planes))
+def check_unset_variable(context: Context) -> Iterator[Finding]:
+    """Warn that encryption stays on although the inventory no longer asks for it."""
+    if context.purpose == BUILD and _plan(context)["encrypt"] and not encryption.is_requested(context.inventory):
+        fix = "set kube_encrypt_secrets: true, or false to decrypt them"
+        yield Finding("W1097", "kube_encrypt_secrets", "", "is not set, so the cluster's Secrets stay encrypted", fix)
+
+
+RULES = (
+    Rule("E1094", check_replaced_configuration),
+    Rule("E1094", check_restored_configuration),
+    Rule("E1094", check_stored_flag),
+    Rule("E1095", check_key_files),
+    Rule("E1095", check_key),
+    Rule("E1096", check_all_control_planes),
+    Rule("W1097", check_unset_variable),
+)

@@ -118,7 +118,11 @@ def check_quota(inventory: Inventory) -> Iterator[Finding]:
     mib = inventory.number("kube_etcd_quota_mib")
     if not 2048 <= mib <= 8192:
         yield about(
-            inventory, "E0604", "kube_etcd_quota_mib", "is outside the range of 2 to 8 GiB", "use a value from 2048 to 8192, such as 4096"
+            inventory,
+            "E0604",
+            "kube_etcd_quota_mib",
+            "is outside the range of 2 to 8 GiB",
+            "use a value from 2048 to 8192, such as 4096",
         )
     text = extra_flags(inventory).get(_QUOTA)
     if text is None:

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 
 from ..inventory import cis
 from ..inventory.model import Inventory
-from ..kubeadm.control_plane_files import AUTHENTICATION_FLAG
+from ..kubeadm.control_plane_files import AUTHENTICATION_FLAG, ENCRYPTION_FLAG
 from ..kubeadm.drift import mappings_at
-from ..plan import addons, api_server_files, hardening
+from ..plan import addons, api_server_files, encryption, hardening
 from ..plan.api_server_files import ADMISSION_FLAG, AUDIT_FLAG
 from . import records, settings
 from .common import Rule, about, duplicates
@@ -138,6 +138,11 @@ def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
             yield flag.finding(
                 inventory, "E0753", "conflicts with the API server configuration that kube_hardening generates", fix
             )
+        disables_key = name == ENCRYPTION_FLAG or (
+            name.startswith(ENCRYPTION_FLAG) and not settings.is_true(flag.value)
+        )
+        if disables_key and encryption.is_requested(inventory):
+            yield flag.finding(inventory, "E0753", "keeps API servers from loading the generated key", "remove it")
     field = addons.SERVER_TLS_BOOTSTRAP
     if field in hardening.kubelet_config(inventory) and inventory.mapping(settings.KUBELET_CONFIG).get(field) is False:
         problem = "conflicts with kube_hardening, which makes API servers reject self-signed kubelet certificates"

@@ -19,8 +19,9 @@ _ERROR_PATTERNS = (
 )
 # Logs can leak tokens, and passwords in URLs and settings.
 _SECRETS = (
+    (re.compile(r"(' is missing) in '.*"), r"\1"),  # Kubernetes quotes the whole file that lacks a kind
     (re.compile(r"(://(?:[^/\s:@]*:)?)[^/\s]+@"), r"\1…@"),
-    (re.compile(r"((?:passw\w*|token|secret|api_?key)[\"']?\s*[=:]\s*|\bbearer\s+)[^\s,;]+", re.IGNORECASE), r"\1…"),
+    (re.compile(r"((?:passw\w*|token|secret|api_?key)\\*[\"']?\s*[=:]\s*|\bbearer\s+)[^\s,;]+", re.IGNORECASE), r"\1…"),
 )
 _KLOG = re.compile(r"^[IWEF]\d{4} [\d:.]+ +\d+ \S+:\d+\] ")
 

@@ -54,29 +54,28 @@ def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -
 
     A member serves no requests while it is defragmented, so the quorum rule treats that like a restart.
     """
-    members = sorted(membership.query().members, key=lambda member: member.leads)
-    for member in members:
-        for _attempt in range(PURGE_ATTEMPTS):
-            blockers = partial(_defragmentation_blockers, membership, member)
-            wait_until(blockers, list, membership.timeout, "E2307", CHECK_LOGS, 1.0, membership.clock, membership.sleep)
-            membership.follow(member.member_id)
-            endpoint = member.client_urls[0]
-            _compact(gateway, endpoint)
-            gateway.call(endpoint, DEFRAGMENT, {})
-            if not has_plaintext(gateway.snapshot(endpoint), prefix):
-                break
-        else:
-            problem = (
-                f"a snapshot of the etcd member {member.label} still contains unencrypted Secrets after compaction "
-                "and defragmentation"
-            )
-            raise QuorumError(
-                "E2593",
-                problem,
-                "check that no API server outside the inventory writes unencrypted Secrets to this etcd, "
-                "then run again",
-            )
-    return [f"compact and defragment the etcd member {member.label}" for member in members]
+    steps: list[str] = []
+    for member in sorted(membership.query().members, key=lambda member: member.leads):
+        if member.healthy and not has_plaintext(gateway.snapshot(member.client_urls[0]), prefix):
+            continue
+        _purge_member(gateway, membership, member, prefix)
+        steps.append(f"compact and defragment the etcd member {member.label}")
+    return steps
+
+
+def _purge_member(gateway: HttpGateway, membership: Membership, member: Member, prefix: str) -> None:
+    blockers = partial(_defragmentation_blockers, membership, member)
+    for _attempt in range(PURGE_ATTEMPTS):
+        wait_until(blockers, list, membership.timeout, "E2307", CHECK_LOGS, 1.0, membership.clock, membership.sleep)
+        membership.follow(member.member_id)
+        endpoint = member.client_urls[0]
+        _compact(gateway, endpoint)
+        gateway.call(endpoint, DEFRAGMENT, {})
+        if not has_plaintext(gateway.snapshot(endpoint), prefix):
+            return
+    problem = f"a snapshot of the etcd member {member.label} still contains unencrypted Secrets after defragmentation"
+    fix = "check that no API server outside the inventory writes unencrypted Secrets to this etcd, then run again"
+    raise QuorumError("E2593", problem, fix)
 
 
 def _defragmentation_blockers(membership: Membership, member: Member) -> list[str]:

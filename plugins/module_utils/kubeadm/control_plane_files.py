@@ -158,24 +158,29 @@ def changes(
     for file in desired:
         state = current.get(file["path"], FileState())
         target = _state(file, fingerprint(file["path"], file["content"]))
-        for part in _parts(file["path"], state, target, components) if state != target else ():
-            by_part[part].append(file)
+        if state != target:
+            by_part[_part(file["path"], state, target, components)].append(file)
     if by_part[RESTART[paths.API_SERVER]]:
         by_part[RESTART[paths.API_SERVER]] += by_part.pop(RELOAD)
     return {part: files for part, files in by_part.items() if files}
 
 
-def _parts(path: str, state: FileState, target: FileState, components: Mapping[str, Sequence[str]]) -> list[str]:
+def _part(path: str, state: FileState, target: FileState, components: Mapping[str, Sequence[str]]) -> str:
     # The index is updated after a change is verified, so a file that differs from it may not be in effect yet.
     if state.fingerprint == target.fingerprint and state.recorded in ("", target.fingerprint):
-        return [WRITE]
+        return WRITE
+    if reload_flag(path, components.get(paths.API_SERVER, ())) and state.anonymous == target.anonymous:
+        return RELOAD
+    # A shared file changes with its first reader, whose transaction restarts the others too.
+    return next((RESTART[name] for name in readers(path, components, is_new=not state.fingerprint)), WRITE)
+
+
+def readers(path: str, components: Mapping[str, Sequence[str]], is_new: bool = False) -> list[str]:
+    """The components whose flags name a file. If none does, those that mount it: another file may refer to it."""
     settings = {name: components.get(name, ()) for name in paths.COMPONENTS}
-    if reload_flag(path, settings[paths.API_SERVER]) and state.anonymous == target.anonymous:
-        return [RELOAD]
-    readers = [name for name in settings if path in files_by_flag(settings[name]).values()]
-    if state.fingerprint and not readers:  # another file may refer to it
-        readers = [name for name in settings if any(is_inside(path, one.host_path) for one in _mounts(settings[name]))]
-    return [RESTART[name] for name in readers] or [WRITE]
+    naming = [name for name in settings if path in files_by_flag(settings[name]).values()]
+    mounting = [name for name in settings if any(is_inside(path, mount.host_path) for mount in _mounts(settings[name]))]
+    return naming if naming or is_new else mounting
 
 
 def describe(disk: Disk, file: File) -> list[str]:

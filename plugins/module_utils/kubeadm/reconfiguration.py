@@ -34,6 +34,7 @@ from . import (
     manifests,
     manual_changes,
     pod_manifest,
+    secret_store,
     static_pods,
 )
 from .control_plane_files import RELOAD, RESTART, WRITE, File
@@ -114,6 +115,7 @@ class Host:
                 self._await_reload()
             elif self._files_of(part).is_pending:
                 self._restart_pod(part)  # it may not have read the changed files yet
+                self._restart_other_readers(part)
             elif part in POD_PHASES:
                 self._verifier.static_pod(part)
             else:
@@ -126,7 +128,12 @@ class Host:
         return "verified"
 
     def file_changes(self, files: Sequence[File], running: drift.Running) -> dict[str, list[File]]:
-        """The files that differ on this host, by part."""
+        """The files that differ on this host, by part. Raises QuorumError if one would make Secrets unreadable."""
+        api_server = running.components.get(paths.API_SERVER, ())
+        key_file = control_plane_files.files_by_flag(api_server).get(control_plane_files.ENCRYPTION_FLAG)
+        for file in (file for file in files if file["path"] == key_file):
+            store, kubectl = secret_store.SecretStore(self._disk, self._timeout), Kubectl(self._runner)
+            secret_store.require_keys_in_use(store, kubectl, self._disk.read(file["path"]), file["content"])
         states = control_plane_files.states(self._disk, (file["path"] for file in files))
         return control_plane_files.changes(files, states, running.components)
 
@@ -232,6 +239,7 @@ class Host:
         try:
             self._files_of(part).begin(files)
             yield
+            self._restart_other_readers(part)
         except QuorumError as error:
             self._roll_back(part, error)
             raise with_rollback_note(error) from error
@@ -249,6 +257,14 @@ class Host:
         stopped_at = time.time()
         self._containers.stop([name], static_pods.API_SERVER_SECONDS)
         self._verifier.static_pod(name, stopped_at)
+
+    def _restart_other_readers(self, part: str) -> None:
+        """Restart the components that share a changed file with this one."""
+        files = self._files_of(part).current_files() if part in RESTART else []
+        components = self.running().components if files else {}
+        readers = {name for file in files for name in control_plane_files.readers(file["path"], components)}
+        for name in sorted(readers - {part}):
+            self._restart_pod(name)
 
     def _await_reload(self) -> None:
         """Wait until this host's API server uses the files of the pending change."""
@@ -285,6 +301,7 @@ class Host:
                 kubelet.restart(self._runner)
             else:
                 self._verifier.static_pod(part)
+            self._restart_other_readers(part)
         except QuorumError as error:
             message = f"{cause.problem}; the rollback failed too: {error.problem}"
             fix = "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"

@@ -436,7 +436,7 @@ class _Planner:
         has_postponed_changes = any(name not in self.changing for name in self.changes)
         return {
             "control_plane_files": self.has_files and action in _COMMANDS,
-            "pod_security": host == self.first_host and bool(self.pod_security["level"]) and not self.replaced,
+            "pod_security": host == self.first_host and bool(self.pod_security["level"]),
             "encryption_key": is_source or host in steps["copy_to"],
             "encryption": bool(steps["finish"]) and not has_postponed_changes,
         }

@@ -45,7 +45,11 @@ def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) 
     keys = {host: server.encryption for host, server in members.items() if server.encryption}
     is_new, encrypt = all(server.state == NONE for server in servers.values()), is_requested(inventory)
     is_in_use = any(secret_encryption.PATH in files_in_use(server) for server in members.values())
-    is_needed = encrypt or is_in_use or (bool(keys) and not is_new)
+    is_restored = not is_new and all(server.state != COMPLETE for server in members.values())
+    is_encrypting = not is_new and any(state.encrypts for state in keys.values())
+    # Only an explicit false decrypts.
+    encrypt = encrypt or (is_encrypting and not inventory.deciding_host("kube_encrypt_secrets"))
+    is_needed = encrypt or is_in_use or is_encrypting or (bool(keys) and is_restored)
     if not (servers and is_needed) or hardening.user_flag(inventory, ENCRYPTION_FLAG):
         return {"encrypt": False, "source": "", "generate": False, "copy_to": [], "finish": ""}
 
@@ -54,10 +58,12 @@ def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) 
     cluster = next(iter(members.values())).cluster
     is_rewritten = cluster is not None and cluster.encryption == (key_name if encrypt else secret_encryption.IDENTITY)
     is_switched = all(state.encrypts == encrypt for state in keys.values())
+    # Data that is newer than the backup may be encrypted with a key that the backup lacks.
+    has_newer_data = inventory.flag("kube_restore_keep_etcd") or bool(inventory.text("kube_restore_snapshot"))
     return {
         "encrypt": encrypt,
         "source": source,
-        "generate": not keys and not is_in_use,
+        "generate": not (keys or is_in_use or (is_restored and has_newer_data)),
         "copy_to": [
             host for host in servers if host != source and not (host in keys and keys[host].key_name == key_name)
         ],

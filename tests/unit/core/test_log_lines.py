@@ -55,3 +55,8 @@ def test_untrusted_text_is_sanitized() -> None:
 )
 def test_secrets_are_redacted(text: str, shown: str) -> None:
     assert log_lines.sanitized(text) == shown
+
+
+def test_a_quoted_configuration_file_is_not_shown() -> None:
+    for line in (r'err="{\"secret\": \"hunter2\"}"', "Object 'Kind' is missing in '{key: hunter2}'"):
+        assert "hunter2" not in log_lines.exit_reason([line])

@@ -117,3 +117,20 @@ def test_a_change_that_is_killed_before_the_restart_is_finished_or_rolled_back(s
     server.apply(part="unverified")
     assert server.starts == starts
     assert server.apply(starts[-1])["changed"] is False
+
+
+def test_a_shared_file_is_rolled_back_if_its_second_reader_fails(server, monkeypatch):
+    server.write_pod(pod("kube-controller-manager", f"--cloud-config={CONFIG}"))
+    restarts = []
+
+    def restart(name):
+        restarts.append(f"{name} {server.disk.read(CONFIG)}")
+        if restarts[-1] == "kube-scheduler bad":
+            raise QuorumError("E2574", "crashed")
+
+    monkeypatch.setattr(server.changer, "_restart_pod", restart)
+    with pytest.raises(QuorumError, match="E2574"):
+        server.apply("bad")
+    assert restarts == [
+        f"kube-{name} {text}" for text in ("bad", "old") for name in ("controller-manager", "scheduler")
+    ]

@@ -1,7 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import json
-from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
@@ -29,10 +28,8 @@ class ControlPlane:
         self.runner = FakeRunner().on("/metrics", lambda *_call: metrics(self.disk.read(PATH)))
         self.runner.on("get configmap", lambda *_call: Result(0, json.dumps({"data": {"provider": self.record}})))
         self.runner.on("apply", self._apply).on("patch", self._patch)
-        view = SimpleNamespace(members=[SimpleNamespace(healthy=True, client_urls=[""])])
-        monkeypatch.setattr(module.Membership, "query", lambda _self: view)
-        monkeypatch.setattr(module.stored_secrets, "read", lambda *_call: self.etcd.items())
-        monkeypatch.setattr(module.stored_secrets, "purge_plaintext", lambda *_call: ["purge"])
+        monkeypatch.setattr(module.SecretStore, "values", lambda _self: self.etcd.items())
+        monkeypatch.setattr(module.SecretStore, "purge_plaintext", lambda _self: ["purge"])
 
     def step(self, name, encrypt=False, content=""):
         params = {"step": name, "encrypt": encrypt, "content": content, "timeout": 0}

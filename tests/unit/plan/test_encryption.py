@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import KEY, OWN_FLAG, SWITCH, encrypted
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import both, fact, reset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import both, fact, reset, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
 
 DONE = {"encrypt": True, "source": "cp1", "generate": False, "copy_to": [], "finish": ""}
@@ -28,7 +28,14 @@ CASES = {
         {"source": "cp2", "copy_to": ["cp1"]},
     ),
     "turned off": (encrypted, OFF, {"encrypt": False, "finish": "rewrite"}),
-    "restored while off": (world, RESTORED, {"encrypt": False, "finish": "rewrite"}),
+    "restored while off": (world, both(RESTORED, OFF), {"encrypt": False, "finish": "rewrite"}),
+    "variable removed": (encrypted, unset(SWITCH), {}),
+    "unused key": (living, fact("cp1", "encryption", {**KEY, "encrypts": False}), {"encrypt": False, "source": ""}),
+    "restored without the key of a newer snapshot": (
+        world,
+        both(ON, fact("cp1", "kubeadm", "state", "partial"), value("kube_restore_snapshot", "/snapshot.tar")),
+        {**START, "generate": False},
+    ),
     "own file": (living, both(ON, OWN_FLAG), {"encrypt": False, "source": ""}),
 }
 

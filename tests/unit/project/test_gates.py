@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import sys
 import time
 from dataclasses import replace
@@ -144,3 +145,11 @@ def is_running(pid: int) -> bool:
     except ProcessLookupError:
         return False
     return Path(f"/proc/{pid}/stat").read_text(encoding="utf-8").rpartition(")")[2].split()[0] != "Z"
+
+
+@pytest.mark.parametrize("scenario", [*SCENARIOS, *LONG, *MACHINES])
+def test_every_verify_step_finds_tests(scenario: str) -> None:
+    """Molecule reports success for a path without tests, and for a single file."""
+    directory = ROOT / "molecule" / scenario
+    steps = re.findall(r"^ +(?:- verify|directory:) (.+)$", (directory / "molecule.yml").read_text(), re.MULTILINE)
+    assert [path for step in steps for path in step.split() if not any((directory / path).rglob("test_*.py"))] == []

@@ -7,13 +7,12 @@ from __future__ import annotations
 import time
 from dataclasses import replace
 
-from tests.support.registry_pki import issue
-
 from tests.support import registries, remote, restic, users
 from tests.support.figures import Figure
 from tests.support.hardened import KEY_FILE, HardenedSite
 from tests.support.killing import kill_at
 from tests.support.pods import IMAGE, baseline_namespace
+from tests.support.registry_pki import issue
 from tests.support.restoring import PASSPHRASE
 from tests.support.resume import Moment
 

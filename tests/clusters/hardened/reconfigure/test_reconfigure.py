@@ -50,7 +50,7 @@ def test_an_edited_file_is_overwritten_only_on_request(site: HardenedSite) -> No
 
 
 def test_hardening_and_encryption_are_turned_off(site: HardenedSite, figure: Figure) -> None:
-    site.configure(kube_hardening="none")
+    site.configure(kube_hardening="none", kube_encrypt_secrets=False)
     site.succeed("cluster.yml")
     assert site.members_with_plaintext() == [host.name for host in site.inventory.etcd_hosts]
     assert site.request(site.inventory.control_planes[0], "/version", "")[0] == 200

@@ -4,7 +4,15 @@
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import OWN_FILE, OWN_FLAG, with_own_file
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, fact, repaired, reset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    Case,
+    both,
+    fact,
+    repaired,
+    reset,
+    unset,
+    value,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
 
 FILES = "kube_control_plane_files"
@@ -38,12 +46,20 @@ WRONG = [
     entry("0644", mode="0644", secret=True),
     entry("item 2", FILE),
     entry("earlier", FILE, path=f"{OWN_FILE}/below"),
-    Case("E0750", unreadable_source, FILES, "/site/keys", fix=MANAGE),
+    Case("E0750", unreadable_source, FILES, "UTF-8", fix=MANAGE),
     Case("E1091", both(MANAGE, on_disk("cp2", "edited", "written")), "cp2", OWN_FILE, living),
     Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, living, MANAGE),
     Case("E1092", both(reset("cp3"), on_disk("cp3", "")), "cp3", OWN_FILE, with_own_file, MANAGE),
     Case("W1093", both(on_disk("cp1", "a"), on_disk("cp2", "b")), OWN_FILE, "cp1 and cp2", with_own_file, repaired),
     Case("W1093", on_disk("cp2", ""), "cp2", OWN_FILE, with_own_file, MANAGE),
+    Case(
+        "E1092",
+        both(reset("cp3"), on_disk("cp1", "a", "a"), unset("kube_apiserver_extra_args")),
+        "cp3",
+        "joined",
+        with_own_file,
+        repaired,
+    ),
 ]
 
 RIGHT = {"an empty world-readable file": lambda: world().set(FILES, [{**FILE, "content": "", "mode": "644"}])}

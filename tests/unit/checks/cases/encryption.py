@@ -3,7 +3,16 @@
 """Cases of checks/encryption.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, fact, repaired, unset, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    Case,
+    both,
+    configured,
+    fact,
+    repaired,
+    reset,
+    unset,
+    value,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, living, node
 
 SWITCH = "kube_encrypt_secrets"
@@ -29,6 +38,18 @@ def unlisted_control_plane(site):
     site.facts["cp1"]["cluster"]["nodes"].append({**node("cp9", "1.37.1"), "roles": ["control-plane"]})
 
 
+def upgraded(site):
+    site.purpose = "upgrade"
+
+
+def restored_with_generated_key(site):
+    site.raw.deferred = {"operation": "after_restore"}
+    site.facts["cp1"]["kubeadm"].update(state="partial", role="control_plane")
+    site.facts["cp1"]["encryption"] = KEY
+
+
+ROLLED_BACK = configured("apiServer", "extraArgs", [])
+
 WRONG = [
     Case("E1094", both(unset(API), value(SWITCH, True)), "encryption", OWN_FILE, with_own_file, OWN_FLAG),
     Case("E1094", OWN_FLAG, "encryption", "decrypt", encrypted, fact("cp1", "cluster", "encryption", "identity")),
@@ -49,6 +70,11 @@ WRONG = [
     ),
     Case("E1096", both(value(SWITCH, True), lambda site: site.facts.pop("cp3")), "encryption", "cp3", living, repaired),
     Case("E1096", both(value(SWITCH, False), unlisted_control_plane), "encryption", "cp9", encrypted, repaired),
+    Case("E1094", both(ROLLED_BACK, upgraded), "encryption", "kubeadm-config", encrypted, repaired),
+    Case("E1094", both(ROLLED_BACK, reset("cp3")), "encryption", "remove_node.yml", encrypted, repaired),
+    Case("E1094", both(restored_with_generated_key, OWN_FLAG), "cp1", "backup", fix=unset(API)),
+    Case("E1095", fact("cp1", "cluster", "encryption", "key-0"), "encryption.yaml", "key-0", encrypted, repaired),
+    Case("W1097", unset(SWITCH), SWITCH, "false", encrypted, value(SWITCH, False)),
 ]
 
 RIGHT = {"the user's own EncryptionConfiguration is kept": lambda: with_own_file().set("kube_hardening", "cis")}

@@ -58,7 +58,13 @@ WRONG = [
         "is outside the range of 2 to 8 GiB",
         fix=value(CONF, etcd_args(quota_backend_bytes="8589934592")),
     ),
-    Case("E0604", value("kube_etcd_quota_mib", 1024), "kube_etcd_quota_mib", "is outside the range of 2 to 8 GiB", external_etcd),
+    Case(
+        "E0604",
+        value("kube_etcd_quota_mib", 1024),
+        "kube_etcd_quota_mib",
+        "is outside the range of 2 to 8 GiB",
+        external_etcd,
+    ),
     Case(
         "E0607",
         value(CONF, etcd_args(election_timeout="500", heartbeat_interval="250")),

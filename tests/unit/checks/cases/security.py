@@ -64,6 +64,7 @@ WRONG = [
         hardened,
         value(SKIP, ["kubelet-certificates"]),
     ),
+    Case("E0753", value(API, line("encryption-provider-config=")), API, "generated key", hardened),
     Case("W0754", value(POLICY, RULES), POLICY, "kube_audit"),
     Case("W0754", value(SKIP, ["seccomp"]), SKIP, "kube_hardening: cis"),
     Case(

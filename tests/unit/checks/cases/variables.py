@@ -209,7 +209,7 @@ WRONG = [
         "E0910",
         value("kube_kubeconfig_path", "backup/../../etc"),
         "kube_kubeconfig_path",
-        "absolute path without '..'",
+        "absolute path",
     ),
     Case("E0910", value("kube_backup_directory", "/srv/../etc/x"), "kube_backup_directory", "'..'"),
     Case("E0910", value("kube_etcd_data_directory", "etcd"), "kube_etcd_data_directory", "absolute path"),
