@@ -30,8 +30,8 @@
   become: true
   any_errors_fatal: true
   vars:
-    __etcd_hosts: "{{ groups['quorum_sealed'] | default([]) }}"
-    __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_sealed', 'sealed']) }}"
+    __etcd_hosts: "{{ groups['quorum_etcd_ca_archived'] | default([]) }}"
+    __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_ca_archive', 'sealed']) }}"
   tasks:
     - name: Back up the cluster
       ansible.builtin.import_role:

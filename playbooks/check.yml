@@ -21,7 +21,7 @@
 
 # The next two plays do the same as upgrade.yml --tags plan. They run in check mode so that they do not take the cluster lock.
 - name: Run the preflight checks of an upgrade
-  hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_older' in groups else [] }}"
+  hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_needs_upgrade' in groups else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -31,7 +31,7 @@
       preflight_purpose: upgrade
 
 - name: Preview the upgrade
-  hosts: "{{ groups['quorum_first'] if 'quorum_older' in groups else [] }}"
+  hosts: "{{ groups['quorum_first'] if 'quorum_needs_upgrade' in groups else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -30,7 +30,7 @@
   ansible.builtin.import_playbook: steps/control_plane_files.yml
 
 - name: Re-enable API servers that an interrupted run disabled in the load balancers
-  ansible.builtin.import_playbook: steps/balance.yml
+  ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
 - name: Reconfigure existing nodes and move the API endpoint
   ansible.builtin.import_playbook: steps/changes.yml

@@ -36,7 +36,7 @@
   tags: [begin]
   roles:
     - role: quorum.kubernetes.maintenance
-      maintenance_speaker: "{{ groups['quorum_first'][0] }}"
+      maintenance_speaker: "{{ groups['quorum_first'][0] }}"  # the control plane to which API calls are delegated
       maintenance_control_planes: "{{ groups['kube_control_plane'] }}"
 
 - name: Return the nodes to service
@@ -50,7 +50,7 @@
         name: quorum.kubernetes.maintenance
         tasks_from: end
       vars:
-        maintenance_speaker: "{{ groups['quorum_first'][0] }}"
+        maintenance_speaker: "{{ groups['quorum_first'][0] }}"  # the control plane to which API calls are delegated
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

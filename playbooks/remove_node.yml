@@ -44,7 +44,8 @@
   ignore_unreachable: true
   any_errors_fatal: true
   vars:
-    remove_node_speakers: "{{ groups['quorum_speaker'] | default([]) }}"
+    # API calls are delegated to the first of these hosts.
+    remove_node_speakers: "{{ groups['quorum_remaining_control_plane'] | default([]) }}"
     remove_node_local_etcd: "{{ not quorum_plan.etcd.external | default(groups['etcd'] | default([]) | length > 0) }}"
   tasks:
     - name: Plan the removal of all hosts
@@ -61,7 +62,8 @@
         name: quorum.kubernetes.remove_node
         tasks_from: sort
       vars:
-        remove_node_speakers: "{{ groups['quorum_speaker'] }}"
+        # API calls are delegated to the first of these hosts.
+        remove_node_speakers: "{{ groups['quorum_remaining_control_plane'] }}"
 
 # Nodes are removed one at a time, so that evicted pods fit on the other nodes. Failed control planes are removed before
 # healthy ones, because their etcd members raise the quorum size but cannot vote.
@@ -72,9 +74,10 @@
   any_errors_fatal: true
   serial: 1
   vars: &remove
-    remove_node_speakers: "{{ groups['quorum_speaker'] }}"
-    remove_node_load_balancers: "{{ hostvars[groups['quorum_speaker'][0]].quorum_plan.load_balancer.hosts }}"
-    remove_node_local_etcd: "{{ not hostvars[groups['quorum_speaker'][0]].quorum_plan.etcd.external }}"
+    # API calls are delegated to the first of these hosts.
+    remove_node_speakers: "{{ groups['quorum_remaining_control_plane'] }}"
+    remove_node_load_balancers: "{{ hostvars[groups['quorum_remaining_control_plane'][0]].quorum_plan.load_balancer.hosts }}"
+    remove_node_local_etcd: "{{ not hostvars[groups['quorum_remaining_control_plane'][0]].quorum_plan.etcd.external }}"
   roles:
     - role: quorum.kubernetes.remove_node
 
@@ -90,7 +93,7 @@
     - role: quorum.kubernetes.remove_node
 
 - name: Report the result of the removal
-  hosts: "{{ groups['quorum_speaker'] | default([]) | first | default([], true) }}"
+  hosts: "{{ groups['quorum_remaining_control_plane'] | default([]) | first | default([], true) }}"
   gather_facts: false
   become: true
   vars: *remove

@@ -40,7 +40,7 @@
     - role: quorum.kubernetes.renew_certs
 
 - name: Re-enable API servers in the load balancers
-  ansible.builtin.import_playbook: steps/balance.yml
+  ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
 # If all certificates had expired, etcd has only just regained quorum and the API server may not be ready yet.
 - name: Wait for the API server
@@ -52,7 +52,7 @@
     - name: Wait until the API server responds
       ansible.builtin.import_role:
         name: quorum.kubernetes.renew_certs
-        tasks_from: answer
+        tasks_from: wait_for_api
 
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml

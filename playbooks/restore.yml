@@ -60,7 +60,7 @@
     - name: Check the health of all etcd members
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
-        tasks_from: gate
+        tasks_from: gate  # the health check
       vars:
         etcd_hosts: "{{ groups['etcd'] }}"
         etcd_members: "{{ quorum_plan.etcd.members }}"
@@ -96,8 +96,8 @@
       vars:
         restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
       when: >-
-        __needs_pki or __restore_opened_backup.encryption_config | default([]) | length > 0
-        or __restore_opened_backup.managed_files | default([]) | length > 0
+        __needs_pki or __restore_unpacked_backup.encryption_config | default([]) | length > 0
+        or __restore_unpacked_backup.managed_files | default([]) | length > 0
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd
@@ -186,10 +186,10 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: clean
-    - name: Remove files left by an interrupted restore of the first release
+    - name: Remove restore files that an older version of this collection left behind
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
-        tasks_from: earlier
+        tasks_from: legacy_cleanup
     - name: Allow control planes with outdated etcd data to rejoin
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore

@@ -93,7 +93,7 @@
     - role: quorum.kubernetes.upgrade
 
 - name: Re-enable API servers in the load balancers
-  ansible.builtin.import_playbook: steps/balance.yml
+  ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
 - name: Schedule etcd snapshots
   ansible.builtin.import_playbook: steps/snapshots.yml

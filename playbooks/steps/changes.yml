@@ -48,8 +48,8 @@
       vars:
         control_plane_documents: "{{ quorum_host.documents }}"
 
-- name: Stop if a control plane was lost before its change
-  ansible.builtin.import_playbook: together.yml
+- name: Stop if a control plane became unreachable before it was reconfigured
+  ansible.builtin.import_playbook: require_reachable.yml
   vars:
     __required_hosts: "{{ groups['quorum_change_control_plane'] | default([]) }}"
 

@@ -1,8 +1,8 @@
 ---
 # Runs when the cluster is healthy and all API servers have restarted with the key.
 
-- name: Stop if a control plane was lost before Secrets are rewritten
-  ansible.builtin.import_playbook: together.yml
+- name: Require all control planes to be reachable before Secrets are rewritten
+  ansible.builtin.import_playbook: require_reachable.yml
   vars:
     __required_hosts: "{{ groups['quorum_encryption'] | default([]) }}"
 

@@ -51,7 +51,7 @@
     - name: Wait until etcd is healthy
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
-        tasks_from: gate
+        tasks_from: gate  # the health check
       vars:
         __first_node: "{{ quorum_plan.hosts[quorum_plan.first_control_plane].node_name }}"
         etcd_only_nodes: "{{ [] if quorum_plan.initialized or __is_restored | default(false) else [__first_node] }}"

@@ -23,6 +23,6 @@
     - name: Report the result of --tags inventory
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
-        tasks_from: right
+        tasks_from: report_valid
       tags: [never]  # runs only with cluster.yml --tags inventory
       when: "'list' not in ansible_run_tags"  # restore.yml's tag is inherited, and overrides `never`

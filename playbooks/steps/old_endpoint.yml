@@ -2,7 +2,7 @@
 # After an endpoint change, the load balancers serve both API endpoints. Remove the old one now that all nodes use the new one.
 
 - name: Keep the old API endpoint if a host became unreachable
-  ansible.builtin.import_playbook: together.yml
+  ansible.builtin.import_playbook: require_reachable.yml
   vars:
     __required_hosts: "{{ groups['quorum_planned'] if groups['quorum_old_endpoint'] | default([]) else [] }}"
 
@@ -13,7 +13,7 @@
   any_errors_fatal: true
   roles:
     - role: quorum.kubernetes.load_balancer
-      load_balancer_before: {}
+      load_balancer_before: {}  # keep no bind address or virtual IP of the old endpoint
       when: quorum_host.has_load_balancer
   tasks:
     - name: Stop haproxy and keepalived where they are no longer needed

@@ -10,7 +10,7 @@
   vars: &load_balancer
     load_balancer_backends: "{{ quorum_plan.load_balancer.backends }}"
     load_balancer_port: "{{ quorum_plan.load_balancer.bind_port }}"
-    load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vip else '' }}"
+    load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vrrp_settings else '' }}"
     host_has_load_balancer: "{{ quorum_host.has_load_balancer and 'quorum_keepalived' not in group_names }}"
   tasks:
     - name: Prepare packages, kernel, container runtime and haproxy

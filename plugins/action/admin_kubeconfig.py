@@ -18,8 +18,6 @@ from ..plugin_utils.ansible_types import TaskVars
 
 
 class ActionModule(ActionBase):
-    """The action `quorum.kubernetes.admin_kubeconfig`."""
-
     TRANSFERS_FILES = False
     _supports_check_mode = True
 

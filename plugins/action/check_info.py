@@ -49,7 +49,6 @@ class ActionModule(ActionBase):
     """Runs the module, and records the controller's clock before and after it."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        """See ActionBase.run."""
         super().run(tmp, task_vars)
         sent_at = time.time()
         try:
@@ -57,6 +56,7 @@ class ActionModule(ActionBase):
                 result = self._execute_module(
                     module_name="quorum.kubernetes.check_info", module_args=self._task.args, task_vars=task_vars
                 )
+        # In the result, `silent` is the reason why there are no facts, and `late` marks a timeout.
         except DeadlineError:
             return {"changed": False, "late": True, "silent": f"no result after {TIMEOUT_SECONDS} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
@@ -64,4 +64,4 @@ class ActionModule(ActionBase):
         if "host" not in result:  # the module could not start, for example on a full disk
             output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
             return {"changed": False, "silent": log_lines.exit_reason(output.splitlines())}
-        return {"changed": False, "host": {**result["host"], "asked": sent_at, "answered": time.time()}}
+        return {"changed": False, "host": {**result["host"], "sent": sent_at, "received": time.time()}}

@@ -28,13 +28,11 @@ COLORS = {model.ERROR: constants.COLOR_ERROR, model.WARNING: constants.COLOR_WAR
 
 
 class ActionModule(ControllerAction):
-    """The action `quorum.kubernetes.check_report`."""
-
     ARGUMENT_SPEC: ClassVar = {
         "accept": {"type": "list", "elements": "str", "default": []},
         "strict": {"type": "bool", "default": False},
         "json": {"type": "path", "default": ""},
-        "page": {"type": "path", "default": ""},
+        "page": {"type": "path", "default": "", "aliases": ["html"]},
     }
 
     def execute(self, task_vars: TaskVars) -> Result:

@@ -24,8 +24,6 @@ _display = Display()
 
 
 class ActionModule(ControllerAction):
-    """The action `quorum.kubernetes.cluster_downloads`."""
-
     ARGUMENT_SPEC: ClassVar = {"directory": {"type": "path", "default": ""}}
 
     def execute(self, task_vars: TaskVars) -> Result:

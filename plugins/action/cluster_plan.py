@@ -23,8 +23,6 @@ DELEGATED_VARIABLE = "__preflight_delegated"
 
 
 class ActionModule(ControllerAction):
-    """The action `quorum.kubernetes.cluster_plan`."""
-
     ARGUMENT_SPEC: ClassVar = {
         "purpose": {"type": "str", "choices": [BUILD, UPGRADE, MAINTAIN, RESTORE], "default": BUILD}
     }

@@ -19,7 +19,6 @@ class ActionModule(ActionBase):
     """Runs the module, and diagnoses the host if the conditions were not met."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        """See ActionBase.run."""
         super().run(tmp, task_vars)
         result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
         cause = self._cause(task_vars or {}) if result.get("failed") and result.get("code") else ""

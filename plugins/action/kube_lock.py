@@ -20,7 +20,6 @@ class ActionModule(ActionBase):
     """Runs the module, and retries to take over the lock if its holder is no longer running."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        """See ActionBase.run."""
         super().run(tmp, task_vars)
         # The parent of this worker is the ansible-playbook process.
         arguments = {"run_id": run_identity.run_id(os.getppid()), "who": run_identity.who(), **self._task.args}

@@ -25,10 +25,7 @@ FILE_FIX = "make its directory writable, or choose another path"
 
 
 class ActionModule(ActionBase):
-    """The action `quorum.kubernetes.user_kubeconfig`."""
-
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        """See ActionBase.run."""
         super().run(tmp, task_vars)
         try:
             return self._dispatch(task_vars)
@@ -54,7 +51,11 @@ class ActionModule(ActionBase):
         current_username = _username(current, user)
         # Check the file first, because the module revokes the previous kubeconfig.
         if path.exists() and not current_username:
-            raise QuorumError("E2654", f"{path} exists and is not a personal kubeconfig of {user}", "move it away")
+            raise QuorumError(
+                "E2654",
+                f"{path} exists and is not a personal kubeconfig of {user}",
+                "move or rename the file, then run again",
+            )
         if not os.access(path.resolve().parent, os.W_OK):
             raise QuorumError("E2654", f"{path} cannot be written", FILE_FIX)
         username = f"{users.PREFIX}{user}:{secrets.token_hex(5)}"

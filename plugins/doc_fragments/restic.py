@@ -6,8 +6,6 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """See module_utils/host/restic.py."""
-
     DOCUMENTATION = r"""
 options:
   repository:

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.containerd_hosts_files."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -52,7 +50,6 @@ from ..module_utils.host.registry_access import Access
 def containerd_hosts_files(
     registries: object, folder: str = "/etc/containerd/certs.d", logins: Sequence[Mapping[str, str]] = ()
 ) -> list[dict[str, str]]:
-    """See DOCUMENTATION."""
     if not isinstance(registries, Mapping) or not all(isinstance(urls, (list, tuple)) for urls in registries.values()):
         raise AnsibleFilterError(
             "quorum.kubernetes.containerd_hosts_files expects a dict that maps registries to URL lists"
@@ -61,7 +58,5 @@ def containerd_hosts_files(
 
 
 class FilterModule:
-    """Ansible's entry point."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
         return {"containerd_hosts_files": containerd_hosts_files}

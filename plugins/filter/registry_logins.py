@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Filter quorum.kubernetes.registry_logins."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -42,14 +40,11 @@ from ..module_utils.host import registry_access
 
 
 def registry_logins(registries: object) -> list[dict[str, str]]:
-    """See DOCUMENTATION."""
     if not isinstance(registries, Mapping) or not all(isinstance(entry, Mapping) for entry in registries.values()):
         raise AnsibleFilterError("quorum.kubernetes.registry_logins expects a dict that maps registries to dicts")
     return [asdict(access) for access in registry_access.parse(registries)]
 
 
 class FilterModule:
-    """Ansible's entry point."""
-
     def filters(self) -> dict[str, Callable[..., object]]:
         return {"registry_logins": registry_logins}

@@ -19,6 +19,7 @@ options:
     type: list
     elements: str
     required: true
+    aliases: [peers]
   timeout:
     description: Seconds to wait.
     type: int
@@ -35,7 +36,7 @@ attributes:
 EXAMPLES = r"""
 - name: Wait until another API server is ready
   quorum.kubernetes.api_server_info:
-    others: [10.0.0.12, 10.0.0.13]
+    peers: [10.0.0.12, 10.0.0.13]
 """
 
 RETURN = r"""
@@ -101,7 +102,7 @@ def run(
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "others": {"type": "list", "elements": "str", "required": True},
+            "others": {"type": "list", "elements": "str", "required": True, "aliases": ["peers"]},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

@@ -98,14 +98,17 @@ options:
         description: Marker file that this collection wrote with the package. If it is missing, the package is kept.
         type: path
         required: true
+        aliases: [marker_file]
       proof_line:
         description: Line that the marker file must contain. Surrounding whitespace is ignored.
         type: str
         default: "# Ansible managed (quorum.kubernetes)"
+        aliases: [marker_line]
       theirs:
         description: Regular expression for unmanaged configuration. If a marker file line matches, the package is kept.
         type: str
         default: ""
+        aliases: [unmanaged_pattern]
       service:
         description: The package's systemd service, which is stopped and disabled first.
         type: str
@@ -115,6 +118,7 @@ options:
         type: list
         elements: path
         default: []
+        aliases: [leftovers]
   absent_repositories:
     description: Names of repositories to remove after O(absent). Files that this module did not write are kept.
     type: list
@@ -150,7 +154,7 @@ EXAMPLES = r"""
   quorum.kubernetes.apt_packages:
     absent:
       - name: kubeadm
-        proof: /etc/apt/sources.list.d/kubernetes.sources
+        marker_file: /etc/apt/sources.list.d/kubernetes.sources
     absent_repositories: [kubernetes]
 """
 
@@ -184,11 +188,11 @@ from ..module_utils.host.package_manager import install
 def main() -> None:
     absent = {
         "name": {"type": "str", "required": True},
-        "proof": {"type": "path", "required": True},
-        "proof_line": {"type": "str", "default": apt.HEADER},
-        "theirs": {"type": "str", "default": ""},
+        "proof": {"type": "path", "required": True, "aliases": ["marker_file"]},
+        "proof_line": {"type": "str", "default": apt.HEADER, "aliases": ["marker_line"]},
+        "theirs": {"type": "str", "default": "", "aliases": ["unmanaged_pattern"]},
         "service": {"type": "str", "default": ""},
-        "leaves": options.PATHS,
+        "leaves": {**options.PATHS, "aliases": ["leftovers"]},
     }
     module = AnsibleModule(
         argument_spec={
@@ -201,7 +205,17 @@ def main() -> None:
     )
     params = module.params
     manager = Apt(SubprocessRunner(), module.check_mode, params["lock_timeout"], time.time())
-    to_remove = [PackageToRemove(**entry) for entry in params["absent"]]
+    to_remove = [
+        PackageToRemove(
+            name=entry["name"],
+            marker_file=entry["proof"],
+            marker_line=entry["proof_line"],
+            service=entry["service"],
+            leftovers=entry["leaves"],
+            unmanaged_pattern=entry["theirs"],
+        )
+        for entry in params["absent"]
+    ]
     try:
         manager.remove(Removal(SubprocessRunner(), Disk()), to_remove, params["absent_repositories"])
         versions = install(manager, params, params["proxy"])

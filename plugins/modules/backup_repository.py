@@ -97,7 +97,9 @@ def upload(client: restic.Restic, path: str, cluster: str, passphrase: str) -> l
             backup = backup_file.change_passphrase(client.runner, backup, passphrase, client.repository.password)
             remote_backups.upload(client, backup, remote_backups.MANUAL)
     except QuorumError as error:
-        raise QuorumError(error.code, f"{path} is kept, but was not uploaded: {error.problem}", error.fix) from error
+        raise QuorumError(
+            error.code, f"{path} was saved locally, but was not uploaded: {error.problem}", error.fix
+        ) from error
     try:
         remote_backups.apply_retention(client, cluster)
     except QuorumError as error:
@@ -106,7 +108,6 @@ def upload(client: restic.Restic, path: str, cluster: str, passphrase: str) -> l
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
-    """Return the module's result."""
     params, cluster = module.params, module.params["cluster"]
     client = restic.Restic(runner, restic.Repository.from_json(params["repository"]))
     if params["upload"]:
@@ -126,7 +127,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **restic.OPTION,

@@ -50,6 +50,7 @@ options:
       its API server is ready. By default, every control plane runs them.
     type: str
     default: ''
+    aliases: [delegate_address]
 attributes:
   check_mode:
     support: full
@@ -98,11 +99,13 @@ def main() -> None:
             "backups": {"type": "path", "default": ""},
             **restic.OPTION,
             "cluster": {"type": "str", "default": ""},
-            "speaker": {"type": "str", "default": ""},
+            "speaker": {"type": "str", "default": "", "aliases": ["delegate_address"]},
         },
         supports_check_mode=True,
     )
-    options = health.Options(**module.params)
+    params = dict(module.params)
+    params["delegate_address"] = params.pop("speaker")
+    options = health.Options(**params)
     finish(module, lambda: {"host": health.collect(SubprocessRunner(), Disk(), options).to_json()})
 
 

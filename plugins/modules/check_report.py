@@ -34,6 +34,7 @@ options:
     description: File on the controller to which the report is written as HTML. If empty, no file is written.
     type: path
     default: ''
+    aliases: [html]
 """
 
 EXAMPLES = r"""

@@ -41,6 +41,7 @@ options:
     type: list
     elements: str
     default: []
+    aliases: [metrics_nodes]
   wait:
     description: Whether to wait until the add-ons are ready.
     type: bool
@@ -141,7 +142,7 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
 
     timeout, api_timeout = (params["timeout"], params["timeout"]) if params["wait"] else (0, apply.SERVED_TIMEOUT)
     transaction = Transaction(kubectl, "addons", timeout, api_timeout, verify, verify_traffic=False)
-    result = transaction.settle(manifest_text, check_mode) if recorded else {}
+    result = transaction.reconcile(manifest_text, check_mode) if recorded else {}
     if not check_mode:
         delete(kubectl, superseded)
         if recorded != desired:
@@ -198,7 +199,7 @@ def main() -> None:
             "addons": {"type": "dict", "default": {}},
             "mirror": {"type": "str", "default": "https:/"},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
-            "measured": {"type": "list", "elements": "str", "default": []},
+            "measured": {"type": "list", "elements": "str", "default": [], "aliases": ["metrics_nodes"]},
             "wait": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 600},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},

@@ -42,6 +42,7 @@ options:
     description: Encrypted archives from other hosts by host name, as M(quorum.kubernetes.sealed_files) returns them.
     type: dict
     default: {}
+    aliases: [host_archives]
   etcdutl:
     description: Path of etcdutl, version 3.6 or later.
     type: path
@@ -133,7 +134,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **etcd_options.CONNECTION,
@@ -142,7 +142,7 @@ def main() -> None:
             "directory": {"type": "path", "default": "/var/backups/kubernetes"},
             "keep": {"type": "int", "default": 7},
             "passphrase": {"type": "str", "required": True, "no_log": True},
-            "more_secrets": {"type": "dict", "default": {}, "no_log": False},
+            "more_secrets": {"type": "dict", "default": {}, "no_log": False, "aliases": ["host_archives"]},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
             "api_server_manifest": {"type": "path", "default": API_SERVER_MANIFEST},
         },

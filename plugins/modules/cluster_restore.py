@@ -64,6 +64,7 @@ options:
       - The first archive that contains all of the paths is used.
     type: bool
     default: false
+    aliases: [from_host_archive]
   encryption_config:
     description:
       - Restores the API server's EncryptionConfiguration to its original path, if the backup has one.
@@ -223,7 +224,7 @@ def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes,
             if required <= set(sealed.names(secrets)):
                 return secrets
     fix = "use a backup that was taken while the first etcd host was reachable and had the CA key"
-    raise QuorumError("E2357", f"no host in the backup has {' and '.join(paths)}", fix)
+    raise QuorumError("E2357", f"the backup does not contain {' and '.join(paths)}", fix)
 
 
 def encryption_config_warnings(directory: str, encryption_paths: Sequence[str]) -> list[str]:
@@ -304,7 +305,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "backup": {"type": "path", "required": True},
@@ -315,7 +315,7 @@ def main() -> None:
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "directory": {"type": "path", "required": True},
             "paths": {"type": "list", "elements": "path", "default": []},
-            "of_other_host": {"type": "bool", "default": False},
+            "of_other_host": {"type": "bool", "default": False, "aliases": ["from_host_archive"]},
             "encryption_config": {"type": "str", "choices": ["", "replace", "if_missing"], "default": ""},
             "managed_files": {"type": "bool", "default": False},
             "data_directory": {"type": "path", "default": ""},

@@ -39,6 +39,7 @@ options:
     description: Directory of the binaries. If empty, the binaries are not removed.
     type: path
     default: /usr/local/bin
+    aliases: [bin_directory]
 attributes:
   check_mode:
     support: full
@@ -150,7 +151,7 @@ def main() -> None:
             "service": {"type": "str", "default": "etcd"},
             "data_directory": {"type": "path", "default": ETCD_DATA},
             "configuration": {"type": "path", "default": EXTERNAL_ETCD},
-            "programs": {"type": "path", "default": "/usr/local/bin"},
+            "programs": {"type": "path", "default": "/usr/local/bin", "aliases": ["bin_directory"]},
         },
         supports_check_mode=True,
     )

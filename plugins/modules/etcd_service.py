@@ -38,6 +38,7 @@ options:
     description: Whether no member has data. Only then can a new cluster be bootstrapped.
     type: bool
     default: false
+    aliases: [all_members_empty]
   in_use:
     description: Whether a Kubernetes cluster already uses this etcd. If so, no new cluster is bootstrapped.
     type: bool
@@ -80,7 +81,7 @@ EXAMPLES = r"""
 - name: Start this member
   quorum.kubernetes.etcd_service:
     name: etcd1
-    nobody_has_data: true
+    all_members_empty: true
     members:
       - name: etcd1
         peer_url: https://10.0.0.41:2380
@@ -351,7 +352,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["started", "joined", "restarted"], "default": "started"},
             "name": {"type": "str", "required": True},
             "members": {"type": "list", "elements": "dict", "required": True},
-            "nobody_has_data": {"type": "bool", "default": False},
+            "nobody_has_data": {"type": "bool", "default": False, "aliases": ["all_members_empty"]},
             "in_use": {"type": "bool", "default": False},
             "token": {"type": "str", "default": "kubernetes", "no_log": False},
             "data_directory": {"type": "path", "default": ETCD_DATA},

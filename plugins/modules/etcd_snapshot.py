@@ -124,7 +124,6 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             **etcd_options.CONNECTION,

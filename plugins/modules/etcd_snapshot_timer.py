@@ -53,7 +53,7 @@ options:
     type: bool
     default: false
   etcd_ca:
-    description: The CA of external etcd from M(quorum.kubernetes.sealed_files), under the password of O(repository).
+    description: The external etcd CA, encrypted by M(quorum.kubernetes.sealed_files) with the repository password.
     type: str
     default: ""
   initialize:
@@ -142,7 +142,7 @@ def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk)
 
 
 def has_same_files(runner: Runner, stored: str, desired: str, password: str) -> bool:
-    """Compare two encrypted archives. Their texts always differ, because they are salted."""
+    """Compare two encrypted archives. They must be decrypted, because each has a random salt."""
     try:
         first, second = (sealed.files(sealed.unseal(runner, text, password)) for text in (stored, desired))
     except QuorumError:
@@ -163,7 +163,6 @@ def run(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

@@ -88,6 +88,7 @@ options:
         description: Regular expression that is matched at the start of each line.
         type: str
         required: true
+    aliases: [unmanaged_patterns]
   kernel_modules:
     description: Kernel modules to load now. Built-in modules count as loaded.
     type: list

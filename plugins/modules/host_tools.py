@@ -66,7 +66,7 @@ from ..module_utils.host import proxy
 
 def converge(module: AnsibleModule, disk: Disk) -> Result:
     if tools.is_unmanaged(disk):
-        return {"changed": False, "theirs": True}
+        return {"changed": False, "theirs": True}  # `theirs` reports an unmanaged Helm installation
     if module.params["tools"]:
         require(module.params, "helm_url")
         archive = charts.helm(module.params["helm_url"], module.params["helm_checksum"])

@@ -133,7 +133,7 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
     if params["new"] and not check_mode:
         return {"changed": True, "diff": {"before": "", "after": text}, "applied": apply.apply(kubectl, text)}
     transaction = Transaction(kubectl, params["name"], params["timeout"], verify_traffic=params["verify_traffic"])
-    return dict(transaction.settle(text, check_mode))
+    return dict(transaction.reconcile(text, check_mode))
 
 
 def main() -> None:

@@ -128,7 +128,7 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
     # The old pods need the obsolete objects until the rollout ends, so keep them in the ConfigMap and delete them last.
     text = apply.stream([addons.record_of({name: rendered + obsolete}, record_name, namespace)], [text])
     transaction = Transaction(kubectl, f"chart-{name}", params["timeout"], verify_traffic=params["verify_traffic"])
-    result = transaction.settle(text, check_mode)
+    result = transaction.reconcile(text, check_mode)
     if obsolete and not check_mode:
         objects.delete(kubectl, obsolete)
         apply.apply(kubectl, apply.stream([addons.record_of({name: rendered}, record_name, namespace)], []))

@@ -45,6 +45,7 @@ options:
     description: With O(state=schedulable), only remove a cordon that this module has set for this O(purpose).
     type: bool
     default: false
+    aliases: [own_cordon_only]
   timeout:
     description: Timeout for the drain, in seconds.
     type: int
@@ -123,7 +124,7 @@ def main() -> None:
             "node": {"type": "str", "required": True},
             "state": {"type": "str", "choices": ["cordoned", "drained", "schedulable", "absent"], "required": True},
             "purpose": {"type": "str", "choices": ["run", "maintenance"], "default": "run"},
-            "own_only": {"type": "bool", "default": False},
+            "own_only": {"type": "bool", "default": False, "aliases": ["own_cordon_only"]},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},

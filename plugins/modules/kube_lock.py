@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kube_lock."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -114,14 +112,14 @@ def run(
     clock: Callable[[], float] = time.time,
     sleep: Callable[[float], None] = time.sleep,
 ) -> Result:
-    """Like `acquire_or_release`, but also exclude the renewal timers. An API that is down never fails the task."""
+    """Like `acquire_or_release`, but also lock out the renewal timers. An API outage never fails the task."""
     run_id, previous = module.params["run_id"], lock_file.held()
     was_shared = bool(previous and previous.shared)
     if module.check_mode:
         return {"changed": False} if previous and previous.is_timer else acquire_or_release(module, lock_file, clock())
     if module.params["state"] == "absent":
         if was_shared or has_timer:
-            with contextlib.suppress(QuorumError):  # it expires
+            with contextlib.suppress(QuorumError):  # an unreleased Lease expires by itself
                 lease.release(run_id)
         return acquire_or_release(module, lock_file, clock())
 
@@ -147,7 +145,6 @@ def run(
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

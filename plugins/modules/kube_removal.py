@@ -26,6 +26,7 @@ options:
     description: The per-host plans (C(plan.hosts)) that M(quorum.kubernetes.cluster_plan) returned.
     type: dict
     required: true
+    aliases: [host_plans]
   local_etcd:
     description: Whether the cluster uses stacked etcd.
     type: bool
@@ -43,7 +44,7 @@ EXAMPLES = r"""
 - name: Plan the removal of w3 and cp2
   quorum.kubernetes.kube_removal:
     hosts: [w3, cp2]
-    found: "{{ result.plan.hosts }}"
+    host_plans: "{{ result.plan.hosts }}"
 """
 
 RETURN = r"""
@@ -168,7 +169,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "hosts": {"type": "list", "elements": "str", "required": True},
-            "found": {"type": "dict", "required": True},
+            "found": {"type": "dict", "required": True, "aliases": ["host_plans"]},
             "local_etcd": {"type": "bool", "default": True},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_certs."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -124,7 +122,6 @@ def run(params: Params, check_mode: bool, certs: Certs) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["reported", "renewed"], "default": "reported"},

@@ -55,6 +55,7 @@ options:
         detect clock skew.
     type: float
     default: 0
+    aliases: [controller_time]
   api_timeout:
     description:
       - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
@@ -287,7 +288,7 @@ def main() -> None:
             "ports": {"type": "list", "elements": "int", "default": []},
             "paths": {"type": "list", "elements": "str", "default": []},
             "files": {"type": "list", "elements": "str", "default": []},
-            "asked": {"type": "float", "default": 0.0},
+            "asked": {"type": "float", "default": 0.0, "aliases": ["controller_time"]},
             "api_timeout": {"type": "int", "default": 45},
             "running_timeout": {"type": "int", "default": 900},
         },

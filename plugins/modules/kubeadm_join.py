@@ -56,6 +56,7 @@ options:
         kubeadm files are complete.
     type: bool
     default: false
+    aliases: [removed_from_etcd]
   local_etcd:
     description: Whether the cluster uses stacked etcd.
     type: bool
@@ -267,7 +268,7 @@ def main() -> None:
         "certificate_key": {"type": "str", "default": "", "no_log": True},
         "endpoint": {"type": "str", "required": True},
         "clean": {"type": "bool", "default": False},
-        "forgotten": {"type": "bool", "default": False},
+        "forgotten": {"type": "bool", "default": False, "aliases": ["removed_from_etcd"]},
         "local_etcd": {"type": "bool", "default": True},
         "after": {"type": "list", "elements": "str", "default": []},
     }

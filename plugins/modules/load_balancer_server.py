@@ -38,6 +38,7 @@ options:
       - An API server that shuts down gracefully closes each connection itself, after its last response.
     type: bool
     default: true
+    aliases: [close_connections]
   timeout:
     description: Seconds to wait until the server is up again. With V(0), the module does not wait.
     type: float
@@ -144,7 +145,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["drained", "ready"], "required": True},
             "backend": {"type": "str", "default": haproxy.BACKEND},
             "grace": {"type": "float", "default": 3},
-            "cut": {"type": "bool", "default": True},
+            "cut": {"type": "bool", "default": True, "aliases": ["close_connections"]},
             "timeout": {"type": "float", "default": 120},
             "socket": {"type": "path", "default": haproxy.SOCKET},
             "master_socket": {"type": "path", "default": "/run/haproxy-master.sock"},

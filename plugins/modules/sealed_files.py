@@ -73,7 +73,6 @@ def run(paths: list[str], passphrase: str, runner: Runner) -> Result:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "paths": {"type": "list", "elements": "path", "required": True},

@@ -2,8 +2,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.user_kubeconfig."""
-
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -147,7 +145,9 @@ def desired_grant(params: Params) -> users.Grant:
     require(params, "role", "request", "username")
     lifetime = users.lifetime_seconds(params["lifetime"])
     if lifetime is None:
-        raise QuorumError("E2651", f"{params['lifetime']!r} is not a lifetime from 10m to 365d", "use one such as 8h")
+        raise QuorumError(
+            "E2651", f"{params['lifetime']!r} is not a valid lifetime", "use a duration from 10m to 365d, such as 8h"
+        )
     return users.Grant(params["username"], params["role"], params["namespace"], lifetime)
 
 
@@ -202,7 +202,6 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
 
 
 def main() -> None:
-    """Entry point."""
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["present", "absent", "listed"], "default": "listed"},

@@ -134,7 +134,7 @@ def _certificates_html(cluster: Cluster) -> Iterator[str]:
     expiry: dict[tuple[int, str], list[str]] = {}
     for host, facts in cluster.facts.items():
         for certificate in facts.certificates or ():
-            if not certificate.get("wrong"):
+            if not certificate.get("error"):
                 expiry.setdefault(
                     (int((certificate["not_after"] - facts.epoch) // DAY), certificate["name"]), []
                 ).append(host)

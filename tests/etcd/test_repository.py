@@ -175,4 +175,4 @@ def test_failures_keep_local_files(host: ControlPlane, tmp_path: Path, monkeypat
             attempt()
         assert "hunter2" not in str(raised.value)
     assert [path.suffix for path in host.saved.iterdir()] == [".tar", ".tar"]
-    assert monitoring.newest_upload(host.runner, Disk(), repository, "kubernetes", 3)["wrong"]
+    assert monitoring.newest_upload(host.runner, Disk(), repository, "kubernetes", 3)["error"]

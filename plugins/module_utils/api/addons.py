@@ -88,10 +88,12 @@ def _is_default(annotations: Mapping[str, str]) -> bool:
     return any(key.endswith(DEFAULT_CLASS) and value == "true" for key, value in annotations.items())
 
 
-def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, measured: Sequence[str] = ()) -> list[str]:
+def missing(
+    kubectl: Kubectl, references: Iterable[Reference], addon: Addon, metrics_nodes: Sequence[str] = ()
+) -> list[str]:
     """The reasons why an add-on is not ready.
 
-    If it serves a metrics API, that API must list the nodes in `measured` (default: all Ready nodes).
+    If it serves a metrics API, that API must list the nodes in `metrics_nodes` (default: all Ready nodes).
     """
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
     all_nodes = kubectl.nodes()
@@ -110,7 +112,7 @@ def missing(kubectl: Kubectl, references: Iterable[Reference], addon: Addon, mea
     if "measures" in addon and not problems:
         result = kubectl.raw(addon["measures"])
         with_metrics = {item["metadata"]["name"] for item in json.loads(result.stdout)["items"]} if result.ok else set()
-        required = ready_nodes & set(measured or ready_nodes)
+        required = ready_nodes & set(metrics_nodes or ready_nodes)
         problems = [
             f"the API {addon['measures']} has no metrics for node {name} yet"
             for name in sorted(required - with_metrics)

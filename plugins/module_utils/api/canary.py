@@ -27,7 +27,7 @@ from .schema import WorkloadSpec
 #: How long the canary must stay ready. A pod without a readiness probe is ready until it crashes.
 MIN_READY_SECONDS = 5
 #: The part of a DaemonSet's spec that keeps its controller from replacing pods.
-HOLD: WorkloadSpec = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
+PAUSED_ROLLOUT: WorkloadSpec = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
 PROBE_SECONDS = 20.0
 PROBE_NAMESPACE, PROBE_POD = "kube-system", "quorum-network-probe"
 
@@ -62,7 +62,7 @@ class Canary:
     sleep: Callable[[float], None] = time.sleep
 
     def run(self, change: Callable[[], object]) -> list[str]:
-        """Call `change`, which writes the new template with HOLD, and replace one pod. Raises QuorumError if it fails.
+        """Call `change`, which applies the paused DaemonSet, and replace one pod. Raises QuorumError if it fails.
 
         If the pod network was already broken before the change, it is not tested again and a warning is returned.
         This allows a broken CNI to be repaired.

@@ -3,7 +3,7 @@
 
 """The Lease that makes the cluster lock visible to the timers on all control planes.
 
-Playbooks exclude each other with a lock file on one control plane, which needs no API server. Timers on other hosts
+A lock file on one control plane prevents concurrent playbook runs, even without an API server. Timers on other hosts
 cannot see that file, so a playbook copies its lock into the Lease. A timer holds the Lease and its host's lock file.
 """
 
@@ -23,7 +23,7 @@ from .schema import Lease
 
 NAME = "quorum-cluster-lock"
 LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"
-WHO = "quorum.kubernetes/holder"
+HOLDER_ANNOTATION = "quorum.kubernetes/holder"
 REQUEST_SECONDS = 5  # short, because playbooks also run while the API is down
 ATTEMPTS = 5
 
@@ -33,7 +33,7 @@ def holder_of(lease: Lease) -> Lock | None:
     run_id, renewed = spec.get("holderIdentity"), spec.get("renewTime")
     if not (run_id and renewed):
         return None
-    who, since = lease["metadata"].get("annotations", {}).get(WHO, run_id), parse_time(renewed)
+    who, since = lease["metadata"].get("annotations", {}).get(HOLDER_ANNOTATION, run_id), parse_time(renewed)
     return Lock(run_id, who, since, since + spec.get("leaseDurationSeconds", 0))
 
 
@@ -51,8 +51,8 @@ class LockLease:
     def take(self, lock: Lock) -> Lock | None:
         """Acquire the Lease and return None, or return the holder that prevents it.
 
-        A playbook replaces another playbook's entry, because the lock file has already decided between them. Such an
-        entry is left by a killed run, and is part of every backup.
+        A playbook may take the Lease from another playbook: it already holds the lock file, so the other holder is
+        stale. That happens after a killed run, and after a restore, because backups are taken under the lock.
         """
         spec = {
             "holderIdentity": lock.run_id,
@@ -66,7 +66,9 @@ class LockLease:
                 return holder
             if self._write(lease, spec, lock.who):
                 return None
-        raise QuorumError("E2251", f"the Lease {NAME} changed during each attempt to acquire it", "run again")
+        raise QuorumError(
+            "E2251", f"could not acquire the cluster lock: another process keeps updating the Lease {NAME}", "run again"
+        )
 
     def release(self, run_id: str) -> None:
         """Release the Lease if this run holds it."""
@@ -85,7 +87,7 @@ class LockLease:
     def _write(self, previous: Lease, spec: Mapping[str, object], who: str) -> bool:
         """False if the Lease has changed since `previous` was read."""
         version = previous.get("metadata", {}).get("resourceVersion", "")
-        metadata = {"name": NAME, "resourceVersion": version, "annotations": {WHO: who}}
+        metadata = {"name": NAME, "resourceVersion": version, "annotations": {HOLDER_ANNOTATION: who}}
         lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": spec}
         arguments = ["replace", "--raw", f"{LEASES}/{NAME}"] if previous else ["create", "--raw", LEASES]
         result = self._kubectl.run([*arguments, "--validate=false", "-f", "-"], json.dumps(lease))

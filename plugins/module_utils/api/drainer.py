@@ -66,11 +66,11 @@ class Drainer:
         self._expected_cordon = Cordon(True, self.purpose, self.name)
         self._patch(True, f"{self.purpose} {self.name}")
 
-    def uncordon(self, own_only: bool) -> None:
-        """Uncordon the node. With `own_only`, keep a cordon that has another purpose or belongs to another drain."""
+    def uncordon(self, own_cordon_only: bool) -> None:
+        """Uncordon the node. With `own_cordon_only`, keep a cordon set for another purpose or by another drain."""
         current = self._read_cordon()
         set_by_this_drain = current.purpose == self.purpose and self._expected_cordon in (None, current)
-        if current.unschedulable and (set_by_this_drain or not own_only):
+        if current.unschedulable and (set_by_this_drain or not own_cordon_only):
             self.steps.append(f"uncordon {self.node}")
             self._patch(False, None)
 
@@ -93,7 +93,7 @@ class Drainer:
             self.cordon()
             names = [full_name(pod) for pod in pods] if self.check_mode else self._evict_all()
         except QuorumError:
-            self.uncordon(own_only=True)
+            self.uncordon(own_cordon_only=True)
             raise
         self.steps += [f"evict {name}" for name in names]
         return names

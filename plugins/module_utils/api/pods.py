@@ -38,15 +38,15 @@ class PodProblem(TypedDict, total=False):
 
     - `pod`: the namespace/name of the pod's workload, or of the pod itself if it has none
     - `owned`: whether a workload owns the pod
-    - `said`: the reason that Kubernetes reports
-    - `runs`: whether the containers are running, but a probe fails
+    - `message`: the reason that Kubernetes reports
+    - `running`: whether the containers are running, but a probe fails
     """
 
     pod: str
     owned: bool
     node: str
-    said: str
-    runs: bool
+    message: str
+    running: bool
 
 
 def is_ready(pod: Pod) -> bool:
@@ -89,7 +89,7 @@ def rejected_pods(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> li
     failed = _latest_by_controller([event for event in warnings if event.get("reason") == "FailedCreate"])
     created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}
     return [
-        PodProblem(pod=name, owned=True, node="", said=log_lines.sanitized(message.rpartition(" is forbidden: ")[2]))
+        PodProblem(pod=name, owned=True, node="", message=log_lines.sanitized(message.rpartition(" is forbidden: ")[2]))
         for name, (failed_at, message) in failed.items()
         if failed_at > max(now - RETRY_SECONDS, created.get(name, (0, ""))[0])
     ][:MAX_REPORTED_PODS]
@@ -128,7 +128,7 @@ def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[P
     for pod in of_kind(kubectl.get_all(references), Pod) if references else ():
         message = messages.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
         if message and _stays_unready(pod, now):
-            problems.append({**_pod_problem(pod, message), "runs": True})
+            problems.append({**_pod_problem(pod, message), "running": True})
     return problems[:MAX_REPORTED_PODS]
 
 
@@ -143,7 +143,7 @@ def _stays_unready(pod: Pod, now: float) -> bool:
 def _pod_problem(pod: Pod, message: str) -> PodProblem:
     metadata = pod["metadata"]
     name = f"{metadata['namespace']}/{owner(metadata) or metadata['name']}"
-    return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), said=log_lines.sanitized(message))
+    return PodProblem(pod=name, owned=bool(owner(metadata)), node=node_name(pod), message=log_lines.sanitized(message))
 
 
 def _claim_names(pod: Pod) -> list[str]:

@@ -34,18 +34,18 @@ class Fault(NamedTuple):
 
 
 class Diagnosis(TypedDict, total=False):
-    """The result. For a working Service, `way` lists its DNS name, IP and pods. Otherwise `wrong` is the problem."""
+    """The result. For a working Service, `path` lists its DNS name, IP and pods. Otherwise `error` is the problem."""
 
     name: str
-    way: str
-    wrong: str
+    path: str
+    error: str
     fix: str
     nodes: tuple[str, ...]
     anywhere: bool
 
 
 def _failure(name: str, fault: Fault) -> Diagnosis:
-    return Diagnosis(name=name, way="", wrong=fault.problem, fix=fault.fix, nodes=fault.nodes, anywhere=fault.anywhere)
+    return Diagnosis(name=name, path="", error=fault.problem, fix=fault.fix, nodes=fault.nodes, anywhere=fault.anywhere)
 
 
 def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Diagnosis:
@@ -70,13 +70,13 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
     )
     if fault and spec.get("selector") and not backends:
         for one in pods.rejected_pods(kubectl, kubectl.events(namespace, "type=Warning"), time.time())[:1]:
-            problem = f"{fault.problem}; the API server rejects the pods of {one['pod']}: {one['said']}"
+            problem = f"{fault.problem}; the API server rejects the pods of {one['pod']}: {one['message']}"
             fault = Fault(problem, f"fix the cause of the rejection, or {fault.fix}")
     if fault:
         return _failure(service, fault)
     ready = f"{sum(map(pods.is_ready, backends))} of {len(backends)} pods are ready" if backends else ""
     path = full_name, spec.get("clusterIP") or spec.get("externalName"), ready or ", ".join(endpoints[:MAX_NAMES_SHOWN])
-    return {"name": service, "way": ", ".join(filter(None, path))}
+    return {"name": service, "path": ", ".join(filter(None, path))}
 
 
 def _not_found(namespace: str, name: str, in_namespace: Sequence[str], in_other_namespaces: Sequence[Service]) -> Fault:

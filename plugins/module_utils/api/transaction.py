@@ -51,7 +51,7 @@ def exclusive(kubeconfig: str) -> Iterator[None]:
 
 def _with_canary_settings(desired: Workload, dry_run: Workload) -> Workload:
     """The workload with settings that pause its rollout at the canary. `dry_run` supplies server defaults."""
-    overrides: WorkloadSpec = canary.HOLD.copy() if dry_run["kind"] == rollout.DAEMON_SET else {}
+    overrides: WorkloadSpec = canary.PAUSED_ROLLOUT.copy() if dry_run["kind"] == rollout.DAEMON_SET else {}
     overrides["minReadySeconds"] = max(canary.MIN_READY_SECONDS, dry_run["spec"].get("minReadySeconds", 0))
     return {**desired, "spec": {**desired["spec"], **overrides}}
 
@@ -76,7 +76,7 @@ class Transaction:
     sleep: Callable[[float], None] = time.sleep
     _warnings: list[str] = field(default_factory=list, init=False)
 
-    def settle(self, manifest: str, check_mode: bool) -> Outcome:
+    def reconcile(self, manifest: str, check_mode: bool) -> Outcome:
         """Apply what differs, finish or roll back an interrupted change, and return a module's result."""
         interrupted = journal.load(self.kubectl, self.name)
         changes = apply.difference(self.kubectl, manifest)

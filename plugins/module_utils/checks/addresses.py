@@ -58,15 +58,15 @@ def check_address_unchanged(context: Context) -> Iterator[Finding]:
             yield Finding("E1035", "address", moved[host], problem, fix, host)
         elif (
             facts.state == COMPLETE
-            and facts.built_with
+            and facts.configured_node_ip
             and current_address
-            and parse_address(current_address) != parse_address(facts.built_with)
+            and parse_address(current_address) != parse_address(facts.configured_node_ip)
         ):
             problem = (
-                f"differs from {facts.built_with}, "
+                f"differs from {facts.configured_node_ip}, "
                 "the address that the node joined with, and a node IP cannot be changed"
             )
-            fix = f"set kube_node_ip: {facts.built_with}, or remove the node and add it again"
+            fix = f"set kube_node_ip: {facts.configured_node_ip}, or remove the node and add it again"
             yield Finding("W1036", "address", current_address, problem, fix, host)
 
 

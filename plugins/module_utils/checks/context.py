@@ -62,7 +62,9 @@ class Context:
     def moved(self) -> dict[str, str]:
         """The original IP address of each node that no longer has it."""
         nodes = ((host, facts) for host, facts in self.found(self.inventory.nodes) if facts.state == COMPLETE)
-        original_ips = {host: facts.built_with for host, facts in nodes if facts.built_with and facts.addresses}
+        original_ips = {
+            host: facts.configured_node_ip for host, facts in nodes if facts.configured_node_ip and facts.addresses
+        }
         return {
             host: address for host, address in original_ips.items() if self.facts[host].interface_of(address) is None
         }

@@ -15,6 +15,7 @@ _BACKEND_MISSING = ("not found", "not present", "no endpoints")
 
 
 def _suspects(cluster: Cluster, error: str) -> tuple[str, ...]:
+    """The hosts whose faults could explain this error."""
     return () if any(phrase in error for phrase in _BACKEND_MISSING) else cluster.nodes
 
 
@@ -62,7 +63,7 @@ _POD_CAUSES = ("HostsAnswer", "ContainerdRuns", "KubeletRuns", "KernelForwards",
 
 CONDITIONS = (
     Condition(
-        "WebhooksAnswer",
+        "WebhooksAnswer",  # admission webhooks are reachable
         "Objects that the webhook matches, such as pods or Ingresses, cannot be created or updated.",
         "start the webhook's pods, or delete its configuration"
         " (kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations)",
@@ -70,7 +71,7 @@ CONDITIONS = (
         _POD_CAUSES,
     ),
     Condition(
-        "ControllersWork",
+        "ControllersWork",  # the scheduler and the controller manager have a leader
         "New pods are not scheduled, and failed pods are not replaced.",
         "check the scheduler and controller manager containers on the control planes (crictl ps -a, crictl logs)",
         leaderless_controllers,
@@ -85,7 +86,7 @@ CONDITIONS = (
         ),
     ),
     Condition(
-        "KubeletsAnswer",
+        "KubeletsAnswer",  # the API servers can reach the kubelets
         "kubectl logs, exec and top fail for pods on these nodes.",
         "check what blocks TCP port 10250 from the control planes (nft list ruleset, iptables -S INPUT)",
         unreachable_kubelets,
@@ -107,7 +108,7 @@ CONDITIONS = (
         ),
     ),
     Condition(
-        "NamespacesEnd",
+        "NamespacesEnd",  # no namespace is stuck in Terminating
         "The namespace cannot be used or recreated until its deletion finishes.",
         "start the controller that owns the finalizers, or fix the unavailable API;"
         " remove finalizers only as a last resort",

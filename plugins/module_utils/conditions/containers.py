@@ -22,7 +22,7 @@ _UPGRADE_CONTAINERD = "or upgrade containerd (to 2.3.8+ within 2.3, otherwise 2.
 
 
 def _category(crash: Crash) -> str:
-    if "plugin/loop" in crash["said"]:  # logged by CoreDNS before it exits
+    if "plugin/loop" in crash["message"]:  # logged by CoreDNS before it exits
         return DNS_LOOP
     if crash["namespace"] not in SYSTEM_NAMESPACES:
         return APPLICATION
@@ -32,7 +32,7 @@ def _category(crash: Crash) -> str:
 def _crashes(cluster: Cluster, category: str) -> Iterator[tuple[str, Crash]]:
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.containers:
-            yield from ((host, crash) for crash in facts.containers["ended"] if _category(crash) == category)
+            yield from ((host, crash) for crash in facts.containers["exited"] if _category(crash) == category)
 
 
 def crashed_containers(category: str, cluster: Cluster) -> Iterator[Fault]:
@@ -41,7 +41,7 @@ def crashed_containers(category: str, cluster: Cluster) -> Iterator[Fault]:
         if category == APPLICATION and not crash["restarts"]:
             continue
         restarts = f", restarted {crash['restarts']} times" if crash["restarts"] > 1 else ""
-        log = f": {crash['said']}" if crash["said"] else ""
+        log = f": {crash['message']}" if crash["message"] else ""
         detail = f"pod {crash['pod']}, exit code {crash['exit_code']}{restarts}{log}"
         scope, state = (f" in namespace {crash['namespace']}", WARNING) if category == APPLICATION else ("", ERROR)
         problem = "crashed" if crash["exit_code"] else "keeps exiting without an error (CrashLoopBackOff)"
@@ -51,10 +51,10 @@ def crashed_containers(category: str, cluster: Cluster) -> Iterator[Fault]:
 def unstarted_static_pods(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:
     """The static pods in `names` that have a manifest but no container."""
     for host, facts in cluster.facts_of(cluster.control_planes):
-        if not facts.kubeadm or not facts.containers or facts.containers.get("wrong"):
+        if not facts.kubeadm or not facts.containers or facts.containers.get("error"):
             continue
         expected = {name.rpartition(".")[0] for name in facts.kubeadm.manifests}.intersection(names)
-        present = {*facts.containers["running"], *(crash["name"] for crash in facts.containers["ended"])}
+        present = {*facts.containers["running"], *(crash["name"] for crash in facts.containers["exited"])}
         pods = (facts.cluster and facts.cluster.static_pods) or {}
         for name in sorted(expected - present):
             detail = (name in pods and pods[name].error) or "the kubelet has not started a container for its manifest"
@@ -71,7 +71,9 @@ def invalid_manifests(cluster: Cluster) -> Iterator[Fault]:
 def dns_loops(cluster: Cluster) -> Iterator[Fault]:
     """CoreDNS containers that exit because their queries are forwarded back to them."""
     for host, crash in _crashes(cluster, DNS_LOOP):
-        yield Fault("CoreDNS detected a forwarding loop and exited", (host,), detail=crash["said"], cluster_wide=True)
+        yield Fault(
+            "CoreDNS detected a forwarding loop and exited", (host,), detail=crash["message"], cluster_wide=True
+        )
 
 
 def denied_signals(cluster: Cluster) -> Iterator[Fault]:
@@ -93,7 +95,7 @@ _FIX_READ_LOG = "read the container log on the host: crictl ps -a, then crictl l
 
 CONDITIONS = (
     Condition(
-        "ManifestsAreRead",
+        "ManifestsAreRead",  # the kubelet can parse all static pod manifests
         "The kubelet stops the static pod and does not restart it.",
         "correct the file in /etc/kubernetes/manifests, or run cluster.yml",
         invalid_manifests,

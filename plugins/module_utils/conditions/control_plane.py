@@ -111,25 +111,25 @@ def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
 
 def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.hosts):
-        if (status := facts.snapshots) and status["wrong"]:
+        if (status := facts.snapshots) and status["error"]:
             age = duration(facts.epoch - status["last"])
             last = f"the latest is {age} old" if status["last"] else "none has succeeded yet"
-            yield Fault(f"scheduled etcd snapshots are failing, and {last}", (host,), WARNING, status["wrong"])
+            yield Fault(f"scheduled etcd snapshots are failing, and {last}", (host,), WARNING, status["error"])
 
 
 def stale_backups(cluster: Cluster) -> Iterator[Fault]:
     """Corrupt backups, and clusters without a recent backup or snapshot."""
     backups = {host: facts.backup for host, facts in cluster.facts_of(cluster.control_planes) if facts.backup}
     for host, backup in backups.items():
-        if backup["wrong"]:
+        if backup["error"]:
             yield Fault(
-                f"the backup {backup['path']} is corrupt", (host,), WARNING, backup["wrong"], fix="run backup.yml"
+                f"the backup {backup['path']} is corrupt", (host,), WARNING, backup["error"], fix="run backup.yml"
             )
     snapshots = [facts.snapshots for facts in cluster.facts.values() if facts.snapshots]
     uploads = [facts.upload for facts in cluster.facts.values() if facts.upload and facts.upload["last"]]
     # `last` is 0 until a new timer has taken its first snapshot.
     times = [
-        backup["last"] for backup in (*backups.values(), *snapshots, *uploads) if backup["last"] and not backup["wrong"]
+        backup["last"] for backup in (*backups.values(), *snapshots, *uploads) if backup["last"] and not backup["error"]
     ]
     created = cluster.objects.created or cluster.now
     age = cluster.now - max(times or [created])
@@ -145,7 +145,7 @@ def stale_backups(cluster: Cluster) -> Iterator[Fault]:
 def stale_uploads(cluster: Cluster) -> Iterator[Fault]:
     """A backup repository that cannot be read, or has no recent backup."""
     uploads = {host: facts.upload for host, facts in cluster.facts.items() if not isinstance(facts.upload, Unknown)}
-    errors = {host: status["wrong"] for host, status in uploads.items() if status.get("wrong")}
+    errors = {host: status["error"] for host, status in uploads.items() if status.get("error")}
     for host, error in errors.items():
         fix = "check the server, kube_backup_repository and its credentials"
         yield Fault("the backup repository cannot be read", (host,), WARNING, error, fix=fix)
@@ -247,21 +247,21 @@ CONDITIONS = (
         (*_HOST_CAUSES, "EtcdMembersWork", "EtcdMembersConnect", "EtcdRuns"),
     ),
     Condition(
-        "ApiAnswers",
+        "ApiAnswers",  # at least one API server is ready
         "kubectl and all controllers stop working. Existing pods keep running.",
         "check the kube-apiserver containers on the control planes (crictl ps -a, crictl logs)",
         api_down,
         (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "ComponentsRun", "ApiServersAreReady"),
     ),
     Condition(
-        "AddressIsHeld",
+        "AddressIsHeld",  # exactly one load balancer holds the virtual IP
         "Nodes and administrators cannot reach the API reliably unless exactly one load balancer holds the virtual IP.",
         "check keepalived on the load balancers (journalctl -u keepalived), and the network between them",
         misplaced_vip,
         ("HostsAnswer", "KeepalivedRuns", "HaproxyRuns", "ApiAnswers"),
     ),
     Condition(
-        "EndpointAnswers",
+        "EndpointAnswers",  # all nodes can reach the API endpoint
         "A node whose kubelet cannot reach the API becomes NotReady, and its pods are later evicted.",
         "check that the address is correct, which host holds it, and whether a firewall blocks it",
         unreachable_endpoint,
@@ -290,7 +290,7 @@ CONDITIONS = (
         (*_HOST_CAUSES, "EtcdRuns", "EtcdMembersConnect"),
     ),
     Condition(
-        "EtcdIsSaved",
+        "EtcdIsSaved",  # a recent backup or snapshot exists
         "If all etcd members are lost, the cluster can only be restored from a backup.",
         f"check journalctl -u {monitoring.UNIT}, or run backup.yml",
         lambda cluster: chain(failing_snapshots(cluster), stale_backups(cluster), stale_uploads(cluster)),
@@ -311,7 +311,7 @@ CONDITIONS = (
         (*_HOST_CAUSES, "EtcdHasQuorum", "EtcdMembersWork", "EtcdMembersConnect", "ComponentsRun"),
     ),
     Condition(
-        "BalancersServeAll",
+        "BalancersServeAll",  # the load balancers route to every ready API server
         "The other API servers carry more load, and fault tolerance is reduced.",
         "run cluster.yml, which re-enables drained backend servers, and check journalctl -u haproxy",
         unused_api_servers,

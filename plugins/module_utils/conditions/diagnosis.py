@@ -18,25 +18,25 @@ _ALL = [one for module in _MODULES for one in module.CONDITIONS]
 ORDER = (
     "ServiceAnswers",
     "EtcdHasQuorum",
-    "ApiAnswers",
-    "AddressIsHeld",
-    "EndpointAnswers",
-    "WebhooksAnswer",
-    "ControllersWork",
+    "ApiAnswers",  # at least one API server is ready
+    "AddressIsHeld",  # exactly one load balancer holds the virtual IP
+    "EndpointAnswers",  # all nodes can reach the API endpoint
+    "WebhooksAnswer",  # admission webhooks are reachable
+    "ControllersWork",  # the scheduler and the controller manager have a leader
     "KubeadmObjectsExist",
     "DnsHasNoLoop",
     "DnsAnswers",
     "PodRoutesExist",
-    "PodsReachOthers",
+    "PodsReachOthers",  # pods can reach the cluster DNS and other nodes
     "PodNetworkConnects",
-    "HostsAnswer",
-    "DisksHaveRoom",
+    "HostsAnswer",  # all hosts are reachable
+    "DisksHaveRoom",  # no file system is full or read-only
     "DisksMounted",
-    "KernelForwards",
-    "ConnectionsHaveRoom",
+    "KernelForwards",  # IP forwarding is enabled
+    "ConnectionsHaveRoom",  # the conntrack table is not full
     "ClocksAgree",
     "CertificatesAreValid",
-    "ManifestsAreRead",
+    "ManifestsAreRead",  # the kubelet can parse all static pod manifests
     "EtcdRuns",
     "EtcdMembersConnect",
     "EtcdMembersWork",
@@ -46,26 +46,26 @@ ORDER = (
     "KeepalivedRuns",
     "ComponentsRun",
     "ApiServersAreReady",
-    "HostsAreNodes",
+    "HostsAreNodes",  # kubeadm has fully set up every node
     "NodesAreReady",
     "SystemPodsRun",
     "ProbesSucceed",
-    "MemoryIsLeft",
+    "MemoryIsLeft",  # enough memory is available
     "SwapIsOff",
     "ContainersCanSignal",
     "NameServersAnswer",
-    "KubeletsAnswer",
+    "KubeletsAnswer",  # the API servers can reach the kubelets
     "ApisAreServed",
-    "BalancersServeAll",
-    "EtcdIsSaved",
+    "BalancersServeAll",  # the load balancers route to every ready API server
+    "EtcdIsSaved",  # a recent backup or snapshot exists
     "EtcdWritesFast",
-    "PoliciesHold",
+    "PoliciesHold",  # NetworkPolicies are enforced
     "VersionsAgree",
     "InventoryAgrees",
     "CniIsManaged",
-    "ApisStay",
-    "NamespacesEnd",
-    "NodesTakePods",
+    "ApisStay",  # the target version removes no API that is in use
+    "NamespacesEnd",  # no namespace is stuck in Terminating
+    "NodesTakePods",  # no node is cordoned
     "PodsStart",
     "ApplicationsRun",
 )

@@ -42,10 +42,12 @@ def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
         if cluster.is_down(host):
             yield Fault("unreachable", (host,), detail=error, fix="" if cluster.facts else _CHECK_SSH)
         else:
-            yield Fault("timed out, so its state is unknown", (host,), detail=error, fix=_CHECK_LOAD)
+            yield Fault(
+                "gathering facts timed out, so the host's state is unknown", (host,), detail=error, fix=_CHECK_LOAD
+            )
     for host, facts in cluster.facts_of(cluster.hosts):
         if facts.timed_out:
-            yield Fault("some probes timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=_CHECK_LOAD)
+            yield Fault("some health checks timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=_CHECK_LOAD)
 
 
 def full_disks(cluster: Cluster) -> Iterator[Fault]:
@@ -124,8 +126,8 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.hosts):
         by_fix: dict[str, dict[str, float]] = {}
         for one in facts.certificates or ():
-            if one.get("wrong"):
-                yield Fault("a certificate cannot be read", (host,), detail=one["wrong"])
+            if one.get("error"):
+                yield Fault("a certificate cannot be read", (host,), detail=one["error"])
             else:
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
                 by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
@@ -146,7 +148,7 @@ def _describe_certificates(names: list[str]) -> str:
 
 def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
     """Control planes whose service account key differs from the majority. They reject other hosts' tokens."""
-    keys = {host: facts.signer for host, facts in cluster.facts_of(cluster.control_planes) if facts.signer}
+    keys = {host: facts.signing_key for host, facts in cluster.facts_of(cluster.control_planes) if facts.signing_key}
     majority_key = max(keys.values(), key=list(keys.values()).count, default="")
     if hosts := tuple(host for host, key in keys.items() if key != majority_key):
         fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
@@ -166,7 +168,7 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
         if isinstance(facts.services, Unknown):
             continue
         unit = facts.services.get(name)
-        error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("wrong")}.get(name)
+        error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("error")}.get(name)
         if unit is None:
             if host in required_hosts:
                 yield Fault(f"{name} is not installed", (host,))
@@ -188,7 +190,9 @@ def failed_renewals(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.hosts):
         unit = (facts.services or {}).get(name)
         if unit and unit.last_log:
-            yield Fault("the scheduled renewal failed", (host,), WARNING, unit.last_log, fix=fix, harmless=True)
+            yield Fault(
+                "the scheduled certificate renewal failed", (host,), WARNING, unit.last_log, fix=fix, harmless=True
+            )
 
 
 def duration(seconds: float) -> str:
@@ -208,13 +212,13 @@ NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
 
 CONDITIONS = (
     Condition(
-        "HostsAnswer",
+        "HostsAnswer",  # all hosts are reachable
         "The state of an unreachable host is unknown, and its workloads may be down.",
         "start the machine, or check its network and sshd; if it is lost, remove it with remove_node.yml",
         unreachable_hosts,
     ),
     Condition(
-        "DisksHaveRoom",
+        "DisksHaveRoom",  # no file system is full or read-only
         "etcd stops when it cannot write, the kubelet evicts pods, and containers do not start.",
         "free up space (du -xh), or enlarge the disk",
         full_disks,
@@ -232,13 +236,13 @@ CONDITIONS = (
         clock_skew,
     ),
     Condition(
-        "MemoryIsLeft",
+        "MemoryIsLeft",  # enough memory is available
         "The host slows down, and then processes are OOM-killed.",
         "find what uses the memory (ps aux --sort=-rss), set memory limits on pods, or add memory",
         low_memory,
     ),
     Condition(
-        "ConnectionsHaveRoom",
+        "ConnectionsHaveRoom",  # the conntrack table is not full
         "New connections are dropped, so Services, DNS and the API fail intermittently for some clients.",
         "find the source of the connections (conntrack -L), or raise the conntrack limit in kube_proxy_config",
         full_conntrack,
@@ -250,7 +254,7 @@ CONDITIONS = (
         enabled_swap,
     ),
     Condition(
-        "KernelForwards",
+        "KernelForwards",  # IP forwarding is enabled
         "Pods on this node cannot reach other pods or Services.",
         "run cluster.yml to set the sysctl, and check what overrides it at boot (sysctl --system)",
         disabled_forwarding,

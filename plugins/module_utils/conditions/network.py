@@ -17,17 +17,17 @@ from .model import WARNING, Cluster, Condition, Fault, common_hosts
 def _overlays(cluster: Cluster) -> tuple[dict[str, Overlay], dict[str, str]]:
     """The flannel state of each node, and the node of each flannel address."""
     overlays = {host: facts.overlay for host, facts in cluster.facts_of(cluster.nodes) if facts.overlay}
-    return overlays, {overlay["own"]: host for host, overlay in overlays.items() if overlay["own"]}
+    return overlays, {overlay["address"]: host for host, overlay in overlays.items() if overlay["address"]}
 
 
 def missing_routes(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that cannot route to other nodes' pods, because an interface is down or a route is missing."""
     overlays, peers = _overlays(cluster)
     for host, overlay in overlays.items():
-        unrouted = [peer for address, peer in peers.items() if address not in (overlay["own"], *overlay["routes"])]
+        unrouted = [peer for address, peer in peers.items() if address not in (overlay["address"], *overlay["routes"])]
         if overlay["down"]:
             yield Fault(f"the pod network interface {', '.join(overlay['down'])} is down", (host,))
-        elif peers and not overlay["own"]:
+        elif peers and not overlay["address"]:
             yield Fault("the pod network interface is missing on this node", (host,))
         elif unrouted:
             yield Fault(f"there is no route to the pods of {', '.join(unrouted)}", (host,))
@@ -36,10 +36,10 @@ def missing_routes(cluster: Cluster) -> Iterator[Fault]:
 def broken_overlay(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that cannot exchange pod traffic. Peers without facts (down, or not in the inventory) are skipped."""
     overlays, peers = _overlays(cluster)
-    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["unreached"] if ip in peers]:
+    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["unreachable"] if ip in peers]:
         detail = "no packets get through flannel.1"
         yield Fault("pods cannot reach pods on other nodes", common_hosts(cluster, links), detail=detail)
-    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["only_small"] if ip in peers]:
+    if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["mtu_too_large"] if ip in peers]:
         detail = "the MTU of flannel.1 is too large for the underlying network"
         yield Fault("large packets between pods are lost", common_hosts(cluster, links), detail=detail)
 
@@ -49,7 +49,7 @@ def isolated_pods(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.nodes):
         if not (pod := facts.pod):
             continue
-        unreachable_peers = set(pod.unreachable).difference(facts.overlay["unreached"] if facts.overlay else ())
+        unreachable_peers = set(pod.unreachable).difference(facts.overlay["unreachable"] if facts.overlay else ())
         failures = {"the cluster DNS": pod.dns_error and facts.dns_error == "", "other nodes": unreachable_peers}
         if pod.error:
             fix = "check /etc/cni/net.d and the CNI pods (kubectl -n kube-flannel get pods -o wide)"
@@ -96,10 +96,10 @@ def service_diagnosis(cluster: Cluster) -> Diagnosis:
 def broken_service(cluster: Cluster) -> Iterator[Fault]:
     """The first failing step between the DNS name of the Service in kube_check_service and its pods."""
     service = service_diagnosis(cluster)
-    if service.get("wrong"):
+    if service.get("error"):
         hosts = tuple(host for node in service["nodes"] for host in cluster.host_of(node))
         suspects = cluster.nodes if service.get("anywhere") else hosts
-        yield Fault(f"{service['name']}: {service['wrong']}", suspects=suspects, fix=service["fix"])
+        yield Fault(f"{service['name']}: {service['error']}", suspects=suspects, fix=service["fix"])
 
 
 #: Conditions whose failure makes Services unreachable, including the cluster DNS.
@@ -121,7 +121,7 @@ CONDITIONS = (
         (*NODE_CAUSES, "SystemPodsRun", "KernelForwards", "PodRoutesExist", "EtcdMembersConnect"),
     ),
     Condition(
-        "PodsReachOthers",
+        "PodsReachOthers",  # pods can reach the cluster DNS and other nodes
         "Applications on this node fail, although the node itself appears healthy.",
         "check what drops forwarded packets (iptables -S FORWARD, nft list ruleset)",
         isolated_pods,
@@ -142,7 +142,7 @@ CONDITIONS = (
         (*NODE_CAUSES, *NODE_SERVICES, *_DATA_PLANE, "DnsHasNoLoop", "DnsAnswers"),
     ),
     Condition(
-        "PoliciesHold",
+        "PoliciesHold",  # NetworkPolicies are enforced
         "Pods accept connections that a NetworkPolicy forbids.",
         "install a policy controller alongside flannel, such as kube-network-policies, or delete the policies",
         unenforced_policies,

@@ -106,9 +106,11 @@ def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
     for pod in problems if any(view.objects for view in views) else ():
         name, hosts = pod["pod"], cluster.host_of(pod["node"])
         subject = f"a pod of {name}" if pod["owned"] else f"pod {name}"
-        message = f"{subject} is running but not ready" if pod.get("runs") else f"{subject} does not start"
+        message = f"{subject} is running but not ready" if pod.get("running") else f"{subject} does not start"
         state = ERROR if name.startswith("kube-") else WARNING
-        yield Fault(message, hosts, state, pod["said"], () if hosts else cluster.nodes, cluster_wide=name in ESSENTIAL)
+        yield Fault(
+            message, hosts, state, pod["message"], () if hosts else cluster.nodes, cluster_wide=name in ESSENTIAL
+        )
     for message in cluster.objects.scaled_to_zero:
         yield Fault(
             message, cluster_wide=True, fix="fix its replicas or nodeSelector with kubectl edit, or run cluster.yml"
@@ -120,7 +122,7 @@ _STATUS_CAUSES = ("EtcdMembersWork", "WebhooksAnswer", "ControllersWork")
 
 CONDITIONS = (
     Condition(
-        "HostsAreNodes",
+        "HostsAreNodes",  # kubeadm has fully set up every node
         "Components of a partly configured node may not run, or may not start again after a reboot.",
         "run cluster.yml, which completes an interrupted setup",
         lambda cluster: chain(incomplete_nodes(cluster), duplicate_machine_ids(cluster)),
@@ -133,13 +135,13 @@ CONDITIONS = (
         mixed_versions,
     ),
     Condition(
-        "ApisStay",
+        "ApisStay",  # the target version removes no API that is in use
         "These clients will fail after the upgrade.",
         "migrate their manifests and code to the replacement API before you upgrade",
         removed_apis,
     ),
     Condition(
-        "NodesTakePods",
+        "NodesTakePods",  # no node is cordoned
         "No new pods are scheduled on this node, so the other nodes carry its load.",
         "run maintenance.yml with --tags end when the maintenance is done, or run kubectl uncordon",
         cordoned_nodes,

@@ -24,7 +24,7 @@ class _Effect(TypedDict):
     condition: str
     state: str
     hosts: list[str]
-    seen: str
+    seen: str  # the message
     detail: str
 
 
@@ -40,7 +40,7 @@ class Report(TypedDict):
     checked: str
     state: str
     conditions: dict[str, str]
-    troubles: list[_RootCause]
+    troubles: list[_RootCause]  # the root causes, the worst first
 
 
 def state(problems: Sequence[Problem]) -> str:
@@ -51,7 +51,7 @@ def state(problems: Sequence[Problem]) -> str:
 def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]]:
     """The terminal report as (state, text) pairs. The state selects the color."""
     service = service_diagnosis(cluster)
-    output = [("ok", f"{service['name']} is reachable: {service['way']}.")] if service.get("way") else []
+    output = [("ok", f"{service['name']} is reachable: {service['path']}.")] if service.get("path") else []
     if not problems:
         return [*output, ("ok", healthy_summary(cluster))]
     width = max(len(one.condition.name) for one in problems)

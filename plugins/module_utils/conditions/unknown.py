@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Conditions for failed probes and for deleted kubeadm objects."""
+"""Conditions for facts that could not be gathered (failed probes), and for deleted kubeadm objects."""
 
 from __future__ import annotations
 
@@ -17,10 +17,39 @@ from .model import ERROR, WARNING, Cluster, Condition, Fault
 QUERIES: dict[str, tuple[str, Callable[[ClusterHealth], object]]] = {
     "objects": ("nodes and system workloads", lambda view: view.objects),
     "missing": ("kubeadm's objects", lambda view: view.missing),
-    "waiting": ("pods and events", lambda view: view.pod_problems),
-    "refused": ("pod admission", lambda view: view.blocking_webhook),
+    "pod_problems": ("pods and events", lambda view: view.pod_problems),
+    "blocking_webhook": ("pod admission", lambda view: view.blocking_webhook),
     "unenforced": ("NetworkPolicies", lambda view: view.unenforced_policy),
     "service": ("the Service", lambda view: view.service),
+}
+#: What the other probes check. A probe that is not listed is reported by its name, such as "certificates".
+_PROBE_SUBJECTS = {
+    "addresses": "the host's IP addresses",
+    "api": "the API server",
+    "apparmor": "the AppArmor labels of containers",
+    "backup": "the latest backup",
+    "configuration": "the control plane configuration",
+    "connections": "the conntrack table",
+    "containerd_edits": "containerd's configuration",
+    "disk": "free disk space",
+    "dns": "the cluster DNS",
+    "endpoint": "the API endpoint",
+    "external_dns": "external name resolution",
+    "forwarding": "IP forwarding",
+    "haproxy_servers": "HAProxy's backend servers",
+    "kubelet": "the kubelet",
+    "machine": "swap and the machine ID",
+    "manifests": "the static pod manifests",
+    "overlay": "the flannel network",
+    "pod": "pod connectivity",
+    "services": "the systemd services",
+    "signing_key": "the service account signing key",
+    "slow_writes": "etcd's disk latency",
+    "snapshots": "the scheduled etcd snapshots",
+    "static_pods": "the static pods",
+    "unmanaged_cni": "how the CNI plugin was installed",
+    "unmounted": "the mounted file systems",
+    "upload": "the backup repository",
 }
 _FIX_FORBIDDEN = f"run cluster.yml, which restores the {cluster_objects.ADMIN_BINDING} if it was deleted"
 
@@ -43,7 +72,7 @@ def failed_probes(cluster: Cluster) -> Iterator[Fault]:
             yield Fault(message, (host,), state, facts.failed[queries[0]], fix=fix)
         for name, reason in facts.failed.items():
             if name not in QUERIES and name not in facts.timed_out:
-                yield Fault(f"the probe '{name}' failed", (host,), WARNING, reason)
+                yield Fault(f"could not check {_PROBE_SUBJECTS.get(name, name)}", (host,), WARNING, reason)
     for host, view in views.items():
         etcd = view.etcd
         if view.api_error == "" and (etcd is None or (etcd and not etcd["members"])):

@@ -30,11 +30,11 @@ _FSYNC_BUCKETS = re.compile(r'^etcd_disk_wal_fsync_duration_seconds_bucket\{le="
 
 
 class BackupStatus(TypedDict, total=False):
-    """The newest snapshot or backup. `last` is its mtime in epoch seconds. `wrong` is an error message, or ""."""
+    """The newest snapshot or backup. `last` is its mtime in epoch seconds. `error` is "" if there is none."""
 
     path: str
     last: float
-    wrong: str
+    error: str
 
 
 def snapshot_status(runner: Runner, disk: Disk) -> BackupStatus:
@@ -53,7 +53,7 @@ def snapshot_status(runner: Runner, disk: Disk) -> BackupStatus:
         problem = f"the last snapshot failed: {log_line}" if log_line else "the last snapshot failed"
     elif not runner.run(["systemctl", "is-active", "--quiet", f"{UNIT}.timer"], timeout=10).ok:
         problem = f"{UNIT}.timer is not active"
-    return {"last": max(mtimes, default=0.0), "wrong": problem}
+    return {"last": max(mtimes, default=0.0), "error": problem}
 
 
 def newest_backup(disk: Disk, directory: str) -> BackupStatus:
@@ -73,7 +73,7 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
         problem = f"it lacks {', '.join(sorted(missing))}" if missing else ""
     except (tarfile.TarError, OSError, EOFError) as error:
         problem = str(error) or type(error).__name__
-    return {"path": path, "last": disk.modified(path), "wrong": problem}
+    return {"path": path, "last": disk.modified(path), "error": problem}
 
 
 def newest_upload(runner: Runner, disk: Disk, repository: str, cluster: str, timeout: float) -> BackupStatus:
@@ -84,8 +84,8 @@ def newest_upload(runner: Runner, disk: Disk, repository: str, cluster: str, tim
             return {}
         entries = remote_backups.entries(client, cluster, timeout)
     except QuorumError as error:
-        return {"last": 0.0, "wrong": error.problem}
-    return {"last": entries[-1].created if entries else 0.0, "wrong": ""}
+        return {"last": 0.0, "error": error.problem}
+    return {"last": entries[-1].created if entries else 0.0, "error": ""}
 
 
 def slow_fsyncs() -> float:

@@ -132,6 +132,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
+            # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
         state = probe("kubernetes", lambda: kubernetes_facts(runner, disk, options))

@@ -84,14 +84,14 @@ _Fact = TypeVar("_Fact")
 
 
 class Options(NamedTuple):
-    """The options of check_info. `speaker` is the address of the control plane that runs cluster-wide queries."""
+    """The options of check_info. `delegate_address` is the control plane that runs cluster-wide queries."""
 
     paths: Sequence[str]
     version: str = ""
     service: str = ""
     probe: bool = False
     backups: str = ""
-    speaker: str = ""
+    delegate_address: str = ""
     repository: str = ""
     cluster: str = ""
 
@@ -128,8 +128,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
-            snapshots=probe("saved", lambda: monitoring.snapshot_status(runner, disk)),
-            haproxy_servers=probe("balancer", lambda: haproxy_servers(disk)),
+            snapshots=probe("snapshots", lambda: monitoring.snapshot_status(runner, disk)),
+            haproxy_servers=probe("haproxy_servers", lambda: haproxy_servers(disk)),
             slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),
             containers=node_probe("containers", lambda: containers(runner, disk)),
             forwarding=node_probe("forwarding", lambda: forwarding(disk)),
@@ -147,13 +147,13 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             overlay=node_probe("overlay", lambda: probe_overlay(runner, overlay.state(addresses(), disk))),
             dns_error=node_probe("dns", lambda: cluster_dns_error(config)),
             external_dns=node_probe(
-                "outside", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.pull_host(disk))
+                "external_dns", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.pull_host(disk))
             ),
             pod=in_pod_probe("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
             endpoint_error=endpoint_probe("endpoint", lambda: endpoint_error(on_disk.server, disk)),
             cluster=cluster() if cluster else NOT_REPORTED,
             configuration=control_plane_probe("configuration", lambda: gather.configuration(runner, disk)),
-            signer=control_plane_probe("signer", lambda: signing_key_digest(disk)),
+            signing_key=control_plane_probe("signing_key", lambda: signing_key_digest(disk)),
             backup=control_plane_probe("backup", lambda: monitoring.newest_backup(disk, options.backups)),
             upload=repository_probe(
                 "upload",
@@ -171,7 +171,7 @@ def cluster_probes(
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
     new_kubectl = partial(cluster_facts.local_kubectl, runner, api)
     kubectl, admission_kubectl = new_kubectl(), new_kubectl(health_api.ADMISSION_SECONDS)
-    cluster_probe = _only_if(not has_delegate(options.speaker, api, disk), probe)
+    cluster_probe = _only_if(not has_delegate(options.delegate_address, api, disk), probe)
     flannel_probe, service_probe = _only_if(disk.exists(overlay.LEASE), cluster_probe), _only_if(options.service, probe)
     name_server = cluster_dns(kubelet_config.read(disk))
 
@@ -186,11 +186,13 @@ def cluster_probes(
     return lambda: ClusterHealth(
         api_error=probe("api", readyz),
         etcd=probe("etcd", lambda: cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST))),
-        static_pods=probe("static", lambda: static_pods(disk)),
+        static_pods=probe("static_pods", lambda: static_pods(disk)),
         objects=probe("objects", when_ready(lambda: health_api.objects(kubectl, options.version))),
         missing=probe("missing", when_ready(lambda: cluster_objects.missing_objects(new_kubectl(kind=DirectKubectl)))),
-        pod_problems=cluster_probe("waiting", when_ready(lambda: health_api.pod_problems(kubectl))),
-        blocking_webhook=cluster_probe("refused", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))),
+        pod_problems=cluster_probe("pod_problems", when_ready(lambda: health_api.pod_problems(kubectl))),
+        blocking_webhook=cluster_probe(
+            "blocking_webhook", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))
+        ),
         unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged_cni(kubectl))),
         unenforced_policy=flannel_probe("unenforced", when_ready(lambda: pod_network.unenforced_policy(kubectl))),
         service=service_probe(
@@ -262,7 +264,7 @@ def certificate_expiry(disk: Disk) -> list[Certificate]:
         names = [name for name in disk.names(pki) if name.endswith(".crt")]
         expiry |= {f"etcd's {name}": x509.not_after(disk.read(f"{pki}/{name}")) for name in names}
     except QuorumError as error:
-        return [Certificate(name="", not_after=0.0, wrong=log_lines.sanitized(error.problem))]
+        return [Certificate(name="", not_after=0.0, error=log_lines.sanitized(error.problem))]
     return [Certificate(name=name, not_after=not_after) for name, not_after in expiry.items()]
 
 
@@ -276,7 +278,7 @@ def containers(runner: Runner, disk: Disk) -> crashes.Containers:
     try:
         return crashes.read(runner, disk, time.time())
     except QuorumError as error:
-        return {"wrong": log_lines.sanitized(error.problem), "running": [], "ended": []}
+        return {"error": log_lines.sanitized(error.problem), "running": [], "exited": []}
 
 
 def haproxy_servers(disk: Disk) -> dict[str, bool]:
@@ -330,18 +332,18 @@ def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
             return "nothing"
         return "all" if overlay.passes_full_mtu(runner, peer, state["mtu"]) else "small"
 
-    peers = overlay.peers_to_probe(state["routes"], [state["own"]])
+    peers = overlay.peers_to_probe(state["routes"], [state["address"]])
     results = probe_peers({peer: partial(delivered_sizes, peer) for peer in peers}, "nothing")
     return {
         **state,
-        "unreached": [peer for peer in peers if results[peer] == "nothing"],
-        "only_small": [peer for peer in peers if results[peer] == "small"],
+        "unreachable": [peer for peer in peers if results[peer] == "nothing"],
+        "mtu_too_large": [peer for peer in peers if results[peer] == "small"],
     }
 
 
 def probe_from_pod(runner: Runner, disk: Disk, config: KubeletConfig, state: overlay.State) -> PodProbe:
     """Probe the cluster DNS and three other nodes from a temporary pod network namespace."""
-    peers = overlay.peers_to_probe(state["routes"], [state["own"]])
+    peers = overlay.peers_to_probe(state["routes"], [state["address"]])
 
     def probe() -> PodProbe:
         return PodProbe(

@@ -49,47 +49,47 @@ class Unit:
     ready: bool
     enabled: bool
     since: float
-    last_log: str = field(metadata=json_format("said"))
+    last_log: str
 
 
 class Certificate(TypedDict, total=False):
-    """A certificate and its expiry. If the certificates could not be read, `wrong` has the error."""
+    """A certificate and its expiry. `error` is set if the certificates could not be read."""
 
     name: str
     not_after: float
-    wrong: str
+    error: str
 
 
 class Overlay(overlay.State):
-    """This node's flannel state, and the probed peers that get no packets (`unreached`) or only small ones."""
+    """This node's flannel state, and the probed peers that get no packets, or lose those of the full MTU."""
 
-    unreached: list[str]
-    only_small: list[str]
+    unreachable: list[str]
+    mtu_too_large: list[str]
 
 
 @dataclass(frozen=True)
 class PodProbe:
     """The result of probing from a pod network namespace. `error` is set if the CNI plugin could not create one."""
 
-    error: str = field(default="", metadata=json_format("wrong"))
+    error: str = ""
     dns_error: str = field(default="", metadata=json_format("dns"))
-    unreachable: Sequence[str] = field(default=(), metadata=json_format("unreached"))
+    unreachable: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
 class ExternalDns:
     """The result of resolving an external name through the cluster DNS and through the host's name servers."""
 
-    cluster_dns_error: str = field(metadata=json_format("pods"))
-    failing_servers: Sequence[str] = field(metadata=json_format("silent"))
-    working_servers: int = field(metadata=json_format("answered"))
+    cluster_dns_error: str
+    failing_servers: Sequence[str]
+    working_servers: int
 
 
 @dataclass(frozen=True)
 class StaticPod:
     """The settings of a control plane component, and why the kubelet does not start it."""
 
-    error: str = field(metadata=json_format("said"))
+    error: str
     settings: Sequence[str]
 
 
@@ -98,7 +98,7 @@ class FailingObject:
     """A webhook, APIService or namespace, and what the API server reports about it."""
 
     name: str
-    message: str = field(metadata=json_format("said"))
+    message: str
 
 
 @dataclass(frozen=True)
@@ -120,17 +120,17 @@ class ApiObjects:
     """Nodes, system workloads and API extensions as one API server reports them."""
 
     nodes: Sequence[NodeHealth] = ()
-    created: float | None = field(default=None, metadata=json_format("begun"))  # when the oldest node registered
-    needs_upgrade: bool = field(default=False, metadata=json_format("older"))  # a node is below the desired version
-    removed_apis: Sequence[str] = field(default=(), metadata=json_format("leaving"))
+    created: float | None = None  # when the oldest node registered
+    needs_upgrade: bool = False  # a node is below the desired version
+    removed_apis: Sequence[str] = ()
     coredns_problems: Sequence[str] = field(default=(), metadata=json_format("coredns"))
-    scaled_to_zero: Sequence[str] = field(default=(), metadata=json_format("nowhere"))
-    stale_leases: Sequence[StaleLease] = field(default=(), metadata=json_format("idle"))
+    scaled_to_zero: Sequence[str] = ()
+    stale_leases: Sequence[StaleLease] = ()
     unreachable_webhooks: Sequence[FailingObject] = field(default=(), metadata=json_format("webhooks"))
-    stuck_namespaces: Sequence[FailingObject] = field(default=(), metadata=json_format("ending"))
-    unavailable_apis: Sequence[FailingObject] = field(default=(), metadata=json_format("unserved"))
-    unreachable_kubelets: Sequence[str] = field(default=(), metadata=json_format("unheard"))
-    stored_yaml: Mapping[str, str] = field(default_factory=dict, metadata=json_format("kept"))  # kubeadm's ConfigMaps
+    stuck_namespaces: Sequence[FailingObject] = ()
+    unavailable_apis: Sequence[FailingObject] = ()
+    unreachable_kubelets: Sequence[str] = ()
+    stored_yaml: Mapping[str, str] = field(default_factory=dict)  # kubeadm's ConfigMaps
 
 
 @dataclass(frozen=True)
@@ -139,13 +139,11 @@ class ClusterHealth:
 
     api_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("api"))
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
-    static_pods: Mapping[str, StaticPod] | Unknown = field(default=NOT_REPORTED, metadata=json_format("static"))
+    static_pods: Mapping[str, StaticPod] | Unknown = NOT_REPORTED
     objects: ApiObjects | Unknown = NOT_REPORTED
     missing: Sequence[str] | Unknown = NOT_REPORTED  # objects of `kubeadm init` that do not exist
-    pod_problems: Sequence[PodProblem] | Unknown = field(default=NOT_REPORTED, metadata=json_format("waiting"))
-    blocking_webhook: FailingObject | Unknown | None = field(
-        default=NOT_REPORTED, metadata=json_format("refused", empty={})
-    )
+    pod_problems: Sequence[PodProblem] | Unknown = NOT_REPORTED
+    blocking_webhook: FailingObject | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
     unenforced_policy: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("unenforced"))
     unmanaged_cni: UnmanagedCni | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
     service: Diagnosis | Unknown = NOT_REPORTED
@@ -157,10 +155,10 @@ class HealthFacts:
 
     started: float = 0.0  # the host's clock when the module started
     epoch: float = 0.0  # the host's clock when the module finished
-    sent: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("asked"))  # controller time at the start
-    received: float | Unknown = field(default=NOT_REPORTED, metadata=json_format("answered"))
+    sent: float | Unknown = NOT_REPORTED  # controller time at the start
+    received: float | Unknown = NOT_REPORTED  # controller time at the end
     failed: Mapping[str, str] = field(default_factory=dict)  # errors by probe, including the probes of `cluster`
-    timed_out: Sequence[str] = field(default=(), metadata=json_format("late"))
+    timed_out: Sequence[str] = ()
     kubeadm: KubeadmState | Unknown = NOT_REPORTED
     swap_allowed: bool = False
     disk_limits: Mapping[str, str] = field(default_factory=dict)  # the kubelet's hard eviction thresholds
@@ -171,8 +169,8 @@ class HealthFacts:
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
     services: Mapping[str, Unit] | Unknown = NOT_REPORTED
     certificates: Sequence[Certificate] | Unknown = NOT_REPORTED
-    snapshots: BackupStatus | Unknown = field(default=NOT_REPORTED, metadata=json_format("saved"))
-    haproxy_servers: Mapping[str, bool] | Unknown = field(default=NOT_REPORTED, metadata=json_format("balancer"))
+    snapshots: BackupStatus | Unknown = NOT_REPORTED
+    haproxy_servers: Mapping[str, bool] | Unknown = NOT_REPORTED
     slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow
     # Only on nodes:
     containers: Containers | Unknown = NOT_REPORTED
@@ -184,13 +182,13 @@ class HealthFacts:
     conntrack: Conntrack | Unknown = field(default=NOT_REPORTED, metadata=json_format("connections"))
     overlay: Overlay | Unknown = NOT_REPORTED
     dns_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("dns"))
-    external_dns: ExternalDns | Unknown = field(default=NOT_REPORTED, metadata=json_format("outside"))
+    external_dns: ExternalDns | Unknown = NOT_REPORTED
     pod: PodProbe | Unknown = NOT_REPORTED
     endpoint_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("endpoint"))
     # Only on control planes:
     cluster: ClusterHealth | Unknown = NOT_REPORTED
     configuration: Running | Unknown | None = NOT_REPORTED
-    signer: str | Unknown = NOT_REPORTED  # SHA-256 of the service account public key
+    signing_key: str | Unknown = NOT_REPORTED  # SHA-256 of the service account public key
     backup: BackupStatus | Unknown = NOT_REPORTED
     upload: BackupStatus | Unknown = NOT_REPORTED  # only with a backup repository
 

@@ -305,7 +305,7 @@ class HostFacts(KubeadmState):
         return {**by_source, KUBEADM_MAP: by_source[CLUSTER_INFO]} if CLUSTER_INFO in by_source else by_source
 
     @property
-    def built_with(self) -> str:
+    def configured_node_ip(self) -> str:
         """The node IP that kubeadm configured on this host, "" if it is unknown or detected automatically."""
         flags = (*self.api_server_settings, *self.running_config.kubelet_flags)
         values = (flag.partition("=")[2] for flag in flags if flag.startswith(("--advertise-address=", "--node-ip=")))

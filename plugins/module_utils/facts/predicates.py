@@ -19,7 +19,7 @@ class ClockOffset(NamedTuple):
     lower: float = 0.0
     upper: float = 0.0
 
-    def lead(self, other: ClockOffset) -> float:
+    def ahead_of(self, other: ClockOffset) -> float:
         """The minimum number of seconds by which this clock is ahead of the other; 0 if it may not be ahead."""
         return max(self.lower - other.upper, 0.0)
 
@@ -35,13 +35,13 @@ def largest_clock_skew(offsets: Mapping[str, ClockOffset]) -> tuple[str, str, fl
         return "", "", 0.0
     ahead = max(offsets, key=lambda host: offsets[host].lower)
     behind = min(offsets, key=lambda host: offsets[host].upper)
-    return ahead, behind, offsets[ahead].lead(offsets[behind])
+    return ahead, behind, offsets[ahead].ahead_of(offsets[behind])
 
 
 def skewed_clocks(offsets: Mapping[str, ClockOffset]) -> dict[str, float]:
     """Hosts that are too far ahead of (positive) or behind (negative) the median clock. The controller is included."""
     median = sorted([*offsets.values(), ClockOffset()], key=sum)[(len(offsets) + 1) // 2]
-    skews = {host: offset.lead(median) or -median.lead(offset) for host, offset in offsets.items()}
+    skews = {host: offset.ahead_of(median) or -median.ahead_of(offset) for host, offset in offsets.items()}
     return {host: skew for host, skew in skews.items() if abs(skew) > MAX_CLOCK_SKEW_SECONDS}
 
 

@@ -46,13 +46,11 @@ class Apt:
         self.changes, self.diff = self._host.changes, self._host.diff
 
     def installed(self, names: Sequence[str]) -> dict[str, Installed]:
-        """See PackageManager."""
         return apt.installed(self._runner, names)
 
     def reconcile(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
     ) -> dict[str, Installed]:
-        """See PackageManager."""
         names = [package.name for package in packages]
         installed_before = self.installed(names)
         to_install = missing(packages, installed_before)

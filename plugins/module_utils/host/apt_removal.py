@@ -41,40 +41,38 @@ AptGet = Callable[[list[str]], Result]
 class PackageToRemove:
     """A package to remove, but only if this collection installed it.
 
-    The fields are named after the module's options:
-
-    - `proof`: the path of the marker file
-    - `proof_line`: the line in the marker file that marks the package as managed
+    - `marker_file`: the path of the marker file
+    - `marker_line`: the line in the marker file that marks the package as managed
     - `service`: the service to stop before the removal
-    - `leaves`: the paths that the package created at run time, which are removed too
-    - `theirs`: a regular expression for unmanaged configuration; if the marker file matches, the package is kept
+    - `leftovers`: the paths that the package created at run time, which are removed too
+    - `unmanaged_pattern`: a regular expression; if the marker file matches, the package is kept
     """
 
     name: str
-    proof: str
-    proof_line: str
+    marker_file: str
+    marker_line: str
     service: str = ""
-    leaves: Sequence[str] = ()
-    theirs: str = ""
+    leftovers: Sequence[str] = ()
+    unmanaged_pattern: str = ""
 
 
 @dataclass(frozen=True)
 class Plan:
-    """The packages, services, leftover paths (`leaves`) and repository files to remove.
+    """The packages, services, leftover paths and repository files to remove.
 
     `entries` are sources files whose commented-out entries are restored.
     """
 
     packages: tuple[str, ...] = ()
     services: tuple[str, ...] = ()
-    leaves: tuple[str, ...] = ()
+    leftovers: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
     entries: tuple[str, ...] = ()
 
     def steps(self) -> list[str]:
         return [
             *(f"purge {name}" for name in self.packages),
-            *(f"remove {path}" for path in (*self.leaves, *self.files)),
+            *(f"remove {path}" for path in (*self.leftovers, *self.files)),
             *(f"restore the entries in {path}" for path in self.entries),
         ]
 
@@ -103,24 +101,24 @@ class Removal:
         managed = [package for package in marked if not self._has_other_provider(package, installed.get(package.name))]
         to_purge = [package.name for package in managed if package.name in installed]
         self._check_dependants(to_purge)
-        leftovers = [path for package in managed for path in package.leaves if self._has_leftovers(path)]
+        leftovers = [path for package in managed for path in package.leftovers if self._has_leftovers(path)]
         paths = [path for name in repositories for path in self._repository_files(name)]
         sources = apt_sources.files(self._disk) if paths else []
         return Plan(
             packages=(*to_purge, *self._orphaned_dependencies(to_purge)),
             services=tuple(package.service for package in managed if package.service and package.name in to_purge),
-            leaves=tuple(leftovers),
+            leftovers=tuple(leftovers),
             files=tuple(paths),
             entries=tuple(path for path in sources if apt_sources.DISABLED in self._disk.read(path)),
         )
 
     def apply(self, plan: Plan, apt_get: AptGet) -> None:
         """Apply the plan, removing the marker files last. Raises QuorumError if a container is still running."""
-        self._check_unmounted(plan.leaves)
+        self._check_unmounted(plan.leftovers)
         for service in plan.services:
             self._stop(f"{service}.service")
         self._purge(plan.packages, apt_get)
-        for path in plan.leaves:
+        for path in plan.leftovers:
             (self._disk.empty if self._disk.is_mount_or_link(path) else self._disk.clear)(path)
         for path in plan.files:
             self._disk.remove(path)
@@ -139,10 +137,10 @@ class Removal:
             names = [name for name in names if name in installed]
 
     def _is_managed(self, package: PackageToRemove) -> bool:
-        text = self._disk.read(package.proof)
-        if package.theirs and host_files.has_unmanaged_config(text, package.theirs):
+        text = self._disk.read(package.marker_file)
+        if package.unmanaged_pattern and host_files.has_unmanaged_config(text, package.unmanaged_pattern):
             return False
-        return package.proof_line in map(str.strip, text.splitlines()) and package.name not in apt.preinstalled(text)
+        return package.marker_line in map(str.strip, text.splitlines()) and package.name not in apt.preinstalled(text)
 
     def _installed(self, names: Sequence[str]) -> dict[str, Installed]:
         """The packages that have not been purged."""

@@ -116,7 +116,7 @@ def put(desired: DesiredFile, current: CurrentFile) -> None:
 
 
 def remove(path: str) -> None:
-    """Remove a file. A registry's directory goes with its last file: even if empty, it disables the default mirrors."""
+    """Remove a file. Also remove an emptied registry directory, which would disable the default mirrors."""
     os.unlink(path)
     directory = os.path.dirname(path)
     if os.path.dirname(directory).endswith("/certs.d"):

@@ -118,15 +118,15 @@ class Server:
             raise QuorumError("E2531", f"haproxy has no server {self.name} in backend {self.backend}", fix)
         return this_server[0], [state for state in servers if state.name != self.name]
 
-    def drain(self, grace: float, cut: bool = True) -> bool:
-        """Stop new connections. If `cut` is set, close open ones after `grace` seconds. Return True if drained now.
+    def drain(self, grace: float, close_connections: bool = True) -> bool:
+        """Stop new connections. Optionally close open ones after `grace` seconds. Return whether the state changed.
 
         Does nothing if no other server accepts connections.
         """
         if not self.would_drain():
             return False
         self._execute(f"set server {self.backend}/{self.name} state drain")
-        if cut:
+        if close_connections:
             self.sleep(grace)
             self._execute(f"shutdown sessions server {self.backend}/{self.name}")
             self.stop_old_workers()

@@ -58,7 +58,11 @@ CONFIGURATION = {
     "files": {**DICT_LIST, "options": _FILE},
     "absent": PATHS,
     "purge": {**DICT_LIST, "options": {"pattern": _REQUIRED_STR, "first_line": _REQUIRED_STR}},
-    "theirs": {**DICT_LIST, "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR}},
+    "theirs": {
+        **DICT_LIST,
+        "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR},
+        "aliases": ["unmanaged_patterns"],
+    },
     "kernel_modules": STRING_LIST,
     "sysctls": {"type": "dict", "default": {}},
     "swap_off": {"type": "bool"},
@@ -117,7 +121,7 @@ class UnmanagedConfigPattern(TypedDict):
 class ConfigurationOptions(TypedDict):
     """The options of host_config. `files` and `services` hold arguments for DesiredFile and DesiredService.
 
-    `theirs` lists files that must not be overwritten if they contain unmanaged configuration.
+    `theirs` (alias unmanaged_patterns) detects unmanaged configuration, which must not be overwritten.
     """
 
     files: list[Json]

@@ -27,9 +27,9 @@ _HEADER_BYTES = 28  # the IP and ICMP headers
 
 
 class State(TypedDict):
-    """This node's overlay address (`own`) and MTU, the interfaces that are down, and the peers it has routes to."""
+    """This node's overlay address and MTU, the interfaces that are down, and the peers it has routes to."""
 
-    own: str
+    address: str
     mtu: int
     down: list[str]
     routes: list[str]
@@ -39,7 +39,7 @@ def state(addresses: Sequence[Address], disk: Disk) -> State:
     local = next((address for address in addresses if address["interface"] == INTERFACE), None)
     flags = {name: disk.read(f"/sys/class/net/{name}/flags").strip() for name in (INTERFACE, BRIDGE)}
     return {
-        "own": local["address"] if local else "",
+        "address": local["address"] if local else "",
         "mtu": local["mtu"] if local else 0,
         "down": [name for name, value in flags.items() if value and not int(value, 16) & _IFF_UP],
         "routes": neighbours(disk),

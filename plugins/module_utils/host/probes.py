@@ -26,7 +26,7 @@ REQUEST_SECONDS = 3.0
 RELOAD_SECONDS = 0.5
 SANDBOX = "quorum-probe"
 API_SERVER, HAPROXY = "API server", "haproxy"
-# A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without that.
+# A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without a renewal.
 LEASE_SECONDS = 40.0
 FORWARDING = {"IPv4": "/proc/sys/net/ipv4/ip_forward", "IPv6": "/proc/sys/net/ipv6/conf/all/forwarding"}
 _HOST_NETWORK = 2  # NamespaceMode NODE of the CRI

@@ -61,7 +61,7 @@ def _pem(text: str, label: str) -> str:
 
 
 def for_url(registries: Iterable[Access], url: str) -> Access | None:
-    """The registry with this URL's scheme, host and port. An http URL never has one."""
+    """The registry that matches this URL's scheme, host and port. Plain http URLs never match."""
     return next((access for access in registries if _origin(access.url) == _origin(url)), None)
 
 

@@ -62,7 +62,7 @@ def _token(client: Request, url: str, challenge: str, headers: dict[str, str]) -
 
 
 def rejection(error: Exception, access: Access) -> str:
-    """What a failed request proves to be wrong with `access`; "" if it proves nothing, as with a timeout."""
+    """Why the credentials or certificates were rejected, or "" for an inconclusive error such as a timeout."""
     if isinstance(error, urllib.error.HTTPError):
         is_rejected = access.auth and error.code == HTTPStatus.UNAUTHORIZED
         return "it rejected the username or password (HTTP 401)" if is_rejected else ""

@@ -47,7 +47,7 @@ def _refuse_manual_configuration(directory: str) -> None:
     if is_manual or os.path.isdir(preferred):
         raise QuorumError(
             "E2426",
-            f"{current.path if is_manual else preferred} has manual settings for a registry in kube_registries",
+            f"{current.path if is_manual else preferred} was created manually and conflicts with kube_registries",
             "move the settings to kube_registries and kube_registry_mirrors, then delete it",
         )
 

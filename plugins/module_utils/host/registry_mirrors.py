@@ -15,7 +15,7 @@ from .registry_access import Access, for_url, registry_url
 from .runtime import CONTAINERD
 
 PRIVATE_HEADER = f"{HEADER} for a private registry"
-"""The first line of files with credentials or certificates, by which a reset finds them."""
+"""The first line of files with credentials or certificates. A reset uses it to find them."""
 
 _SANDBOX = re.compile(r"^\s*sandbox(?:_image)? = [\"']([^/\"']+)/", re.MULTILINE)
 _MIRROR = re.compile(r"^\s*\[host\.[\"']https?://([^/\"']+)", re.MULTILINE)
@@ -60,7 +60,7 @@ def _private_file(path: str, text: str) -> dict[str, str]:
 
 
 def _pems(access: Access) -> dict[str, str]:
-    """By key in hosts.toml. The client's certificate and key share a file, so that they are replaced together."""
+    """PEM data by hosts.toml key. The client certificate and key share a file, so they are replaced together."""
     return {key: pem for key, pem in (("ca", access.ca), ("client", access.client)) if pem}
 
 

@@ -68,7 +68,7 @@ class Repository:
         return json.dumps(asdict(self), sort_keys=True)
 
     def problems(self) -> Iterator[tuple[str, str]]:
-        """The name of each invalid field, and its problem. No value is quoted."""
+        """The name of each invalid field, and its problem. Values are omitted, because they may be secret."""
         if not (_HTTP_URL.fullmatch(self.url) or _sftp(self.url)):
             yield "url", "must be s3:URL/BUCKET, sftp:USER@HOST:PATH or rest:URL, without credentials"
         if len(self.password) < sealed.MINIMUM_LENGTH or "\n" in self.password:
@@ -80,11 +80,11 @@ class Repository:
         if self.ca_cert and "BEGIN CERTIFICATE" not in self.ca_cert:
             yield "ca_cert", "must contain a PEM certificate, not its path"
         if _sftp(self.url) and "PRIVATE KEY" not in self.ssh_key:
-            yield "ssh_key", "must contain the SSH identity for sftp, not its path"
+            yield "ssh_key", "must contain the SSH key for sftp, not its path"
         if _sftp(self.url) and " AAAA" not in self.known_hosts:
             yield "known_hosts", "must contain the sftp server's line from a known_hosts file"
         if not all(name in KEEP and re.fullmatch(r"[1-9][0-9]*", str(count)) for name, count in self.keep.items()):
-            yield "keep", f"must map some of {', '.join(KEEP)} to numbers above 0"
+            yield "keep", f"must map retention periods ({', '.join(KEEP)}) to positive integers"
 
 
 def variable(name: str) -> str:
@@ -103,7 +103,7 @@ class Restic:
         self.runner, self.repository = runner, repository
 
     def initialize(self, check_mode: bool = False) -> bool:
-        """Open the repository, and create it if it is missing. Return whether it was. Not safe on two hosts at once."""
+        """Create the repository if it is missing, and return True in that case. Must not run on two hosts at once."""
         result = self._run(["cat", "config", "--no-lock"], QUERY_SECONDS)
         if result.ok or not _MISSING.search(result.stderr):
             self._require(result, "E2367", "cat config")
@@ -113,11 +113,11 @@ class Restic:
         return True
 
     def require_reachable(self) -> None:
-        """Fail soon if the server is down. An upload would retry for much longer."""
+        """Fail fast if the server is down. An upload would retry for much longer."""
         self._require(self._run(["cat", "config", "--no-lock"], QUERY_SECONDS), "E2367", "cat config")
 
     def read(self, arguments: Sequence[str], timeout: float) -> str:
-        """Run a command without a lock, so that neither a lost host's lock nor read-only access prevents a restore."""
+        """Run a command without a lock, so that neither a stale lock nor read-only access prevents a restore."""
         return self._require(self._run([*arguments, "--no-lock"], timeout), "E2367", arguments[0])
 
     def write(self, arguments: Sequence[str], code: str, fix: str = _FIX) -> str:
@@ -125,10 +125,10 @@ class Restic:
         deadline = time.monotonic() + LOCK_SECONDS
         while _LOCKED in (result := self._run(arguments, TRANSFER_SECONDS)).stderr:
             if time.monotonic() > deadline:
-                fix = "run again later; the lock of a lost host expires after 30 minutes"
+                fix = "run again later; a stale restic lock expires after 30 minutes"
                 break
             self._run(["unlock"], QUERY_SECONDS)
-            # The delay varies, because two hosts that ask for a lock at the same moment both give way.
+            # Add jitter: if two hosts request a lock at the same moment, both fail.
             time.sleep(RETRY_SECONDS * os.urandom(1)[0] / 128)
         return self._require(result, code, arguments[0], fix)
 

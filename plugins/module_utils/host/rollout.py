@@ -99,7 +99,7 @@ class Rollout:
     def _require_peers(self, passing: Sequence[Probe]) -> None:
         for name in (probe.name for probe in passing if self.peers.get(probe.name)):
             try:
-                self._wait(partial(self._peer_problems, name), self.timeout, "No other one became healthy")
+                self._wait(partial(self._peer_problems, name), self.timeout, "No other instance became healthy")
             except QuorumError as error:
                 raise QuorumError(
                     "E2441",

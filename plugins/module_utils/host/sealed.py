@@ -142,7 +142,11 @@ def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
     except (ValueError, KeyError, TypeError) as error:
         raise QuorumError("E2351", "the encrypted part of the backup is corrupt") from error
     if not is_known_format or not hmac.compare_digest(mac, _mac(passphrase, salt, data)):
-        raise QuorumError("E2351", "the passphrase is wrong, or the encrypted part of the backup was modified")
+        raise QuorumError(
+            "E2351",
+            "the passphrase is wrong, or the encrypted part of the backup was modified",
+            "check kube_backup_passphrase, or kube_backup_repository_password for a backup from the repository",
+        )
     return _openssl(runner, data, passphrase, "-d")
 
 

@@ -73,7 +73,7 @@ class Setup:
         """Apply everything without a checkpoint, probes or rollback."""
         registries = self._changing_registries()
         install(self._packages, self._steps["packages"], self._proxy)
-        # A new host has no working credentials to lose, and an expired password must not block a restore.
+        # Only warn: no working credentials are overwritten here, and an expired password must not block a restore.
         self._warnings += registry_login.verify(registries, self._proxy, strict=False)
         self._configure(self._host)
         self._pull()

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """systemd timers that run a program of this collection: install them, remove them, and tell if they are up to date.
 
-A module and the plan build the same `Timer`. The plan compares it with the facts, so an unchanged timer needs no task.
+The planner compares the desired `Timer` with the fingerprint in a host's facts, and skips the task if they match.
 """
 
 from __future__ import annotations

@@ -34,22 +34,22 @@ class Exited(TypedDict):
     pod: str
     namespace: str
     restarts: int
-    again: bool  # whether the container is in a crash loop
+    crash_loop: bool  # whether the container is in a crash loop
 
 
 class Crash(Exited):
     """A container that failed or is in a crash loop."""
 
     exit_code: int
-    said: str  # the log line that best explains the exit
+    message: str  # the log line that best explains the exit
 
 
 class Containers(TypedDict, total=False):
     """The state of the containers on a host."""
 
     running: list[str]  # the names of the running kube-system containers
-    ended: list[Crash]
-    wrong: str  # the error message if the container runtime could not be queried
+    exited: list[Crash]
+    error: str  # the error message if the container runtime could not be queried
 
 
 class _Status(TypedDict, total=False):
@@ -70,10 +70,10 @@ def read(runner: Runner, disk: Disk, now: float) -> Containers:
     statuses = {status["id"]: status for status in _inspect(runner, [one["id"] for one in exited])}
     return {
         "running": sorted(set(map(_name, running))),
-        "ended": [
-            {**one, "exit_code": status.get("exitCode", 0), "said": _last_log(disk, status)}
+        "exited": [
+            {**one, "exit_code": status.get("exitCode", 0), "message": _last_log(disk, status)}
             for one in exited
-            if (status := statuses.get(one["id"])) and (status.get("exitCode") or one["again"])
+            if (status := statuses.get(one["id"])) and (status.get("exitCode") or one["crash_loop"])
         ],
     }
 
@@ -99,7 +99,7 @@ def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exite
             pod=_pod_label(exited, "name"),
             namespace=_pod_label(exited, "namespace"),
             restarts=attempt,
-            again=is_looping,
+            crash_loop=is_looping,
         )
 
 

@@ -69,7 +69,7 @@ class KubeProxy:
                     self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep
                 )
                 canary_rollout.run(
-                    lambda: self._write(data, now, {**canary.HOLD, "minReadySeconds": self._min_ready()})
+                    lambda: self._write(data, now, {**canary.PAUSED_ROLLOUT, "minReadySeconds": self._min_ready()})
                 )
             self._roll_out(data, now)
         except QuorumError as error:

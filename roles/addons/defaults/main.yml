@@ -1,8 +1,11 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 addons_names: "{{ kube_addons }}"
 addons_mirror: "{{ kube_addons_mirror }}"
 addons_load_balancer_addresses: "{{ kube_load_balancer_addresses }}"
+# Whether control planes also announce LoadBalancer IPs. By default they do if they run workloads.
 addons_control_planes_answer: "{{ quorum_plan.control_planes_take_pods | default(false) }}"
+# The nodes for which metrics-server must report metrics.
 addons_measured_nodes: "{{ quorum_plan.nodes | default([]) | map(attribute='name') | list }}"
 addons_wait: "{{ kube_network_plugin != 'none' }}"
 addons_timeout: 600
@@ -10,4 +13,5 @@ addons_tools: "{{ kube_tools }}"
 addons_helm_version: "{{ quorum_plan.versions.helm | default(kube_helm_version) }}"
 addons_helm_archive_url: "{{ kube_helm_archive_url }}"
 addons_helm_archive_checksum: "{{ kube_helm_archive_checksum }}"
+# The IP addresses allowed in each kubelet's serving certificate, by node name.
 addons_kubelets: "{{ quorum_plan.kubelets | default({}) }}"

@@ -8,6 +8,6 @@
     addons: "{{ dict(__addons_names | zip(query('ansible.builtin.vars', *__addons_variables))) }}"
     mirror: "{{ addons_mirror | default('https:/', true) }}"
     proxy: "{{ quorum_proxy }}"
-    measured: "{{ addons_measured_nodes }}"
+    metrics_nodes: "{{ addons_measured_nodes }}"
     wait: "{{ addons_wait }}"
     timeout: "{{ addons_timeout }}"

@@ -13,7 +13,7 @@ __addons_approver_name: quorum-kubelet-certificates
 __addons_approver:
   program: /usr/local/lib/quorum-kubelet-certificates.py
   nodes: /usr/local/lib/quorum-kubelet-certificates.json
-  start: /etc/systemd/system/multi-user.target.wants/quorum-kubelet-certificates.service
+  enable_link: /etc/systemd/system/multi-user.target.wants/quorum-kubelet-certificates.service
   service: /etc/systemd/system/quorum-kubelet-certificates.service
 __addons_approver_source: "{{ role_path }}/../../plugins/module_utils/kubeadm/kubelet_certificates.py"
 __addons_approver_files:

@@ -1,9 +1,11 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 backup_cluster: "{{ kube_cluster_name }}"
 backup_directory: "{{ kube_backup_directory }}"
 backup_keep: "{{ kube_backup_keep }}"
 backup_passphrase: "{{ kube_backup_passphrase | default(lookup('ansible.builtin.env', 'KUBE_BACKUP_PASSPHRASE'), true) }}"
 backup_fetch_directory: "{{ kube_backup_fetch_directory | default(inventory_dir ~ '/backups') }}"
+# Encrypted CA archives from the external etcd hosts, by host name.
 backup_more_secrets: {}
 backup_schedule: "{{ kube_etcd_snapshot_schedule }}"
 backup_snapshot_keep: "{{ kube_etcd_snapshot_keep }}"

@@ -13,7 +13,7 @@
     directory: "{{ backup_directory }}"
     keep: "{{ backup_keep }}"
     passphrase: "{{ backup_passphrase }}"
-    more_secrets: "{{ backup_more_secrets }}"
+    host_archives: "{{ backup_more_secrets }}"
   register: __backup_result
 
 - name: Fetch the backup

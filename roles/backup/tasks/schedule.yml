@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: restic.yml
   when: __backup_uploads
 
-- name: Schedule | Get the CA of external etcd, which uploads must contain
+- name: Schedule | Collect the external etcd CA for uploaded backups
   when: __backup_uploads and __backup_etcd_hosts | length > 0
   block:
     - name: Schedule | Encrypt the external etcd CA
@@ -28,7 +28,7 @@
       ansible.builtin.assert:
         that: __backup_etcd_archives | length > 0 or ansible_check_mode
         fail_msg: >-
-          E2359 {{ __backup_etcd_ca }}.key is on no reachable etcd host. Without this key, uploaded snapshots cannot restore etcd.
+          E2359 {{ __backup_etcd_ca }}.key was not found on any reachable etcd host. Uploaded backups need it to restore etcd.
           Fix: start the host that has the key, or restore the key from an earlier backup
         quiet: true
 

@@ -3,11 +3,11 @@
   quorum.kubernetes.sealed_files:
     paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
     passphrase: "{{ backup_passphrase }}"
-  register: __backup_sealed
+  register: __backup_ca_archive
 
 - name: Encrypt | Check that a host has the CA key
   ansible.builtin.assert:
-    that: __backup_etcd_ca ~ '.key' in __backup_sealed_paths
+    that: __backup_etcd_ca ~ '.key' in __backup_archived_paths
     fail_msg: >-
       E2359 {{ __backup_etcd_ca }}.key is not on {{ ansible_play_hosts | join(', ') }}. Without this key, the backup cannot
       restore etcd if all etcd hosts are lost.
@@ -18,5 +18,5 @@
 # Not every etcd host contributes an archive: the user may exclude unreachable ones with --limit.
 - name: Encrypt | Record the hosts that contributed to the backup
   ansible.builtin.group_by:
-    key: quorum_sealed
+    key: quorum_etcd_ca_archived
   changed_when: false  # only changes the in-memory inventory

@@ -1,9 +1,9 @@
 ---
 # Only one external etcd host has the CA key.
 __backup_etcd_ca: /etc/etcd/pki/ca
-__backup_sealed_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_sealed', 'paths']) | flatten }}"
+__backup_archived_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_ca_archive', 'paths']) | flatten }}"
 
-# Control planes upload, because they have the cluster's keys. With external etcd, they have a timer only for that.
+# Backups are uploaded from the control planes, which have the PKI. With external etcd, they need a timer only for uploads.
 __backup_etcd_hosts: "{{ quorum_plan.etcd.members | default([]) | map(attribute='host') }}"
 __backup_is_member: "{{ __backup_etcd_hosts | length == 0 or inventory_hostname in __backup_etcd_hosts }}"
 __backup_uploads: >-

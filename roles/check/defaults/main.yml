@@ -5,7 +5,9 @@ check_service: "{{ kube_check_service }}"
 check_backup_directory: "{{ kube_backup_directory }}"
 check_cluster: "{{ kube_cluster_name if kube_cluster_name is defined and kube_cluster_name is string else '' }}"
 check_control_planes: []
+# The conditions to ignore.
 check_accept: "{{ kube_check_accept }}"
 check_strict: "{{ kube_check_strict }}"
 check_json: "{{ kube_check_json }}"
+# The path of the HTML report.
 check_page: "{{ kube_check_page }}"

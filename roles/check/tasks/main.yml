@@ -7,7 +7,7 @@
     backups: "{{ check_backup_directory }}"
     repository: "{{ quorum_backup_repository if inventory_hostname in check_control_planes else '' }}"
     cluster: "{{ check_cluster }}"
-    speaker: "{{ __check_delegate }}"
+    delegate_address: "{{ __check_delegate }}"
   register: __check_info
 
 - name: Report problems and their root causes
@@ -15,13 +15,13 @@
     accept: "{{ check_accept }}"
     strict: "{{ check_strict }}"
     json: "{{ check_json }}"
-    page: "{{ check_page }}"
+    html: "{{ check_page }}"
   register: __check_report
   run_once: true
 
 - name: Record that the cluster is older than the desired version
   ansible.builtin.group_by:
-    key: quorum_older
+    key: quorum_needs_upgrade
   changed_when: false  # only changes the in-memory inventory
   run_once: true
-  when: __check_report.older
+  when: __check_report.older  # a node is older than check_version

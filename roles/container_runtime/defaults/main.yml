@@ -1,4 +1,5 @@
 ---
+# quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 container_runtime_sandbox_image: "{{ quorum_plan.versions.sandbox_image | default('registry.k8s.io/pause:3.10.2') }}"
 container_runtime_images: "{{ quorum_host.missing_images | default([]) }}"
 container_runtime_pull_parallel: 3

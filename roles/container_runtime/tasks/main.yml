@@ -5,5 +5,5 @@
     images: "{{ __container_runtime_pulls }}"
     rollout: "{{ __container_runtime_probes | combine({'step': 'apply'}) if quorum_host.state | default('') == 'complete' else {} }}"
     registries: "{{ __container_runtime_logins }}"
-    hidden: "{{ __container_runtime_secrets }}"
+    hidden: "{{ __container_runtime_secrets }}"  # values to mask in the output
     proxy: "{{ quorum_proxy }}"  # passed so that the module can mask the proxy password

@@ -34,18 +34,18 @@ __container_runtime_crictl:
   image-endpoint: "{{ container_runtime_socket }}"
   timeout: 10
 # The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
-__container_runtime_head: "{{ ansible_managed | default('Ansible managed') | comment }}"
+__container_runtime_header: "{{ ansible_managed | default('Ansible managed') | comment }}"
 __container_runtime_files:
   - path: /etc/containerd/config.toml
     mode: "{{ '0600' if __container_runtime_secrets else '0644' }}"
     validate: [containerd, --config, "%s", config, dump]
     content: |
-      {{ __container_runtime_head }}
+      {{ __container_runtime_header }}
       # Checksum of the settings as they were written: {{ __container_runtime_checksum }}
       {{ __container_runtime_toml }}
   - path: /etc/crictl.yaml
     content: |
-      {{ __container_runtime_head }}
+      {{ __container_runtime_header }}
       {{ __container_runtime_crictl | to_nice_yaml }}
 __container_runtime_proxy_files:
   - path: /etc/containerd/proxy.env  # not in the unit, which every user can read: a URL may contain a password

@@ -1,4 +1,5 @@
 ---
+# quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 control_plane_action: "{{ 'join_control_plane' if quorum_host.action | default('') == 'join_control_plane' else 'init' }}"
 control_plane_node_name: "{{ quorum_host.node_name | default(inventory_hostname) }}"
 control_plane_node_ip: "{{ quorum_host.node_ip | default('') }}"
@@ -7,12 +8,14 @@ control_plane_schedulable: "{{ quorum_host.schedulable | default(false) }}"
 control_plane_restarts: "{{ __control_plane_changes | reject('in', ['apiserver.crt', 'files', 'reloaded files']) | list | length > 0 }}"
 control_plane_overwrite_manual_changes: "{{ kube_overwrite_manual_changes }}"
 control_plane_clean: "{{ quorum_host.clean | default(false) }}"
+# Whether to remove this host's stale etcd member before the join.
 control_plane_forget_member: "{{ quorum_host.forget_member | default(control_plane_clean) }}"
 control_plane_join_as: worker
 control_plane_join_file: /root/kubeadm-join.yaml
 control_plane_first: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 control_plane_endpoint: "{{ quorum_plan.endpoint | default('') }}"
 control_plane_sans: "{{ quorum_plan.api_server_sans | default([]) }}"
+# The kubeadm configuration documents.
 control_plane_documents: []
 control_plane_managed_files: "{{ kube_control_plane_files }}"
 control_plane_load_balancers: "{{ quorum_plan.load_balancer.hosts | default([]) }}"
@@ -39,5 +42,7 @@ control_plane_cluster_configuration: "{{ kube_cluster_configuration }}"
 control_plane_ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
 control_plane_timeouts: "{{ kube_timeouts }}"
 control_plane_timeout: 900
+# Seconds to wait for each health check.
 control_plane_gate_timeout: 300
+# Seconds to wait until the load balancers route to this API server again.
 control_plane_return_timeout: 60

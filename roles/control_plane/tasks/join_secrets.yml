@@ -3,7 +3,7 @@
 - name: Join secrets | Create a bootstrap token and, for a control plane, a certificate key
   ansible.builtin.import_tasks: secrets.yml
   vars:
-    __control_plane_token_for: for {{ control_plane_node_name }}, by hand
+    __control_plane_token_description: for {{ control_plane_node_name }}, by hand
 
 - name: Join secrets | Write the join configuration without logging it
   block:

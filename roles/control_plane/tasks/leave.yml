@@ -2,7 +2,7 @@
 ---
 - name: Out of service | Wait until another API server is ready
   quorum.kubernetes.api_server_info:
-    others: "{{ __control_plane_other_addresses }}"
+    peers: "{{ __control_plane_other_addresses }}"
     timeout: "{{ control_plane_gate_timeout }}"
   register: __control_plane_api_server
   when: __control_plane_other_addresses | length > 0
@@ -23,7 +23,7 @@
       quorum.kubernetes.load_balancer_server:
         name: "{{ control_plane_node_name }}"
         state: drained
-        cut: false  # the API server closes its connections itself when it stops
+        close_connections: false  # the API server closes its connections itself when it stops
       delegate_to: "{{ item }}"
       loop: "{{ control_plane_load_balancers }}"
       changed_when: false  # come_back.yml reverts this

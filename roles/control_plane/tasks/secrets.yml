@@ -4,7 +4,7 @@
   block:
     - name: Secrets | Create a bootstrap token
       quorum.kubernetes.kubeadm_token:
-        description: "{{ __control_plane_token_for | default('') }}"
+        description: "{{ __control_plane_token_description | default('') }}"
       delegate_to: "{{ control_plane_first }}"
       no_log: true
       register: control_plane_join_token

@@ -6,8 +6,8 @@ __quorum_proxy:
   https_proxy: "{{ kube_https_proxy or kube_http_proxy }}"
   no_proxy: "{{ quorum_host.no_proxy | default(kube_no_proxy) }}"
 
-# The option `repository` of modules, '' if there is none. They report an undefined value like a missing one, so that it
-# stops neither check.yml nor a local backup.
+# The modules' `repository` option, or '' without a repository. Undefined variables become empty values, which the
+# modules report. A templating error here would also stop check.yml and local backups.
 quorum_backup_repository: "{{ __quorum_backup_repository | to_json if kube_backup_repository | default(true) else '' }}"
 __quorum_backup_repository:
   url: "{{ kube_backup_repository | default('') }}"

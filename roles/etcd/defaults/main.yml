@@ -6,6 +6,7 @@ etcd_leave_cluster: true
 etcd_name: "{{ inventory_hostname }}"
 etcd_members: "{{ quorum_plan.etcd.members | default([]) }}"
 etcd_hosts: "{{ quorum_plan.etcd.members | default([]) | map(attribute='host') }}"
+# Whether a Kubernetes cluster already uses this etcd.
 etcd_in_use: "{{ quorum_plan.initialized | default(false) }}"
 etcd_token: "{{ kube_cluster_name }}"
 etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) }}"
@@ -17,5 +18,6 @@ etcd_compaction_retention: "{{ kube_etcd_compaction_retention }}"
 etcd_config: "{{ kube_etcd_config }}"
 etcd_certificate_days: 365
 etcd_renew_days: 90
+# If set, the role fails when etcd stores Kubernetes nodes other than these.
 etcd_only_nodes: []
 etcd_timeout: 180

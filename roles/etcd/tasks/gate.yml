@@ -1,5 +1,5 @@
 ---
-- name: Health | Wait until all members are healthy and agree
+- name: Health | Wait until all members are healthy and report the same leader
   quorum.kubernetes.etcd_info:
     healthy: true
     members: "{{ etcd_members | map(attribute='name') }}"

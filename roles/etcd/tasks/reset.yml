@@ -3,4 +3,4 @@
   quorum.kubernetes.etcd_reset:
     leave_cluster: "{{ etcd_leave_cluster }}"
     data_directory: "{{ etcd_data_directory if etcd_is_member | bool else '' }}"
-    programs: "{{ '/usr/local/bin' if etcd_is_member | bool else '' }}"
+    bin_directory: "{{ '/usr/local/bin' if etcd_is_member | bool else '' }}"

@@ -1,5 +1,5 @@
 ---
-- name: Restart | Restart the member as soon as the quorum rule allows it
+- name: Restart | Restart the member as soon as etcd can keep its quorum without it
   quorum.kubernetes.etcd_service:
     state: restarted
     name: "{{ etcd_name }}"

@@ -2,7 +2,7 @@
 - name: Start | Start the member without waiting for the others
   quorum.kubernetes.etcd_service:
     state: started
-    nobody_has_data: "{{ __etcd_nobody_has_data }}"
+    all_members_empty: "{{ __etcd_all_members_empty }}"
     in_use: "{{ etcd_in_use }}"
     name: "{{ etcd_name }}"
     members: "{{ etcd_members }}"

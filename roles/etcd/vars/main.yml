@@ -8,7 +8,7 @@ __etcd_this_member: "{{ etcd_members | selectattr('name', 'equalto', etcd_name) 
 
 # A host that was not inspected is assumed to have data, so that an empty cluster is never bootstrapped by mistake.
 __etcd_data_present: "{{ etcd_hosts | map('extract', hostvars, ['__etcd_release', 'has_data']) | map('default', true) }}"
-__etcd_nobody_has_data: "{{ __etcd_data_present | select | length == 0 }}"
+__etcd_all_members_empty: "{{ __etcd_data_present | select | length == 0 }}"
 
 # The server and peer certificates need client usage: a member connects to its peers, and its gRPC gateway to itself.
 __etcd_member_certificates:

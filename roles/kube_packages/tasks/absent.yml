@@ -1,6 +1,6 @@
 # Run this only after Kubernetes is removed from the host. Packages that this collection did not install are kept.
 ---
-- name: Absent | Purge the packages, their leftovers and their repositories
+- name: Remove | Purge the packages, their leftovers and their repositories
   quorum.kubernetes.apt_packages:
     absent: "{{ __kube_packages_absent }}"
     absent_repositories: "{{ __kube_packages_absent_repositories }}"

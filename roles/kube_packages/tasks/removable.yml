@@ -1,6 +1,6 @@
 # Runs before anything is removed from any host, so that no host is left partly reset.
 ---
-- name: Removable | Check that no other package depends on the packages to remove
+- name: Dependencies | Check that no other package depends on the packages to remove
   quorum.kubernetes.apt_packages:
     absent: "{{ __kube_packages_absent }}"
   check_mode: true

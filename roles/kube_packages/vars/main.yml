@@ -40,29 +40,29 @@ __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
 __kube_packages_settings: "{{ __kube_packages_desired | combine(__kube_packages_timeouts) }}"
 
-# A package is removed only if its sources file exists (the `proof` option of apt_packages), which shows that this role installed it.
+# A package is removed only if its sources file exists. This marker file shows that this role installed it.
 # The file also lists the packages that were installed beforehand; those are never removed.
 __kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
 __kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources
 __kube_packages_node_absent:
   - name: kubelet
-    proof: "{{ __kube_packages_kubernetes_sources }}"
+    marker_file: "{{ __kube_packages_kubernetes_sources }}"
     service: kubelet
   - name: kubeadm
-    proof: "{{ __kube_packages_kubernetes_sources }}"
-    leaves: [/usr/local/bin/etcdutl]  # installed by upgrades and backups
+    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    leftovers: [/usr/local/bin/etcdutl]  # installed by upgrades and backups
   - name: kubectl
-    proof: "{{ __kube_packages_kubernetes_sources }}"
+    marker_file: "{{ __kube_packages_kubernetes_sources }}"
   - name: kubernetes-cni
-    proof: "{{ __kube_packages_kubernetes_sources }}"
+    marker_file: "{{ __kube_packages_kubernetes_sources }}"
   - name: cri-tools
-    proof: "{{ __kube_packages_kubernetes_sources }}"
-    leaves: [/etc/crictl.yaml]
+    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    leftovers: [/etc/crictl.yaml]
   - name: containerd.io
-    proof: "{{ __kube_packages_containerd_sources }}"
+    marker_file: "{{ __kube_packages_containerd_sources }}"
     service: containerd
-    leaves: "{{ __kube_packages_containerd_leaves }}"
-__kube_packages_containerd_leaves:
+    leftovers: "{{ __kube_packages_containerd_leftovers }}"
+__kube_packages_containerd_leftovers:
   - /etc/containerd
   - /etc/systemd/system/containerd.service.d/proxy.conf
   - /opt/containerd

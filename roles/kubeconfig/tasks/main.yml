@@ -21,7 +21,7 @@
 
 - name: Fail if no control plane is available
   ansible.builtin.fail:
-    msg: "E2650 no control plane is available, and {{ __kubeconfig_result.item }} is unreachable. Fix: run check.yml"
+    msg: "E2650 no control plane is available; the last one tried, {{ __kubeconfig_result.item }}, is unreachable. Fix: run check.yml"
   when: __kubeconfig_result is unreachable
 
 - name: Fail if the last attempt failed

@@ -1,5 +1,5 @@
 ---
-- name: Balance | Re-enable API servers that an interrupted run left drained
+- name: Backends | Re-enable API servers that an interrupted run left drained
   quorum.kubernetes.load_balancer_server:
     state: ready
     timeout: 0

@@ -1,6 +1,6 @@
 ---
 # This host's keepalived settings, if there is a virtual IP.
-__load_balancer_vip: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
+__load_balancer_vrrp_settings: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
 __load_balancer_wildcard_addresses: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
 # Ansible resolves templates relative to the task's role, which may be the host role.
@@ -30,20 +30,24 @@ __load_balancer_files: >-
 __load_balancer_services: >-
   {{ __load_balancer_haproxy_services + (__load_balancer_keepalived_services if load_balancer_vip else []) }}
 # Patterns for configuration sections that this collection never writes. A match means that someone else also uses the service.
-__load_balancer_haproxy_theirs:
+__load_balancer_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg
     pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
-__load_balancer_keepalived_theirs:
+__load_balancer_keepalived_unmanaged_patterns:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))
 # Without a virtual IP this role leaves keepalived alone, so its configuration does not matter.
 __load_balancer_unmanaged_patterns: >-
-  {{ __load_balancer_haproxy_theirs + (__load_balancer_keepalived_theirs if load_balancer_vip else []) }}
+  {{ __load_balancer_haproxy_unmanaged_patterns + (__load_balancer_keepalived_unmanaged_patterns if load_balancer_vip else []) }}
 __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
   # The playbooks rely on the preflight check E1052 instead, because unmanaged sections may also serve this cluster's API.
-  theirs: "{{ [] if quorum_plan.hosts is defined else __load_balancer_unmanaged_patterns }}"
+  unmanaged_patterns: "{{ [] if quorum_plan.hosts is defined else __load_balancer_unmanaged_patterns }}"
   services: "{{ __load_balancer_services }}"
-__load_balancer_programs:
-  haproxy: {files: "{{ __load_balancer_haproxy_files }}", theirs: "{{ __load_balancer_haproxy_theirs }}"}
-  keepalived: {files: "{{ __load_balancer_keepalived_files }}", theirs: "{{ __load_balancer_keepalived_theirs }}"}
+__load_balancer_by_service:
+  haproxy:
+    files: "{{ __load_balancer_haproxy_files }}"
+    unmanaged_patterns: "{{ __load_balancer_haproxy_unmanaged_patterns }}"
+  keepalived:
+    files: "{{ __load_balancer_keepalived_files }}"
+    unmanaged_patterns: "{{ __load_balancer_keepalived_unmanaged_patterns }}"

@@ -1,11 +1,12 @@
 ---
-- name: End | Wait until the node is Ready
+# maintenance_speaker is the control plane to which API calls are delegated.
+- name: End maintenance | Wait until the node is Ready
   quorum.kubernetes.kube_health:
     nodes_ready: ["{{ maintenance_node_name }}"]
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
-- name: End | Uncordon the node
+- name: End maintenance | Uncordon the node
   quorum.kubernetes.kube_drain:
     node: "{{ maintenance_node_name }}"
     state: schedulable

@@ -1,4 +1,5 @@
 ---
+# maintenance_speaker is the control plane to which API calls are delegated.
 - name: Check that etcd keeps its quorum without this member
   quorum.kubernetes.etcd_info:
     step:

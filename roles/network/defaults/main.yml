@@ -1,4 +1,5 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 network_plugin: "{{ kube_network_plugin }}"
 network_manifests: "{{ kube_network_manifests }}"
 network_pod_subnet: "{{ kube_pod_subnet }}"

@@ -1,4 +1,4 @@
 ---
-- name: None | Skip the pod network
+- name: No CNI | Skip the pod network
   ansible.builtin.debug:
     msg: Nodes stay NotReady until a pod network is installed.

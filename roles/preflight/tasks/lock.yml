@@ -8,6 +8,6 @@
 
 - name: Fail if another run holds the lock
   ansible.builtin.fail:
-    msg: "{{ __preflight_refusals | first }}"
+    msg: "{{ __preflight_lock_errors | first }}"
   run_once: true
-  when: __preflight_refusals | length > 0
+  when: __preflight_lock_errors | length > 0

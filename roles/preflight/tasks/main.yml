@@ -7,7 +7,7 @@
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
     files: "{{ __preflight_files | default([]) }}"
-    asked: "{{ now().timestamp() }}"
+    controller_time: "{{ now().timestamp() }}"
   register: __preflight_info
   any_errors_fatal: false  # the plan decides which hosts may be unreachable
 
@@ -17,7 +17,7 @@
     resolver_file: "{{ preflight_resolver_file }}"
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
-    asked: "{{ now().timestamp() }}"
+    controller_time: "{{ now().timestamp() }}"
   delegate_to: "{{ item }}"
   loop: "{{ __preflight_delegates | default([]) }}"
   register: __preflight_delegated

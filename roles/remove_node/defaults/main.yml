@@ -2,6 +2,7 @@
 remove_node_hosts: "{{ kube_remove_hosts }}"
 remove_node_cluster_name: "{{ kube_cluster_name }}"
 remove_node_nodes: []
+# The healthy control planes that remain. API calls are delegated to the first one.
 remove_node_speakers: []
 remove_node_load_balancers: []
 remove_node_local_etcd: true

@@ -1,4 +1,5 @@
 ---
+# remove_node_speakers lists the healthy control planes that remain. API calls are delegated to the first one.
 - name: Plan | Require a remaining healthy control plane
   ansible.builtin.assert:
     that: remove_node_speakers | length > 0
@@ -11,7 +12,7 @@
 - name: Plan | Plan the removal of all hosts
   quorum.kubernetes.kube_removal:
     hosts: "{{ __remove_node_hosts }}"
-    found: "{{ __remove_node_host_plans }}"
+    host_plans: "{{ __remove_node_host_plans }}"
     local_etcd: "{{ remove_node_local_etcd }}"
   register: __remove_node_plan
   when: inventory_hostname == __remove_node_delegate

@@ -1,4 +1,5 @@
 ---
+# remove_node_speakers lists the healthy control planes that remain. API calls are delegated to the first one.
 __remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
 __remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
 __remove_node_delegate: "{{ remove_node_speakers | first | default(inventory_hostname) }}"

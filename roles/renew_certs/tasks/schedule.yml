@@ -1,6 +1,6 @@
 ---
-# The run may have acquired the lock before there was a timer or an API server.
-- name: Schedule | Make the cluster lock visible to the timers
+# The Lease may be missing, because this run may have acquired the lock before a timer or an API server existed.
+- name: Schedule | Record the cluster lock in a Lease, so that renewal timers respect it
   quorum.kubernetes.kube_lock:
     shared: true
   delegate_to: "{{ quorum_plan.first_control_plane }}"

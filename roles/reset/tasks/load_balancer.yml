@@ -3,7 +3,7 @@
 - name: Load balancer | Stop keepalived and remove its configuration
   quorum.kubernetes.host_config:
     absent: [/etc/keepalived/keepalived.conf, /etc/keepalived/check-haproxy]
-    theirs: "{{ __reset_keepalived_theirs }}"
+    unmanaged_patterns: "{{ __reset_keepalived_unmanaged_patterns }}"
     services: [{name: keepalived, state: stopped, enabled: false}]
   when: reset_vip | length > 0  # without a VIP, this collection does not manage keepalived
 
@@ -12,5 +12,5 @@
     absent:
       - /etc/haproxy/haproxy.cfg
       - /var/lib/quorum/host-checkpoint.json  # otherwise a new cluster on this host could roll back to this checkpoint
-    theirs: "{{ __reset_haproxy_theirs }}"
+    unmanaged_patterns: "{{ __reset_haproxy_unmanaged_patterns }}"
     services: [{name: haproxy, state: stopped, enabled: false}]

@@ -1,4 +1,5 @@
 ---
+# quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 restore_backup: "{{ kube_restore_backup }}"
 restore_from_repository: "{{ kube_restore_from_repository }}"
 restore_snapshot: "{{ kube_restore_snapshot }}"
@@ -9,6 +10,7 @@ restore_cluster: "{{ kube_cluster_name }}"
 restore_passphrase: "{{ kube_backup_passphrase | default(lookup('ansible.builtin.env', 'KUBE_BACKUP_PASSPHRASE'), true) }}"
 restore_directory: "{{ kube_backup_directory }}"
 restore_ca_cert_hash: ""
+# Control planes and etcd hosts that are unreachable or excluded by --limit.
 restore_silent_hosts: []
 restore_secrets: []
 restore_members: []

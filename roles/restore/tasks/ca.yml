@@ -12,5 +12,5 @@
     passphrase: "{{ __restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: [/etc/etcd/pki/ca.crt, /etc/etcd/pki/ca.key]
-    of_other_host: true
+    from_host_archive: true
   when: inventory_hostname == ansible_play_hosts_all | first and __restore_ca_is_lost and not ansible_check_mode

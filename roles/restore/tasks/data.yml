@@ -4,8 +4,8 @@
   block:
     - name: Data | Restore this member from the snapshot
       quorum.kubernetes.etcd_restore:
-        snapshot: "{{ __restore_opened_backup.snapshot }}"
-        expected: "{{ __restore_opened_backup.manifest.snapshot }}"
+        snapshot: "{{ __restore_unpacked_backup.snapshot }}"
+        expected: "{{ __restore_unpacked_backup.manifest.snapshot }}"
         name: "{{ restore_name }}"
         members: "{{ restore_members }}"
         token: "{{ __restore_token }}"

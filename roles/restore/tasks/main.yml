@@ -21,14 +21,14 @@
 
 - name: Check that all hosts are reachable
   ansible.builtin.assert:
-    that: restore_silent_hosts | length == 0
+    that: restore_silent_hosts | length == 0  # the hosts that returned no facts
     fail_msg: >-
       E2364 {{ restore_silent_hosts | join(', ') }} is unreachable or excluded by --limit, so its data cannot be restored.
       Fix: make it reachable, or remove it from the inventory if it is lost
     quiet: true
   run_once: true
 
-- name: Check that etcd keeps its data only if all control planes are lost
+- name: Check that kube_restore_keep_etcd is applicable
   ansible.builtin.assert:
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-

@@ -1,9 +1,9 @@
 ---
-- name: Open | Select a backup in the repository
+- name: Unpack | Select a backup in the repository
   ansible.builtin.include_tasks: list.yml
   when: restore_from_repository | length > 0
 
-- name: Open | Install etcdutl, which restores the snapshot
+- name: Unpack | Install etcdutl, which restores the snapshot
   quorum.kubernetes.etcd_release:
     version: "{{ restore_etcd_version }}"
     url: "{{ restore_etcd_archive_url }}"
@@ -11,15 +11,15 @@
     programs: [etcdutl]
     proxy: "{{ quorum_proxy }}"
 
-- name: Open | Create a directory for the backup
+- name: Unpack | Create a directory for the backup
   ansible.builtin.file:
     path: "{{ __restore_work_directory }}"
     state: directory
     mode: "0700"
 
-- name: Open | Verify the backup, and remove it if it is rejected
+- name: Unpack | Verify the backup, and remove it if it is rejected
   block:
-    - name: Open | Copy the backup to the host
+    - name: Unpack | Copy the backup to the host
       ansible.builtin.copy:
         # Resolve a relative path against the current directory. Ansible would look for it next to the playbook.
         src: "{{ item | expanduser | realpath }}"
@@ -27,7 +27,7 @@
         mode: "0600"
       loop: "{{ [restore_backup, restore_snapshot] | select }}"
 
-    - name: Open | Download the backup
+    - name: Unpack | Download the backup
       quorum.kubernetes.backup_repository:
         repository: "{{ quorum_backup_repository }}"
         cluster: "{{ restore_cluster }}"
@@ -35,7 +35,7 @@
         dest: "{{ __restore_file }}"
       when: restore_from_repository | length > 0
 
-    - name: Open | Unpack and verify the backup
+    - name: Unpack | Extract and verify the backup
       quorum.kubernetes.cluster_restore:
         backup: "{{ __restore_file }}"
         snapshot: "{{ __restore_snapshot_file }}"
@@ -45,11 +45,11 @@
         passphrase: "{{ __restore_passphrase }}"
         directory: "{{ __restore_unpack_directory }}"
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
-      register: __restore_opened_backup
+      register: __restore_unpacked_backup
   rescue:
-    - name: Open | Remove the rejected backup
+    - name: Unpack | Remove the rejected backup
       ansible.builtin.include_tasks: clean.yml
 
-    - name: Open | Report why the backup was rejected
+    - name: Unpack | Report why the backup was rejected
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -10,6 +10,6 @@ __restore_unpack_directory: "{{ __restore_work_directory }}/opened"
 __restore_ca_keys: "{{ ansible_play_hosts_all | map('extract', hostvars, '__restore_ca_key') }}"
 __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | select | length == 0 }}"
 # All hosts use the first host's value, because all members must start with the same revision.
-__restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_opened_backup.bump_revision }}"
+__restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_unpacked_backup.bump_revision }}"
 # A new cluster token prevents members with pre-restore data from joining.
-__restore_token: "{{ restore_cluster }}-{{ __restore_opened_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"
+__restore_token: "{{ restore_cluster }}-{{ __restore_unpacked_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"

@@ -1,6 +1,7 @@
 ---
 # quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 upgrade_node_name: "{{ quorum_host.node_name | default(inventory_hostname) }}"
+# The control plane to which API calls are delegated.
 upgrade_speaker: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 upgrade_hosts: {}
 upgrade_images: "{{ quorum_host.images | default([]) }}"
@@ -18,6 +19,7 @@ upgrade_unmanaged: "{{ kube_drain_unmanaged }}"
 upgrade_ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
 upgrade_timeouts: "{{ kube_timeouts }}"
 upgrade_timeout: 1800
+# Seconds to wait for each health check.
 upgrade_gate_timeout: 300
 upgrade_snapshot: "{{ kube_upgrade_snapshot }}"
 upgrade_snapshot_directory: "{{ kube_backup_directory }}/upgrades"

@@ -44,7 +44,7 @@
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: schedulable
-        own_only: true
+        own_cordon_only: true
 
     - name: Control plane | Return the control plane to service
       ansible.builtin.include_role:

@@ -1,4 +1,5 @@
 ---
+# upgrade_speaker is the control plane to which API calls are delegated.
 # The lock is renewed for each batch, because upgrading many workers may take longer than its lease.
 - name: Renew the cluster lock
   quorum.kubernetes.kube_lock:
@@ -51,5 +52,5 @@
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: schedulable
-        own_only: true
+        own_cordon_only: true
       delegate_to: "{{ upgrade_speaker }}"

@@ -1,4 +1,5 @@
 ---
+# upgrade_speaker is the control plane to which API calls are delegated.
 __upgrade_step: "{{ hostvars[upgrade_speaker].__upgrade_plan.hosts[inventory_hostname] }}"
 # upgrade_drain_policy only applies if a drain timed out. Any other error stops the run.
 __upgrade_drain_timed_out: "{{ ansible_failed_result.code | default('') == 'E2502' }}"

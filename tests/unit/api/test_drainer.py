@@ -160,9 +160,9 @@ def test_what_is_in_maintenance_stays_so_and_is_given_back_by_maintenance_alone(
     host = FakeNode(pod("web"))
     host.drainer(purpose=MAINTENANCE).drain()
     host.drainer().drain()
-    host.drainer().uncordon(own_only=True)
+    host.drainer().uncordon(own_cordon_only=True)
     assert host.cordoned
-    host.drainer(purpose=MAINTENANCE).uncordon(own_only=True)
+    host.drainer(purpose=MAINTENANCE).uncordon(own_cordon_only=True)
     assert not host.cordoned
 
 
@@ -173,14 +173,14 @@ def test_a_cordon_that_a_killed_run_left_is_taken_over_and_given_back(left: str)
     assert drainer.drain() == ["default/web"]
     assert drainer.steps == ["evict default/web"]
     assert host.mark == f"{RUN} {drainer.name}"
-    host.drainer().uncordon(own_only=True)
+    host.drainer().uncordon(own_cordon_only=True)
     assert not host.cordoned
 
 
 def test_maintenance_takes_over_what_a_killed_run_left() -> None:
     host = FakeNode(pod("web"), cordoned=True, purpose=RUN)
     host.drainer(purpose=MAINTENANCE).drain()
-    host.drainer().uncordon(own_only=True)
+    host.drainer().uncordon(own_cordon_only=True)
     assert host.cordoned
 
 
@@ -203,7 +203,7 @@ def test_the_drain_of_a_killed_run_evicts_nothing_that_came_after_the_node_was_g
     killed = host.drainer()
 
     def finish() -> None:
-        host.drainer().uncordon(own_only=True)
+        host.drainer().uncordon(own_cordon_only=True)
         host.pods = [pod("new")]
 
     host.meanwhile(killed, finish)
@@ -256,7 +256,7 @@ def test_a_node_that_does_not_exist_is_said() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cordoned", "purpose", "own_only", "stays_cordoned"),
+    ("cordoned", "purpose", "own_cordon_only", "stays_cordoned"),
     [
         (True, RUN, True, False),
         (True, MAINTENANCE, True, True),
@@ -267,10 +267,10 @@ def test_a_node_that_does_not_exist_is_said() -> None:
     ],
 )
 def test_uncordon_leaves_the_cordon_of_another_where_it_is_told_to(
-    cordoned: bool, purpose: str, own_only: bool, stays_cordoned: bool
+    cordoned: bool, purpose: str, own_cordon_only: bool, stays_cordoned: bool
 ) -> None:
     host = FakeNode(cordoned=cordoned, purpose=purpose)
     drainer = host.drainer()
-    drainer.uncordon(own_only)
+    drainer.uncordon(own_cordon_only)
     assert host.cordoned is stays_cordoned
     assert bool(drainer.steps) is (cordoned and not stays_cordoned)

@@ -42,10 +42,10 @@ def test_a_pod_that_cannot_start_says_why() -> None:
     ]
     young = [pod("e", "10:59:00", CREATING), pod("f", "10:59:50", NO_ROOM)]
     assert pods.waiting(Kubectl(runner), [*waiting, *young], events, NOW) == [
-        {"pod": "shop/a", "owned": False, "node": "w1", "said": "ErrImagePull: not found"},
-        {"pod": "shop/b", "owned": True, "node": "", "said": "Unschedulable: 0/5 nodes are available"},
-        {"pod": "shop/c", "owned": True, "node": "", "said": "FailedMount: no such secret"},
-        {"pod": "shop/d", "owned": False, "node": "", "said": "no reason given"},
+        {"pod": "shop/a", "owned": False, "node": "w1", "message": "ErrImagePull: not found"},
+        {"pod": "shop/b", "owned": True, "node": "", "message": "Unschedulable: 0/5 nodes are available"},
+        {"pod": "shop/c", "owned": True, "node": "", "message": "FailedMount: no such secret"},
+        {"pod": "shop/d", "owned": False, "node": "", "message": "no reason given"},
     ]
     assert runner.calls == [], "one question for each pod would take too long"
 
@@ -61,16 +61,16 @@ def test_a_claim_without_a_volume_is_why_its_pod_waits() -> None:
     claimant = pod("db-0", "10:00:00", unbound)
     claimant["spec"] = {"volumes": [{"emptyDir": {}}, {"persistentVolumeClaim": {"claimName": "data"}}]}
 
-    def said(reason: str) -> str:
+    def message(reason: str) -> str:
         about = {"namespace": "shop", "name": "data"}
         event = {"lastTimestamp": "1", "involvedObject": about, "reason": reason, "message": "no storage class is set"}
         runner = FakeRunner().on("kubectl get events", Result(0, json.dumps({"items": [event]})))
         (found,) = pods.waiting(Kubectl(runner), [claimant], [], NOW)
         assert "--field-selector=involvedObject.kind=PersistentVolumeClaim" in runner.lines()[0]
-        return str(found["said"])
+        return str(found["message"])
 
-    assert said("FailedBinding") == "PersistentVolumeClaim data is not bound: FailedBinding: no storage class is set"
-    assert said("WaitForFirstConsumer").startswith("Unschedulable: ")
+    assert message("FailedBinding") == "PersistentVolumeClaim data is not bound: FailedBinding: no storage class is set"
+    assert message("WaitForFirstConsumer").startswith("Unschedulable: ")
 
 
 FORBIDDEN = '(combined from similar events): Error creating: pods "web-1" is forbidden: exceeded quota'
@@ -89,7 +89,7 @@ def test_pods_that_the_api_server_refuses_are_missed() -> None:
         Result(0, json.dumps({"items": [event("mended", "10:58:00")]})),
     )
     assert pods.rejected_pods(Kubectl(runner), failed, NOW) == [
-        {"pod": "shop/web", "owned": True, "node": "", "said": "exceeded quota"}
+        {"pod": "shop/web", "owned": True, "node": "", "message": "exceeded quota"}
     ]
 
 
@@ -116,7 +116,7 @@ def test_a_pod_that_runs_and_is_not_ready_has_the_words_of_its_probe() -> None:
     ]
     runner = FakeRunner().on("kubectl get -f -", Result(0, json.dumps({"items": there})))
     assert pods.not_ready(Kubectl(runner), events, NOW) == [
-        {"pod": "shop/db", "owned": True, "node": "w1", "runs": True, "said": "status 500"}
+        {"pod": "shop/db", "owned": True, "node": "w1", "running": True, "message": "status 500"}
     ]
 
 

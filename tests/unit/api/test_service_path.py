@@ -1,4 +1,4 @@
-"""The first broken link on the way to a service is named, with what is there instead."""
+"""The first broken link on the path to a service is named, with what is there instead."""
 
 from __future__ import annotations
 
@@ -36,14 +36,14 @@ def examine(
     monkeypatch: pytest.MonkeyPatch,
     *objects: Json,
     closed: str = "",
-    said: str = "connection refused",
+    message: str = "connection refused",
     dns: str = "",
     name: str = "shop/web",
     runner: FakeRunner | None = None,
 ) -> Json:
     """Go to the service through a network where one address does not answer."""
     monkeypatch.setattr(
-        service_path.tcp, "connect", lambda address, port: said if f"{address}:{port}" == closed else ""
+        service_path.tcp, "connect", lambda address, port: message if f"{address}:{port}" == closed else ""
     )
     monkeypatch.setattr(service_path.dns, "lookup_error", lambda _server, _name: dns)
     runner = runner or FakeRunner()
@@ -57,8 +57,8 @@ def examine(
 
 def test_a_service_that_answers(monkeypatch: pytest.MonkeyPatch) -> None:
     found = examine(monkeypatch, service(), pod("a"), pod("bb", ready=False))
-    way = "web.shop.svc.cluster.local, 10.96.0.9, 1 of 2 pods are ready"
-    assert found == {"name": "shop/web", "way": way}
+    path = "web.shop.svc.cluster.local, 10.96.0.9, 1 of 2 pods are ready"
+    assert found == {"name": "shop/web", "path": path}
 
 
 def endpoints(*found: str) -> Json:
@@ -69,20 +69,20 @@ def endpoints(*found: str) -> Json:
 
 def test_a_service_without_pods_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     found = examine(monkeypatch, service(selector=None), endpoints("10.0.0.7", "10.0.0.8"))
-    assert found["way"] == "web.shop.svc.cluster.local, 10.96.0.9, 10.0.0.7, 10.0.0.8"
+    assert found["path"] == "web.shop.svc.cluster.local, 10.96.0.9, 10.0.0.7, 10.0.0.8"
     other = service(selector=None, clusterIP=None, externalName="db.example.com", ports=[])
-    assert examine(monkeypatch, other)["way"] == "web.shop.svc.cluster.local, db.example.com"
+    assert examine(monkeypatch, other)["path"] == "web.shop.svc.cluster.local, db.example.com"
 
 
 def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
     wanted = service(type="LoadBalancer")
-    assert "external IP is pending" in str(examine(monkeypatch, wanted, pod("a"))["wrong"])
+    assert "external IP is pending" in str(examine(monkeypatch, wanted, pod("a"))["error"])
     wanted["status"] = {"loadBalancer": {"ingress": [{"ip": "192.0.2.7"}]}}
-    assert examine(monkeypatch, wanted, pod("a"))["way"]
+    assert examine(monkeypatch, wanted, pod("a"))["path"]
 
 
 @pytest.mark.parametrize(
-    ("objects", "options", "wrong"),
+    ("objects", "options", "error"),
     [
         ([service(selector=None)], {}, "no selector and no endpoints"),
         (
@@ -116,7 +116,7 @@ def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
         ),
         (
             [service(), pod("a")],
-            {"closed": "10.244.1.1:8080", "said": "no answer"},
+            {"closed": "10.244.1.1:8080", "message": "no answer"},
             "pod a is unreachable on port 8080",
         ),
         (
@@ -128,18 +128,18 @@ def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
     ],
 )
 def test_the_first_broken_link(
-    monkeypatch: pytest.MonkeyPatch, objects: list[Json], options: dict[str, str], wrong: str
+    monkeypatch: pytest.MonkeyPatch, objects: list[Json], options: dict[str, str], error: str
 ) -> None:
     found = examine(monkeypatch, *objects, **options)  # type: ignore[arg-type]  # the runner is not among them
-    assert wrong in str(found["wrong"])
+    assert error in str(found["error"])
     assert found["fix"]
 
 
 def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch: pytest.MonkeyPatch) -> None:
-    refused = [{"pod": "shop/web", "said": "exceeded quota: small"}]
+    refused = [{"pod": "shop/web", "message": "exceeded quota: small"}]
     monkeypatch.setattr(service_path.pods, "rejected_pods", lambda *_unused: refused)
     found = examine(monkeypatch, service())
-    assert str(found["wrong"]).endswith("shop/web: exceeded quota: small")
+    assert str(found["error"]).endswith("shop/web: exceeded quota: small")
     assert "rejection" in str(found["fix"])
 
 
@@ -148,7 +148,7 @@ def test_a_policy_that_may_keep_clients_away_is_named(monkeypatch: pytest.Monkey
         return {"kind": "NetworkPolicy", "metadata": {"name": name}, "spec": {"podSelector": {"matchLabels": labels}}}
 
     policies = policy("others", app="db"), policy("all")
-    found = examine(monkeypatch, service(), pod("a"), *policies, closed="10.244.1.1:8080", said="no answer")
+    found = examine(monkeypatch, service(), pod("a"), *policies, closed="10.244.1.1:8080", message="no answer")
     assert "NetworkPolicy all " in str(found["fix"])
 
 
@@ -156,11 +156,11 @@ def test_a_pod_that_is_not_ready_has_its_last_log_line(monkeypatch: pytest.Monke
     ended = {"name": "web", "ready": False, "lastState": {"terminated": {"exitCode": 3}}}
     runner = FakeRunner().on("kubectl logs --previous", Result(0, "starting\nfatal: no database\n"))
     found = examine(monkeypatch, service(), pod("a", ready=False, containerStatuses=[ended]), runner=runner)
-    assert found["wrong"] == "none of its 1 pods is ready: a: container web exited with code 3: fatal: no database"
+    assert found["error"] == "none of its 1 pods is ready: a: container web exited with code 3: fatal: no database"
     assert found["nodes"] == ("w1",)
-    said = {"reason": "Unhealthy", "message": "Readiness probe failed: status 500"}
-    event = {"lastTimestamp": "1", "involvedObject": {"namespace": "shop", "name": "a"}, **said}
+    message = {"reason": "Unhealthy", "message": "Readiness probe failed: status 500"}
+    event = {"lastTimestamp": "1", "involvedObject": {"namespace": "shop", "name": "a"}, **message}
     rule = "kubectl get events -n shop --field-selector=type=Warning"
     runner = FakeRunner().on(rule, Result(0, json.dumps({"items": [event]})))
     found = examine(monkeypatch, service(), pod("a", ready=False), runner=runner)
-    assert str(found["wrong"]).endswith("a: Unhealthy: Readiness probe failed: status 500")
+    assert str(found["error"]).endswith("a: Unhealthy: Readiness probe failed: status 500")

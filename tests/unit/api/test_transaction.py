@@ -31,9 +31,9 @@ def release(image: str) -> list[Json]:
     return [config_map(version=image), daemon_set(image, unavailable="50%")]
 
 
-def settle(cluster: Cluster, items: list[Json], check: bool = False, **options: Any) -> Json:
+def reconcile(cluster: Cluster, items: list[Json], check: bool = False, **options: Any) -> Json:
     transaction = Transaction(cluster.kubectl, "net", clock=cluster.clock, sleep=cluster.sleep, **options)
-    return transaction.settle(apply.stream(items, []), check)
+    return transaction.reconcile(apply.stream(items, []), check)
 
 
 def content(cluster: Cluster) -> dict[tuple[str, str], object]:
@@ -42,10 +42,10 @@ def content(cluster: Cluster) -> dict[tuple[str, str], object]:
 
 def test_a_good_change_reaches_every_node_and_leaves_the_objects_as_given() -> None:
     cluster = Cluster(*release("v1"))
-    assert len(settle(cluster, release("v2"))["applied"]) == 2
+    assert len(reconcile(cluster, release("v2"))["applied"]) == 2
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
     assert content(cluster) == content(Cluster(*release("v2")))
-    assert not settle(cluster, release("v2"))["changed"]
+    assert not reconcile(cluster, release("v2"))["changed"]
 
 
 @pytest.mark.parametrize("down", [{}, {"n3": "Unknown"}], ids=["all up", "one down"])
@@ -64,7 +64,7 @@ def test_a_wrong_change_costs_one_node_and_is_rolled_back(image: str, reason: st
     cluster.nodes.update(down)
     before = content(cluster)
     with pytest.raises(QuorumError, match=f"E2763 .*{reason}"):
-        settle(cluster, [*release(image), config_map("added")], timeout=60)
+        reconcile(cluster, [*release(image), config_map("added")], timeout=60)
     assert len(cluster.disrupted) == 1
     assert content(cluster) == before
     assert cluster.images() == {node: "v1" for node in cluster.nodes if node not in down}
@@ -73,7 +73,7 @@ def test_a_wrong_change_costs_one_node_and_is_rolled_back(image: str, reason: st
 def test_a_failed_takeover_leaves_the_objects_to_their_previous_manager() -> None:
     cluster = Cluster(*release("v1"), manager="helm")
     with pytest.raises(QuorumError, match="E2763"):
-        settle(cluster, release("missing"))
+        reconcile(cluster, release("missing"))
     assert [item["metadata"]["managedFields"] for item in cluster.objects.values()] == [[{"manager": "helm"}]] * 2
 
 
@@ -81,7 +81,7 @@ def test_two_wrong_daemon_sets_cost_one_pod() -> None:
     cluster = Cluster(daemon_set("v1"), daemon_set("v1", "proxy"))
     untouched = [pod for pod in cluster.pods if pod["metadata"]["labels"]["app"] == "proxy"]
     with pytest.raises(QuorumError, match="E2763"):
-        settle(cluster, [daemon_set("missing"), daemon_set("missing", "proxy")])
+        reconcile(cluster, [daemon_set("missing"), daemon_set("missing", "proxy")])
     assert all(pod in cluster.pods for pod in untouched)
 
 
@@ -91,9 +91,9 @@ def test_after_a_kill_the_next_run_rolls_back_to_the_verified_state(first: str, 
     cluster = Cluster(*release("v1"))
     before, cluster.kill_at = content(cluster), cluster.now + seconds
     with pytest.raises(KilledError):
-        settle(cluster, release(first))
+        reconcile(cluster, release(first))
     with pytest.raises(QuorumError, match="E2763"):
-        settle(cluster, release(second))
+        reconcile(cluster, release(second))
     assert content(cluster) == before
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v1")
     assert len(cluster.disrupted) == 1
@@ -105,10 +105,10 @@ def test_after_a_kill_the_next_run_finishes(first: str, second: str, seconds: in
     cluster = Cluster(*release("v1"))
     cluster.kill_at = cluster.now + seconds
     with pytest.raises(KilledError):
-        settle(cluster, release(first))
-    assert settle(cluster, release(second), check=True)["changed"]
+        reconcile(cluster, release(first))
+    assert reconcile(cluster, release(second), check=True)["changed"]
     assert JOURNAL in cluster.objects
-    assert settle(cluster, release(second))["changed"]
+    assert reconcile(cluster, release(second))["changed"]
     assert content(cluster) == content(Cluster(*release(second)))
     assert cluster.images() == dict.fromkeys(cluster.nodes, second)
 
@@ -118,7 +118,7 @@ def test_what_the_api_server_rejects_changes_nothing() -> None:
     before, wrong = content(cluster), release("v2")
     wrong[1]["spec"]["selector"] = {"matchLabels": {"app": "other"}}
     with pytest.raises(QuorumError, match=r"E2765 .*immutable"):
-        settle(cluster, wrong)
+        reconcile(cluster, wrong)
     assert content(cluster) == before
 
 
@@ -128,7 +128,7 @@ def test_a_failed_verification_rolls_all_nodes_back() -> None:
 
     cluster = Cluster(*release("v1"))
     with pytest.raises(QuorumError, match="E2763 agent serves no metrics"):
-        settle(cluster, release("v2"), verify=verify)
+        reconcile(cluster, release("v2"), verify=verify)
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v1")
 
 
@@ -136,7 +136,7 @@ def test_a_rollback_that_does_not_recover_says_so() -> None:
     cluster = Cluster(*release("v1"))
     cluster.unpullable = {"v1"}
     with pytest.raises(QuorumError, match=r"E2767 .*CrashLoopBackOff.*ImagePullBackOff"):
-        settle(cluster, release("crashes"))
+        reconcile(cluster, release("crashes"))
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ def test_a_rollback_that_does_not_recover_says_so() -> None:
 )
 def test_with_nothing_to_lose_it_is_one_apply(before: list[Json], after: list[Json], options: Json) -> None:
     cluster = Cluster(*before)
-    assert settle(cluster, after, **options)["changed"]
+    assert reconcile(cluster, after, **options)["changed"]
     assert cluster.elapsed == 0
     assert len([call for call in cluster.calls if call[0] == "apply" and "--dry-run=server" not in call]) == 1
     assert content(cluster) == content(Cluster(*after))
@@ -187,7 +187,7 @@ def test_a_daemon_set_is_not_taken_off_several_nodes_at_once(placement: Json, re
     changed["spec"]["template"]["spec"].update(placement)
     if refused:
         with pytest.raises(QuorumError, match=r"E2768 .*n1, n2, n3"):
-            settle(cluster, [changed])
+            reconcile(cluster, [changed])
     else:
-        settle(cluster, [changed])
+        reconcile(cluster, [changed])
     assert (content(cluster) == content(Cluster(daemon_set("v1")))) is refused

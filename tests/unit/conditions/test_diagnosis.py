@@ -25,7 +25,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
 )
 
 
-@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case.condition} {case.said[:30]}")
+@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case.condition} {case.message[:30]}")
 def test_the_cause_comes_first_and_alone(case: Case) -> None:
     world = World()
     case.happens(world)
@@ -36,7 +36,7 @@ def test_the_cause_comes_first_and_alone(case: Case) -> None:
         case.hosts,
         case.state,
     )
-    assert case.said in report.sentence(first)
+    assert case.message in report.sentence(first)
     assert list(dict.fromkeys(one.condition.name for one in first.effects)) == case.effects.split()
 
 
@@ -93,8 +93,8 @@ def test_a_warning_explains_no_error() -> None:
 def test_what_has_done_no_harm_yet_explains_nothing(name: str) -> None:
     world = World()
     world.facts["cp2"]["containers"] = ended(container())
-    waits = {"pod": "shop/web", "owned": True, "node": "", "said": "Unschedulable: too few processors"}
-    world.facts["cp1"]["cluster"]["waiting"] = [waits]
+    waits = {"pod": "shop/web", "owned": True, "node": "", "message": "Unschedulable: too few processors"}
+    world.facts["cp1"]["cluster"]["pod_problems"] = [waits]
     if name == "certificates":
         world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + DAY}]
     elif name == "etcd":
@@ -146,7 +146,7 @@ def test_a_disk_is_full_where_the_kubelet_says_so() -> None:
 
 def test_an_exception_in_one_condition_hides_no_other_fault() -> None:
     world = World()
-    world.facts["w1"]["saved"] = {"last": NOW}
+    world.facts["w1"]["snapshots"] = {"last": NOW}
     stop("w1", "kubelet")(world)
     assert [one.condition.name for one in world.look()] == ["KubeletRuns", "EtcdIsSaved"]
 
@@ -167,9 +167,9 @@ def test_a_host_that_told_only_a_part_is_judged_by_that() -> None:
 def test_the_network_is_no_cause_of_what_is_not_there() -> None:
     world = World()
     world.facts["w1"]["overlay"]["down"] = ["flannel.1"]
-    world.on_control_planes("refused", {"name": "a.b.c", "said": 'service "a" not found'})
+    world.on_control_planes("blocking_webhook", {"name": "a.b.c", "message": 'service "a" not found'})
     assert [one.condition.name for one in world.look()] == ["WebhooksAnswer", "PodRoutesExist"]
-    world.on_control_planes("refused", {"name": "a.b.c", "said": "context deadline exceeded"})
+    world.on_control_planes("blocking_webhook", {"name": "a.b.c", "message": "context deadline exceeded"})
     assert [one.condition.name for one in world.look()] == ["PodRoutesExist"]
 
 
@@ -201,20 +201,20 @@ def test_members_of_etcd_that_are_slow_and_know_a_leader_have_a_quorum() -> None
 def test_a_cluster_is_saved_by_a_backup_or_by_a_timer() -> None:
     world = World()
     save(8 * DAY)(world)
-    world.facts["cp2"]["saved"] = {"last": NOW - DAY, "wrong": ""}
+    world.facts["cp2"]["snapshots"] = {"last": NOW - DAY, "error": ""}
     assert world.look() == []
     save(begun=DAY)(world)
-    world.facts["cp2"]["saved"] = {"last": 0.0, "wrong": ""}
+    world.facts["cp2"]["snapshots"] = {"last": 0.0, "error": ""}
     assert world.look() == [], "both are new"
 
 
 def test_a_node_without_network_is_the_cause_where_others_ask_the_dns_on_it_by_chance() -> None:
     world = World()
     world.facts["w1"]["overlay"]["down"] = ["flannel.1"]
-    world.facts["cp1"]["pod"] = {"wrong": "", "dns": "no answer", "unreached": []}
+    world.facts["cp1"]["pod"] = {"error": "", "dns": "no answer", "unreachable": []}
     (only,) = world.look()
     assert [one.condition.name for one in (only, *only.effects)] == ["PodRoutesExist", "PodsReachOthers"]
-    world.facts["cp1"]["pod"]["unreached"] = ["pods-cp2"]
+    world.facts["cp1"]["pod"]["unreachable"] = ["pods-cp2"]
     assert len(world.look()) == 2
 
 
@@ -242,14 +242,16 @@ def test_an_expired_certificate_behind_a_load_balancer_is_the_cause_for_its_clie
 
 def test_a_host_that_could_not_say_everything_is_named() -> None:
     world = World()
-    world.facts["w1"].update(late=["containers"], containers=None)
+    world.facts["w1"].update(timed_out=["containers"], containers=None)
     (only,) = world.look()
     assert (only.condition.name, only.fault.hosts, only.fault.detail) == ("HostsAnswer", ("w1",), "containers")
 
 
 def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond() -> None:
     world = World()
-    world.facts["w1"].update(dns="refused", outside={"pods": "refused", "silent": [], "answered": 1})
+    world.facts["w1"].update(
+        dns="refused", external_dns={"cluster_dns_error": "refused", "failing_servers": [], "working_servers": 1}
+    )
     assert [one.condition.name for found in world.look() for one in (found, *found.effects)] == ["DnsAnswers"]
 
 
@@ -261,5 +263,5 @@ def test_addons_that_the_inventory_turns_off_are_not_missed() -> None:
 
 def test_a_query_that_timed_out_on_all_control_planes_is_an_error() -> None:
     world = World()
-    world.facts["cp1"].update(late=["waiting"], failed={"waiting": "timed out after 20 s"})
+    world.facts["cp1"].update(timed_out=["pod_problems"], failed={"pod_problems": "timed out after 20 s"})
     assert report.state(world.look()) == "error"

@@ -21,9 +21,9 @@ NODES = CONTROL_PLANES + WORKERS
 Facts = dict[str, Any]
 
 
-def service(ready: bool = True, enabled: bool = True, said: str = "") -> Facts:
+def service(ready: bool = True, enabled: bool = True, message: str = "") -> Facts:
     """A service that changed its state three minutes ago."""
-    return {"ready": ready, "enabled": enabled, "since": NOW - 180, "said": said}
+    return {"ready": ready, "enabled": enabled, "since": NOW - 180, "last_log": message}
 
 
 def space(total: int = 50000, available: int = 40000, inodes: int = 1000, free: int = 900) -> Facts:
@@ -53,32 +53,39 @@ def node(name: str) -> Facts:
     return {"name": name, "ready": True, "reason": "", "pressure": [], "unschedulable": False, "version": "1.37.1"}
 
 
-def container(name: str = "web", namespace: str = "shop", restarts: int = 4, said: str = "no database") -> Facts:
+def container(name: str = "web", namespace: str = "shop", restarts: int = 4, message: str = "no database") -> Facts:
     """An exited container."""
     pod = {"pod": f"{name}-1", "namespace": namespace, "name": name}
-    return {**pod, "id": "1", "restarts": restarts, "exit_code": 1, "said": said}
+    return {**pod, "id": "1", "restarts": restarts, "exit_code": 1, "message": message}
 
 
 def ended(*containers: Facts) -> Facts:
     """A node's running containers, plus these crashed ones."""
     names = {one["name"] for one in containers}
-    return {"running": [name for name in COMPONENTS if name not in names], "ended": list(containers)}
+    return {"running": [name for name in COMPONENTS if name not in names], "exited": list(containers)}
 
 
 def overlay(host: str) -> Facts:
     """A node's flannel state, with routes to all other nodes."""
     routes = [f"pods-{name}" for name in NODES if name != host]
-    return {"own": f"pods-{host}", "mtu": 1450, "down": [], "routes": routes, "unreached": [], "only_small": []}
+    return {
+        "address": f"pods-{host}",
+        "mtu": 1450,
+        "down": [],
+        "routes": routes,
+        "unreachable": [],
+        "mtu_too_large": [],
+    }
 
 
 def facts(host: str) -> Facts:
     """The facts of a healthy host."""
     units = ("haproxy", "keepalived") if host in BALANCERS else ("containerd", "kubelet")
     told: Facts = {
-        "asked": NOW - 5,
+        "sent": NOW - 5,
         "started": NOW - 4,
         "epoch": NOW - 1,
-        "answered": NOW,
+        "received": NOW,
         "machine": {"swap": []},
         "memory": {"total_mib": 8000, "available_mib": 5000},
         "addresses": [VIP] if host == "lb1" else [],
@@ -86,7 +93,7 @@ def facts(host: str) -> Facts:
         "unmounted": [],
         "services": {unit: service() for unit in units},
         "certificates": [],
-        "balancer": dict.fromkeys(CONTROL_PLANES, True) if host in BALANCERS else {},
+        "haproxy_servers": dict.fromkeys(CONTROL_PLANES, True) if host in BALANCERS else {},
         "swap_allowed": False,
         "kubeadm": {"server": f"https://{VIP}:6443", "state": "complete", "reasons": [], "unknown_manifests": []},
     }
@@ -94,7 +101,7 @@ def facts(host: str) -> Facts:
         told |= {"kubelet": "", "dns": "", "endpoint": "", "containers": ended(), "manifests": []}
         told["overlay"] = overlay(host)
         told["connections"] = {"count": 900, "max": 131072}
-        told["outside"] = {"pods": "", "silent": [], "answered": 1}
+        told["external_dns"] = {"cluster_dns_error": "", "failing_servers": [], "working_servers": 1}
         told["forwarding"] = {"ipv4/ip_forward": "1", "bridge/bridge-nf-call-iptables": ""}
         told["certificates"] = [{"name": "kubelet-client", "path": "k.pem", "not_after": NOW + 300 * DAY}]
     if host in CONTROL_PLANES:
@@ -169,7 +176,7 @@ class Case(NamedTuple):
 
     condition: str
     hosts: str
-    said: str
+    message: str
     happens: Callable[[World], object]
     state: str = "error"
     effects: str = ""
@@ -179,7 +186,7 @@ def stop(host: str, unit: str, **more: object) -> Callable[[World], object]:
     """Stop a service, and update the facts that depend on it."""
 
     def happens(world: World) -> None:
-        world.facts[host]["services"][unit] = service(ready=False, said="signal 15")
+        world.facts[host]["services"][unit] = service(ready=False, message="signal 15")
         world.facts[host].update(more)
 
     return happens

@@ -34,9 +34,9 @@ def host(folder: Path) -> Host:
 
 def test_newest_snapshot_is_reported(tmp_path: Path) -> None:
     good = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active")
-    assert monitoring.snapshot_status(good, host(tmp_path).disk) == {"last": 2000, "wrong": ""}
+    assert monitoring.snapshot_status(good, host(tmp_path).disk) == {"last": 2000, "error": ""}
     stopped = FakeRunner().on("systemctl is-failed", Result(1)).on("systemctl is-active", Result(3))
-    assert monitoring.snapshot_status(stopped, host(tmp_path).disk)["wrong"] == f"{monitoring.UNIT}.timer is not active"
+    assert monitoring.snapshot_status(stopped, host(tmp_path).disk)["error"] == f"{monitoring.UNIT}.timer is not active"
 
 
 def test_failed_snapshot_is_reported_with_its_log_line(tmp_path: Path) -> None:
@@ -44,7 +44,7 @@ def test_failed_snapshot_is_reported_with_its_log_line(tmp_path: Path) -> None:
         FakeRunner().on("systemctl is-failed").on("journalctl", Result(0, "begin\nE2340 the disk is full: failed\n"))
     )
     assert (
-        monitoring.snapshot_status(runner, host(tmp_path).disk)["wrong"]
+        monitoring.snapshot_status(runner, host(tmp_path).disk)["error"]
         == "the last snapshot failed: E2340 the disk is full: failed"
     )
 
@@ -89,9 +89,9 @@ def test_newest_backup_is_reported_and_checked_for_completeness(tmp_path: Path) 
     assert monitoring.newest_backup(disk, "/") == {}
     backup(tmp_path, "prod-20261201T000000Z.tar", 1000, ("manifest.json",))
     new = backup(tmp_path, "prod-20261202T000000Z.tar", 2000)
-    assert monitoring.newest_backup(disk, "") == {"path": "/prod-20261202T000000Z.tar", "last": 2000, "wrong": ""}
+    assert monitoring.newest_backup(disk, "") == {"path": "/prod-20261202T000000Z.tar", "last": 2000, "error": ""}
     with new.open("r+b") as stream:
         stream.truncate(new.stat().st_size // 2)
-    assert "unexpected end" in monitoring.newest_backup(disk, "")["wrong"]
+    assert "unexpected end" in monitoring.newest_backup(disk, "")["error"]
     new.unlink()
-    assert monitoring.newest_backup(disk, "")["wrong"] == "it lacks secrets.sealed, snapshot.encrypted"
+    assert monitoring.newest_backup(disk, "")["error"] == "it lacks secrets.sealed, snapshot.encrypted"

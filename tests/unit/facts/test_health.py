@@ -71,7 +71,7 @@ def test_services_that_ended_by_themselves_have_their_last_words() -> None:
 
 def test_a_host_without_anything_answers_too(tmp_path: Path) -> None:
     facts = health.collect(FakeRunner(), Host(tmp_path).disk, Options(["/"])).to_json()
-    assert (facts["services"], facts["addresses"], facts["certificates"], facts["late"]) == (None, None, [], [])
+    assert (facts["services"], facts["addresses"], facts["certificates"], facts["timed_out"]) == (None, None, [], [])
     assert set(facts["failed"]) == {"services", "addresses"}, "a missing systemctl is not a missing kubelet"
     assert {"containers", "kubelet", "dns", "endpoint", "cluster"}.isdisjoint(facts)
     assert facts["disk"]["/"]["inodes"] >= facts["disk"]["/"]["free_inodes"]
@@ -89,17 +89,17 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         "etcd": {"members": []},
         "objects": None,
         "missing": None,
-        "refused": None,
+        "blocking_webhook": None,
         "unmanaged_cni": None,
-        "static": None,
-        "waiting": None,
+        "static_pods": None,
+        "pod_problems": None,
     }
     assert facts["endpoint"] == "connection refused"
-    assert "/etc/kubernetes/pki/apiserver.crt" in facts["certificates"][0]["wrong"]
+    assert "/etc/kubernetes/pki/apiserver.crt" in facts["certificates"][0]["error"]
 
 
 @pytest.mark.parametrize(
-    ("speaker", "said", "tells"),
+    ("delegate_address", "message", "tells"),
     [
         ("", "", True),
         ("10.0.0.11", "", True),
@@ -109,14 +109,16 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     ],
 )
 def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, speaker: str, said: str, tells: bool
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, delegate_address: str, message: str, tells: bool
 ) -> None:
-    monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: said)
+    monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: message)
     monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     monkeypatch.setattr(health.kubelet, "pods", lambda _disk: [])
     disk = Host(tmp_path).control_plane().disk
     probe = health.Probes()
-    build = health.cluster_probes(probe, FakeRunner(), disk, ("10.0.0.11", "6443"), Options([], speaker=speaker))
+    build = health.cluster_probes(
+        probe, FakeRunner(), disk, ("10.0.0.11", "6443"), Options([], delegate_address=delegate_address)
+    )
     cluster = probe.run(build, 60)
     assert (cluster.pod_problems is not NOT_REPORTED, cluster.objects is not NOT_REPORTED) == (tells, True)
 
@@ -128,7 +130,7 @@ def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest
     monkeypatch.setattr(health, "memory", lambda _text: 1 / 0)
     facts = health.collect(FakeRunner(), Host(tmp_path).disk, Options([])).to_json()
     end.set()
-    assert (facts["late"], facts["services"], facts["memory"]) == (["services"], None, None)
+    assert (facts["timed_out"], facts["services"], facts["memory"]) == (["services"], None, None)
     assert facts["failed"]["memory"].startswith("ZeroDivisionError")
 
 
@@ -172,8 +174,8 @@ def test_what_the_kubelet_says_about_a_manifest_that_it_cannot_read() -> None:
 
 
 def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch) -> None:
-    said = {"10.96.0.10": "server failure", "10.0.0.1": "no such name", "10.0.0.2": "no answer"}
-    monkeypatch.setattr(health.dns, "lookup_error", lambda server, _name: said[server])
+    message = {"10.96.0.10": "server failure", "10.0.0.1": "no such name", "10.0.0.2": "no answer"}
+    monkeypatch.setattr(health.dns, "lookup_error", lambda server, _name: message[server])
     configuration = "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n"
     found = health.external_dns(kubelet_config.parse(configuration), ["10.0.0.1", "10.0.0.2"], "a.b")
     assert found == ExternalDns("server failure", ["10.0.0.2"], 1)
@@ -185,11 +187,11 @@ def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch
 
 
 def test_a_node_tells_whom_it_does_not_reach_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
-    state = {"own": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
+    state = {"address": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
     monkeypatch.setattr(health.overlay, "is_reachable", lambda _runner, address: address != "10.244.1.0")
     monkeypatch.setattr(health.overlay, "passes_full_mtu", lambda _runner, address, _mtu: address != "10.244.2.0")
     found = health.probe_overlay(FakeRunner(), state)
-    assert (found["unreached"], found["only_small"]) == (["10.244.1.0"], ["10.244.2.0"])
+    assert (found["unreachable"], found["mtu_too_large"]) == (["10.244.1.0"], ["10.244.2.0"])
 
 
 def test_kubelets_that_say_they_are_well_and_do_not_answer(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -201,8 +203,8 @@ def test_kubelets_that_say_they_are_well_and_do_not_answer(monkeypatch: pytest.M
         }
         return {"metadata": {"name": name}, "status": status}
 
-    said = {("w1", 10250): "no answer", ("w2", 10250): ""}
-    monkeypatch.setattr(health_api.tcp, "connect", lambda *place: said[place])
+    message = {("w1", 10250): "no answer", ("w2", 10250): ""}
+    monkeypatch.setattr(health_api.tcp, "connect", lambda *place: message[place])
     assert health_api.unreachable_kubelets(
         [node("w1"), node("w2"), node("w3", "Unknown"), {"metadata": {"name": "w4"}}]
     ) == ["w1"]
@@ -227,14 +229,14 @@ def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.Monk
     monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     failed = health.collect(runner, Host(tmp_path).control_plane().disk, Options([])).failed
-    queries = {"objects", "missing", "waiting", "refused", "unmanaged_cni", "configuration"}
+    queries = {"objects", "missing", "pod_problems", "blocking_webhook", "unmanaged_cni", "configuration"}
     assert {name for name in failed if "Unauthorized" in failed[name]} == queries
 
 
 def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health.overlay, "is_reachable", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2710"):
-        health.probe_overlay(FakeRunner(), {"own": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})
+        health.probe_overlay(FakeRunner(), {"address": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})
 
 
 def test_a_control_plane_reports_the_newest_upload(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -245,5 +247,5 @@ def test_a_control_plane_reports_the_newest_upload(tmp_path: Path, monkeypatch: 
     disk = Host(tmp_path).control_plane().write("/usr/bin/restic", "x").disk
     repository = json.dumps({"url": "rest:https://backup.example.com/", "password": "x" * 12})
     facts = health.collect(runner, disk, Options([], repository=repository, cluster="k"))
-    assert facts.upload == {"last": 2 * 86400, "wrong": ""}
+    assert facts.upload == {"last": 2 * 86400, "error": ""}
     assert "upload" not in health.collect(runner, disk, Options([])).to_json()

@@ -30,12 +30,12 @@ def test_facts_survive_json() -> None:
 def test_a_failed_probe_is_null_and_keeps_its_reason() -> None:
     cluster = ClusterHealth(blocking_webhook=Unknown("forbidden"))
     facts = HealthFacts(
-        failed={"refused": "forbidden", "dns": "OSError"}, dns_error=Unknown("OSError"), cluster=cluster
+        failed={"blocking_webhook": "forbidden", "dns": "OSError"}, dns_error=Unknown("OSError"), cluster=cluster
     )
-    assert (facts.to_json()["dns"], facts.to_json()["cluster"]) == (None, {"refused": None})
+    assert (facts.to_json()["dns"], facts.to_json()["cluster"]) == (None, {"blocking_webhook": None})
     assert transferred(facts) == facts
 
 
 def test_a_probe_that_does_not_apply_has_no_key() -> None:
-    assert {"cluster", "dns", "asked"}.isdisjoint(HealthFacts().to_json())
+    assert {"cluster", "dns", "sent"}.isdisjoint(HealthFacts().to_json())
     assert transferred(HealthFacts()).cluster is NOT_REPORTED

@@ -173,7 +173,7 @@ def test_package_with_dependants_is_refused_before_any_change(prepared: Path, ch
 
 @pytest.mark.parametrize("text", ["", "listen web\n", "backend kube_api\nfrontend ingress\n"])
 def test_unmanaged_and_shared_packages_are_kept(tmp_path: Path, text: str) -> None:
-    for path in (SOURCES, HAPROXY.proof):
+    for path in (SOURCES, HAPROXY.marker_file):
         file(tmp_path, path, text)
     file(tmp_path, "/var/lib/containerd/blob")
     runner = packages()
@@ -201,7 +201,7 @@ def test_original_sources_entry_is_restored(prepared: Path) -> None:
 
 
 def test_managed_load_balancer_is_recognized_by_its_backend(tmp_path: Path) -> None:
-    file(tmp_path, HAPROXY.proof, "#\n# Ansible managed\n#\nfrontend kube_api\nbackend kube_api\n    mode tcp\n")
+    file(tmp_path, HAPROXY.marker_file, "#\n# Ansible managed\n#\nfrontend kube_api\nbackend kube_api\n    mode tcp\n")
     plan = host(packages(Result(0, "haproxy\tii \t2.6.12-1\n")), tmp_path)[1].plan([HAPROXY], [])
     assert (plan.packages[0], plan.services) == ("haproxy", ("haproxy",))
 
@@ -266,7 +266,7 @@ def test_service_provided_by_another_package_keeps_its_files(prepared: Path, fou
     unit.unlink()
     (prepared / "etc/systemd/system").mkdir(parents=True)
     (prepared / "etc/systemd/system/containerd.service").symlink_to("/dev/null")  # deb-systemd-helper mask
-    assert host(packages(found), prepared)[1].plan([CONTAINERD], []).leaves == CONTAINERD.leaves
+    assert host(packages(found), prepared)[1].plan([CONTAINERD], []).leftovers == CONTAINERD.leftovers
 
 
 def test_symlinked_directory_is_emptied_but_kept(prepared: Path) -> None:
@@ -299,4 +299,4 @@ def test_unremovable_directory_is_reported(prepared: Path, monkeypatch: pytest.M
     (prepared / "opt/containerd").mkdir(parents=True)
     monkeypatch.setattr(os, "rmdir", busy)
     with pytest.raises(QuorumError, match="E2117 /opt/containerd cannot be removed"):
-        host(packages(), prepared)[1].apply(Plan(leaves=("/opt/containerd",)), lambda arguments: Result(0))
+        host(packages(), prepared)[1].apply(Plan(leftovers=("/opt/containerd",)), lambda arguments: Result(0))

@@ -58,7 +58,7 @@ def test_server_is_drained_and_re_enabled() -> None:
 
 def test_drain_can_keep_open_connections() -> None:
     balancer = FakeHaproxy()
-    assert balancer.server().drain(3.0, cut=False) is True
+    assert balancer.server().drain(3.0, close_connections=False) is True
     assert balancer.commands == ["set server kube_api/cp1 state drain"]
     assert balancer.clock.slept == []
 

@@ -57,9 +57,9 @@ def test_state_has_interfaces_and_routes(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/net/route", ROUTES)
     host.write("/sys/class/net/flannel.1/flags", "0x1043\n").write("/sys/class/net/cni0/flags", "0x1002\n")
     found = overlay.state(addresses, host.disk)
-    assert found == {"own": "10.244.0.0", "mtu": 1450, "down": ["cni0"], "routes": ["10.244.1.0", "10.244.2.0"]}
+    assert found == {"address": "10.244.0.0", "mtu": 1450, "down": ["cni0"], "routes": ["10.244.1.0", "10.244.2.0"]}
     nothing = overlay.state([], Host(tmp_path / "without").disk)
-    assert nothing == {"own": "", "mtu": 0, "down": [], "routes": []}
+    assert nothing == {"address": "", "mtu": 0, "down": [], "routes": []}
 
 
 def test_mtu_test_fails_only_if_small_packets_pass() -> None:

@@ -18,5 +18,5 @@ def test_the_roles_install_and_configure_this_runtime() -> None:
     packages = load(ROOT / "roles/kube_packages/vars/main.yml")
     assert CONTAINERD.package in packages["__kube_packages_held"]
     assert {CONTAINERD.config.rpartition("/")[0], CONTAINERD.data_directory} <= set(
-        packages["__kube_packages_containerd_leaves"]
+        packages["__kube_packages_containerd_leftovers"]
     )

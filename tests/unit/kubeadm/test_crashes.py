@@ -55,20 +55,20 @@ def answers(attempt: int = 3, age: float = 50, **status: object) -> FakeRunner:
 
 def test_the_last_words_are_those_of_the_log(tmp_path: Path) -> None:
     host = Host(tmp_path).write(LOG, "2026 stderr F panic: no space left\n2026 stderr F goroutine 1\n")
-    (found,) = crashes.read(answers(exitCode=2, reason="Error"), host.disk, NOW)["ended"]
+    (found,) = crashes.read(answers(exitCode=2, reason="Error"), host.disk, NOW)["exited"]
     assert (found["name"], found["pod"], found["restarts"], found["exit_code"]) == ("etcd", "etcd-cp1", 3, 2)
-    assert found["said"] == "panic: no space left"
-    (killed,) = crashes.read(answers(exitCode=137, reason="OOMKilled"), Host(tmp_path / "b").disk, NOW)["ended"]
-    assert killed["said"] == "OOMKilled"
+    assert found["message"] == "panic: no space left"
+    (killed,) = crashes.read(answers(exitCode=137, reason="OOMKilled"), Host(tmp_path / "b").disk, NOW)["exited"]
+    assert killed["message"] == "OOMKilled"
 
 
 def test_a_container_that_has_done_its_work_is_no_trouble(tmp_path: Path) -> None:
     for runner in (answers(reason="Completed"), answers(5, 999, reason="Completed")):
-        assert crashes.read(runner, Host(tmp_path).disk, NOW) == {"running": [], "ended": []}
+        assert crashes.read(runner, Host(tmp_path).disk, NOW) == {"running": [], "exited": []}
 
 
 def test_a_container_that_ends_again_and_again_is_one_even_without_an_error(tmp_path: Path) -> None:
-    (found,) = crashes.read(answers(5, 200, reason="Completed"), Host(tmp_path).disk, NOW)["ended"]
+    (found,) = crashes.read(answers(5, 200, reason="Completed"), Host(tmp_path).disk, NOW)["exited"]
     assert (found["restarts"], found["exit_code"]) == (5, 0)
 
 
@@ -76,11 +76,11 @@ def test_all_containers_are_asked_at_once_and_one_that_is_gone_meanwhile_is_left
     both = {"containers": [life("etcd", 3, 50), life("web", 9, 50)]}
     two = [{"status": {"id": name, "exitCode": 1}} for name in ("etcd3", "web9")]
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps(both))).on("crictl inspect", Result(0, json.dumps(two)))
-    assert [one["name"] for one in crashes.read(runner, Host(tmp_path).disk, NOW)["ended"]] == ["etcd", "web"]
+    assert [one["name"] for one in crashes.read(runner, Host(tmp_path).disk, NOW)["exited"]] == ["etcd", "web"]
     assert len(runner.lines()) == 2
     runner.on("crictl inspect --output", Result(1, "", "not found"))
     runner.on("crictl inspect --output json etcd3", Result(1)).on("crictl inspect --output json web9", Result(1))
-    assert crashes.read(runner, Host(tmp_path).disk, NOW)["ended"] == []
+    assert crashes.read(runner, Host(tmp_path).disk, NOW)["exited"] == []
 
 
 def test_a_silent_runtime_is_an_error(tmp_path: Path) -> None:

@@ -12,4 +12,5 @@ from ansible_collections.quorum.kubernetes.plugins.modules import apt_packages
 
 def test_removal_options_match_the_class_fields():
     documented = yaml.safe_load(apt_packages.DOCUMENTATION)["options"]["absent"]["suboptions"]
-    assert set(documented) == {field.name for field in fields(PackageToRemove)}
+    names = {option.get("aliases", [name])[0] for name, option in documented.items()}
+    assert names == {field.name for field in fields(PackageToRemove)}

@@ -124,7 +124,7 @@ def test_backup_is_restored_completely(backup: Backup, other: bool) -> None:
 def test_keys_of_another_host_are_found_regardless_of_its_name(backup: Backup) -> None:
     key = f"{backup.pki}/ca.key"
     assert backup.restore(of_other_host=True, paths=[backup.pki, key])["written"] == [key, key]
-    with pytest.raises(QuorumError, match=r"E2357 no host in the backup has .*/ca.key and /etc/ca.crt"):
+    with pytest.raises(QuorumError, match=r"E2357 the backup does not contain .*/ca.key and /etc/ca.crt"):
         backup.restore(of_other_host=True, paths=[key, "/etc/ca.crt"])
 
 

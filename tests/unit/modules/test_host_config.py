@@ -65,7 +65,9 @@ def test_unmanaged_configuration_is_left_unchanged(tmp_path: Path) -> None:
     target = tmp_path / "x.cfg"
     for role in ("load_balancer", "reset"):
         known = load(ROOT / f"roles/{role}/vars/main.yml")
-        (haproxy,), (keepalived,) = (known[f"__{role}_{program}_theirs"] for program in ("haproxy", "keepalived"))
+        (haproxy,), (keepalived,) = (
+            known[f"__{role}_{program}_unmanaged_patterns"] for program in ("haproxy", "keepalived")
+        )
         managed = (ROOT / "roles/load_balancer/templates/haproxy.cfg.j2").read_text()
         for pattern, text, unmanaged in (
             (haproxy, "global\n    log /dev/log local0\ndefaults\n    mode http\n", False),

@@ -73,7 +73,7 @@ def test_certificates_are_sorted_by_their_end() -> None:
 def test_what_hosts_say_stays_text() -> None:
     world = World()
     stop("w1", "kubelet")(world)
-    world.facts["w1"]["services"]["kubelet"]["said"] = BAD
+    world.facts["w1"]["services"]["kubelet"]["last_log"] = BAD
     world.facts["w2"]["certificates"] = [{"name": BAD, "not_after": NOW + DAY}]
     plain, read = page(World()), page(world, name=BAD)
     assert read.text.count(BAD) >= 4

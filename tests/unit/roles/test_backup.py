@@ -33,7 +33,9 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
         task for task in tasks_in(load(ROOT / "roles/backup/tasks/seal.yml")) if "ansible.builtin.assert" in task
     ]
     sealed = {"etcd1": etcd1, "etcd2": etcd2}
-    found = {host: {"__backup_sealed": {"paths": ["/etc/etcd/pki/ca.crt", *paths]}} for host, paths in sealed.items()}
+    found = {
+        host: {"__backup_ca_archive": {"paths": ["/etc/etcd/pki/ca.crt", *paths]}} for host, paths in sealed.items()
+    }
     scope = {"hostvars": found | {"etcd3": {}}, "ansible_play_hosts": list(found)}
     assert render("backup", asked["ansible.builtin.assert"]["that"], **scope) is enough
 

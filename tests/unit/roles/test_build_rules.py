@@ -150,7 +150,7 @@ def test_a_control_plane_is_forgotten_only_by_an_etcd_that_agrees(
     members: list[dict[str, Any]] | None, agreement: bool, forgotten: bool
 ) -> None:
     (task,) = [task for task in tasks_in(load(JOINS[1])) if "quorum.kubernetes.kubeadm_join" in task]
-    assert task["quorum.kubernetes.kubeadm_join"]["forgotten"] == "{{ __control_plane_removed_from_etcd }}"
+    assert task["quorum.kubernetes.kubeadm_join"]["removed_from_etcd"] == "{{ __control_plane_removed_from_etcd }}"
     asked = {"skipped": True} if members is None else {"members": members, "agreement": agreement}
     values = {
         "__control_plane_members": asked,

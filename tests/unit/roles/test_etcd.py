@@ -113,7 +113,7 @@ def test_a_host_that_was_not_asked_may_have_data() -> None:
     def nobody(**reports: Any) -> Any:
         hostvars = {host: {"__etcd_release": {"has_data": value}} for host, value in reports.items()}
         scope: dict[str, Any] = {"etcd_hosts": ["etcd1", "etcd2"], "hostvars": {"etcd1": {}, "etcd2": {}} | hostvars}
-        return render("etcd", "__etcd_nobody_has_data", **scope)
+        return render("etcd", "__etcd_all_members_empty", **scope)
 
     assert nobody(etcd1=False, etcd2=False) is True
     assert nobody(etcd1=False, etcd2=True) is False

@@ -109,4 +109,4 @@ def test_a_program_that_is_not_configured_may_serve_others(given: dict[str, Any]
 
 @pytest.mark.parametrize(("given", "guarded"), [({}, True), ({"quorum_plan": {"hosts": {}}}, False)])
 def test_the_role_guards_what_serves_others_unless_the_checks_of_a_plan_did(given, guarded):
-    assert bool(render("load_balancer", "__load_balancer_settings.theirs", **given)) is guarded
+    assert bool(render("load_balancer", "__load_balancer_settings.unmanaged_patterns", **given)) is guarded

@@ -32,10 +32,10 @@ with open(sys.argv[1]) as stream:
 call = NAME + (" " + given["state"] if "state" in given else "")
 with open(os.environ["STUB_LOG"], "a") as log:
     log.write(call + (" in " + str(given["timeout"]) if given.get("state") == "ready" else "") + chr(10))
-if given.get("others") or given.get("endpoints"):
+if given.get("peers") or given.get("endpoints"):
     with open(os.environ["STUB_LOG"], "a") as log:
-        log.write(" ".join([str(given.get("healthy", "to")), *given.get("others", given.get("endpoints"))]) + chr(10))
-print(json.dumps({"ready": "down" not in given.get("others", []), "etcd_endpoints": ["all"],
+        log.write(" ".join([str(given.get("healthy", "to")), *given.get("peers", given.get("endpoints"))]) + chr(10))
+print(json.dumps({"ready": "down" not in given.get("peers", []), "etcd_endpoints": ["all"],
                   "changed": True, "failed": call == os.environ["STUB_FAILS"], "msg": "E9999 " + call}))
 """
 MODULES = (

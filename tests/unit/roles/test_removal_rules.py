@@ -74,13 +74,15 @@ def test_a_cluster_that_is_worked_on_is_not_taken_apart(tmp_path: Path) -> None:
     assert around == ["lock", "unlock"]
     ask, stop = load(ROOT / "roles/preflight/tasks/lock.yml")
     assert LOCK in ask
-    assert not goes_on(stop, "cp1,w1", {"__preflight_refusals": ["held"]}, tmp_path)
+    assert not goes_on(stop, "cp1,w1", {"__preflight_lock_errors": ["held"]}, tmp_path)
 
 
 def test_one_refusal_is_enough() -> None:
     refused, free = {"__preflight_lock": {"msg": "held", "code": "E2251"}}, {"__preflight_lock": {"changed": False}}
     seen = {"cp1": free, "cp2": refused, "cp3": {}}
-    found = render("preflight", "__preflight_refusals", hostvars=seen, preflight_control_planes=["cp1", "cp2", "cp3"])
+    found = render(
+        "preflight", "__preflight_lock_errors", hostvars=seen, preflight_control_planes=["cp1", "cp2", "cp3"]
+    )
     assert found == ["held"]
 
 
@@ -134,7 +136,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     ]
     assert [service["name"] for one in asked for service in one["services"]] == programs
     for one, program in zip(asked, programs):
-        assert [file["path"] for file in render("reset", one["theirs"].strip("{} "))] == one["absent"][:1]
+        assert [file["path"] for file in render("reset", one["unmanaged_patterns"].strip("{} "))] == one["absent"][:1]
         assert all(path.startswith(f"/etc/{program}/") for path in one["absent"] if path != HOST_CHECKPOINT)
 
 

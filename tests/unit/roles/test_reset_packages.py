@@ -60,7 +60,7 @@ def test_every_package_of_a_node_goes_with_the_repository_it_came_from() -> None
     assert sorted(each["name"] for each in absent) == sorted(render("kube_packages", "__kube_packages_held", **given))
     names = [repository["name"] for repository in repositories]
     assert render("kube_packages", "__kube_packages_absent_repositories", **given) == names
-    assert {each["proof"] for each in absent} == {apt.sources_path(name) for name in names}
+    assert {each["marker_file"] for each in absent} == {apt.sources_path(name) for name in names}
 
 
 @pytest.mark.parametrize(("vip", "names"), [("", ["haproxy"]), ("192.0.2.10", ["keepalived", "haproxy"])])
@@ -68,10 +68,10 @@ def test_a_load_balancer_is_known_by_a_line_of_its_configuration(vip: str, names
     packages = render("reset", "__reset_load_balancer_packages", kube_api_vip=vip)
     assert [package["name"] for package in packages] == names
     for package in packages:
-        (theirs,) = render("reset", f"__reset_{package['name']}_theirs")
-        assert theirs == {"path": package["proof"], "pattern": package["theirs"]}
-        template = BALANCER / f"{package['proof'].rpartition('/')[2]}.j2"
-        assert package["proof_line"] in [line.strip() for line in template.read_text(encoding="utf-8").splitlines()]
+        (theirs,) = render("reset", f"__reset_{package['name']}_unmanaged_patterns")
+        assert theirs == {"path": package["marker_file"], "pattern": package["unmanaged_pattern"]}
+        template = BALANCER / f"{package['marker_file'].rpartition('/')[2]}.j2"
+        assert package["marker_line"] in [line.strip() for line in template.read_text(encoding="utf-8").splitlines()]
     # A load balancer host is no node.
     unwanted = render(
         "kube_packages", "__kube_packages_absent", kube_packages_node=False, kube_packages_unwanted=packages

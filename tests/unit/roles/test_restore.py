@@ -40,7 +40,7 @@ def test_all_members_begin_with_the_same_revision_and_token_and_no_restore_with_
     def begins(*bumps: int) -> set[tuple[Any, Any]]:
         opened = {"manifest": {"created": "20261129T013000Z"}}
         found = {
-            f"etcd{number}": {"__restore_opened_backup": opened | {"bump_revision": bump}}
+            f"etcd{number}": {"__restore_unpacked_backup": opened | {"bump_revision": bump}}
             for number, bump in enumerate(bumps)
         }
         scope = {"hostvars": found, "ansible_play_hosts_all": list(found), "kube_cluster_name": "c1"}
@@ -93,7 +93,7 @@ def test_what_a_killed_restore_of_the_first_release_left_goes_but_no_folder_with
         "hosts": "all",
         "gather_facts": False,
         "vars": load(ROOT / "roles/restore/vars/main.yml"),
-        "tasks": load(ROOT / "roles/restore/tasks/earlier.yml"),
+        "tasks": load(ROOT / "roles/restore/tasks/legacy_cleanup.yml"),
     }
     connection = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
     done = run_plays([play], {"all": {"hosts": folders, "vars": connection}}, tmp_path)

@@ -1,17 +1,19 @@
 ---
 # cert-manager (https://github.com/cert-manager/cert-manager): issues certificates and renews them.
 __addons_certificates:
-  kubernetes: "1.33"
+  kubernetes: "1.33"  # the minimum Kubernetes version
   # https://cert-manager.io/docs/releases
-  tested: "1.36"
+  tested: "1.36"  # the newest Kubernetes version that upstream tests
   images:
     - quay.io/jetstack/cert-manager-controller:v1.21.3
     - quay.io/jetstack/cert-manager-webhook:v1.21.3
     - quay.io/jetstack/cert-manager-cainjector:v1.21.3
     # Solves the HTTP-01 challenges of ACME issuers such as Let's Encrypt.
     - quay.io/jetstack/cert-manager-acmesolver:v1.21.3
+  # `signs` lists the objects that reveal an installation by another tool.
   # Detect an existing installation by its webhook, because helm uninstall leaves the CRDs behind.
   signs: [validatingwebhookconfigurations/cert-manager-webhook]
+  # A dry run of this object tests whether the admission webhook is ready.
   webhook:
     apiVersion: cert-manager.io/v1
     kind: Issuer

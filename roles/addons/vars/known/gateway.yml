@@ -1,9 +1,10 @@
 ---
 # Traefik (https://github.com/traefik/traefik), and the Gateway API CRDs that it supports.
 __addons_gateway:
-  kubernetes: "1.32"
+  kubernetes: "1.32"  # the minimum Kubernetes version
   images:
     - &image docker.io/library/traefik:v3.7.13
+  # `signs` lists the objects that reveal an installation by another tool.
   # Also detect ingress-nginx, which would serve the same Ingresses on the same ports.
   signs: [ingressclasses/traefik, ingressclasses/nginx]
   manifest: github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml

@@ -1,11 +1,12 @@
 ---
 # MetalLB (https://github.com/metallb/metallb) in layer 2 mode: one node announces each IP, with failover.
 __addons_load_balancer:
-  kubernetes: "1.30"
+  kubernetes: "1.30"  # the minimum Kubernetes version
   images:
     - quay.io/metallb/controller:v0.16.2
     - quay.io/metallb/speaker:v0.16.2
-  needs: kube_load_balancer_addresses
+  needs: kube_load_balancer_addresses  # the variable that must be set
+  # `signs` lists the objects that reveal an installation by another tool.
   signs: [customresourcedefinitions/ipaddresspools.metallb.io]
   manifest: raw.githubusercontent.com/metallb/metallb/v0.16.2/config/manifests/metallb-native.yaml
   checksum: sha256:e5f7c268f114c446dc60aaad71b7cabf861f637743e033e354d7d48592807c6d

@@ -1,11 +1,12 @@
 ---
 # local-path-provisioner (https://github.com/rancher/local-path-provisioner, deploy/local-path-storage.yaml).
 __addons_local_storage:
-  kubernetes: "1.12"
+  kubernetes: "1.12"  # the minimum Kubernetes version
   images:
     - &image docker.io/rancher/local-path-provisioner:v0.0.37
     # The helper pod's image, which creates and deletes volume directories.
     - docker.io/library/busybox:1.37.0
+  # `signs` lists the objects that reveal an installation by another tool.
   signs: [storageclasses/local-path]
   objects:
     - apiVersion: v1

@@ -1,13 +1,14 @@
 ---
 # metrics-server (https://github.com/kubernetes-sigs/metrics-server, manifests/base).
 __addons_metrics_server:
-  kubernetes: "1.34"
+  kubernetes: "1.34"  # the minimum Kubernetes version
   images:
     - &image registry.k8s.io/metrics-server/metrics-server:v0.9.1
   # metrics-server trusts a kubelet only if the cluster's CA has signed its certificate.
   checks_kubelets: true
+  # `signs` lists the objects that reveal an installation by another tool.
   signs: [apiservices/v1beta1.metrics.k8s.io]
-  measures: /apis/metrics.k8s.io/v1beta1/nodes
+  measures: /apis/metrics.k8s.io/v1beta1/nodes  # must list every Ready node before the add-on counts as ready
   objects:
     - apiVersion: v1
       kind: ServiceAccount

@@ -10,8 +10,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Ca
 
 def loop(world: World) -> None:
     """CoreDNS forwards queries to itself."""
-    said = 'plugin/loop: Loop (127.0.0.1:53 -> :53) detected for zone "."'
-    world.facts["w1"]["containers"] = ended(container("coredns", "kube-system", 4, said))
+    message = 'plugin/loop: Loop (127.0.0.1:53 -> :53) detected for zone "."'
+    world.facts["w1"]["containers"] = ended(container("coredns", "kube-system", 4, message))
     for host in ("cp1", "w1", "w2"):
         world.facts[host]["dns"] = "no answer"
     world.on_control_planes("objects", {"nodes": [], "coredns": ["CoreDNS has 0 of 2 replicas available"]})
@@ -26,9 +26,11 @@ def spoil_manifest(world: World) -> None:
 def misname_image(world: World) -> None:
     """The scheduler manifest names an image that does not exist. The API reports its mirror pod too."""
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
-    world.facts["cp2"]["cluster"]["static"] = {"kube-scheduler": {"said": "ErrImagePull: not found", "settings": []}}
-    pod = {"pod": "kube-system/kube-scheduler-cp2", "owned": False, "node": "cp2", "said": "ErrImagePull: not found"}
-    world.facts["cp1"]["cluster"]["waiting"] = [pod]
+    world.facts["cp2"]["cluster"]["static_pods"] = {
+        "kube-scheduler": {"error": "ErrImagePull: not found", "settings": []}
+    }
+    pod = {"pod": "kube-system/kube-scheduler-cp2", "owned": False, "node": "cp2", "message": "ErrImagePull: not found"}
+    world.facts["cp1"]["cluster"]["pod_problems"] = [pod]
 
 
 def exposed(restricted: bool, stacked: int) -> Callable[[World], object]:
@@ -54,7 +56,7 @@ CASES = (
         "ContainerdRuns",
         "w1",
         "containerd is running but unhealthy: timed out",
-        fact("w1", "containers", {"wrong": "timed out", "running": [], "ended": []}),
+        fact("w1", "containers", {"error": "timed out", "running": [], "exited": []}),
     ),
     Case("EtcdRuns", "w1", "etcd is not running", stop("w1", "etcd")),
     Case("DnsHasNoLoop", "w1", "forwarding loop", loop, effects="DnsAnswers"),

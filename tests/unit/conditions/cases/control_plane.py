@@ -36,7 +36,7 @@ def lose_one(world: World) -> None:
         view = world.facts[host]["cluster"]["objects"]
         view["nodes"][1] = {**node("cp2"), "ready": False, "reason": "Kubelet stopped posting node status."}
         view["coredns"] = ["CoreDNS has 1 of 2 replicas available"]
-    world.facts["lb1"]["balancer"]["cp2"] = False
+    world.facts["lb1"]["haproxy_servers"]["cp2"] = False
 
 
 def fill_etcd(world: World) -> None:
@@ -67,8 +67,8 @@ def save(last: float = 0.0, begun: float = 90 * DAY, wrong: str = "") -> Callabl
     """Set the age of the cluster and of the backup on cp1, if it has one."""
 
     def happens(world: World) -> None:
-        world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "begun": NOW - begun})
-        world.facts["cp1"]["backup"] = {"path": "/b/c.tar", "last": NOW - last, "wrong": wrong} if last else {}
+        world.on_control_planes("objects", {"nodes": [node(name) for name in NODES], "created": NOW - begun})
+        world.facts["cp1"]["backup"] = {"path": "/b/c.tar", "last": NOW - last, "error": wrong} if last else {}
 
     return happens
 
@@ -76,7 +76,7 @@ def save(last: float = 0.0, begun: float = 90 * DAY, wrong: str = "") -> Callabl
 def snapshots(world: World) -> None:
     """An old cluster has scheduled snapshots but no backup."""
     save()(world)
-    world.facts["cp2"]["saved"] = {"last": NOW - DAY, "wrong": ""}
+    world.facts["cp2"]["snapshots"] = {"last": NOW - DAY, "error": ""}
 
 
 CASES = (
@@ -107,7 +107,7 @@ CASES = (
         "BalancersServeAll",
         "lb2",
         "cp1, cp3",
-        fact("lb2", "balancer", {"cp1": False, "cp2": True}),
+        fact("lb2", "haproxy_servers", {"cp1": False, "cp2": True}),
         WARNING,
     ),
     Case(
@@ -127,16 +127,16 @@ CASES = (
         "EtcdIsSaved",
         "cp1",
         "3 days old: no space",
-        fact("cp1", "saved", {"last": NOW - 3 * DAY, "wrong": "no space"}),
+        fact("cp1", "snapshots", {"last": NOW - 3 * DAY, "error": "no space"}),
         WARNING,
     ),
     Case("EtcdIsSaved", "", "no backup was found, and the cluster is 90 days old", save(), WARNING),
     Case("EtcdIsSaved", "", "the newest backup is 8 days old", save(8 * DAY), WARNING),
     Case("EtcdIsSaved", "", "PKI", snapshots, WARNING),
     Case("EtcdIsSaved", "cp1", "the backup /b/c.tar is corrupt: cut", save(DAY, DAY, "cut"), WARNING),
-    Case("EtcdIsSaved", "", "3 days old", fact("cp1", "upload", {"last": NOW - 3 * DAY, "wrong": ""}), WARNING),
+    Case("EtcdIsSaved", "", "3 days old", fact("cp1", "upload", {"last": NOW - 3 * DAY, "error": ""}), WARNING),
     Case("EtcdIsSaved", "", "no upload", fact("cp1", "upload", {}), WARNING),
-    Case("EtcdIsSaved", "cp1", "refused", fact("cp1", "upload", {"last": 0, "wrong": "refused"}), WARNING),
+    Case("EtcdIsSaved", "cp1", "refused", fact("cp1", "upload", {"last": 0, "error": "refused"}), WARNING),
     Case("EtcdWritesFast", "cp1", "2 % of its writes took more", fact("cp1", "slow_writes", 0.02), WARNING),
     Case("EtcdMembersWork", "", "https://10.0.0.9:2380 has never started", forget, WARNING),
     Case(

@@ -20,8 +20,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
 def fill_etcd(world: World) -> None:
     """etcd's disk fills up, so the member and its API server crash."""
     world.facts["cp3"]["disk"]["/var/lib/etcd"] = space(300, 0)
-    said = "write /var/lib/etcd/member/wal/0.tmp: no space left on device"
-    world.facts["cp3"]["containers"] = ended(container("etcd", "kube-system", 3, said))
+    message = "write /var/lib/etcd/member/wal/0.tmp: no space left on device"
+    world.facts["cp3"]["containers"] = ended(container("etcd", "kube-system", 3, message))
     world.facts["cp3"]["cluster"].update(api="connection refused", objects=None, etcd={"members": []})
     for host in ("cp1", "cp2"):
         world.members(host)[2].update(error="connection refused", version=None)
@@ -47,7 +47,7 @@ def late(world: World) -> None:
 def resign(world: World) -> None:
     """A control plane has a different service account key."""
     for host, signer in {"cp1": "a", "cp2": "b", "cp3": "a"}.items():
-        world.facts[host]["signer"] = signer
+        world.facts[host]["signing_key"] = signer
 
 
 def copy(world: World) -> None:
@@ -75,7 +75,7 @@ CASES = (
         stop("w2", "containerd", kubelet="status 500"),
         effects="KubeletRuns",
     ),
-    Case("HaproxyRuns", "lb1", "haproxy is not running", stop("lb1", "haproxy", balancer={})),
+    Case("HaproxyRuns", "lb1", "haproxy is not running", stop("lb1", "haproxy", haproxy_servers={})),
     Case("KeepalivedRuns", "lb2", "keepalived is not running", stop("lb2", "keepalived")),
     Case("SwapIsOff", "w2", "swap is on (/dev/sda2)", fact("w2", "machine", {"swap": ["/dev/sda2"]})),
     Case("MemoryIsLeft", "w2", "100 of 8000 MiB", fact("w2", "memory", {"total_mib": 8000, "available_mib": 100})),
@@ -108,6 +108,6 @@ CASES = (
         "CertificatesAreValid",
         "w1",
         "cannot be read: damaged",
-        fact("w1", "certificates", [{"wrong": "damaged", "not_after": 0}]),
+        fact("w1", "certificates", [{"error": "damaged", "not_after": 0}]),
     ),
 )

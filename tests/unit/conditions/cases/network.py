@@ -8,7 +8,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Case, World, fact, stop
 
 
-def cut(*ways: tuple[str, str], fact: str = "unreached") -> Callable[[World], object]:
+def cut(*ways: tuple[str, str], fact: str = "unreachable") -> Callable[[World], object]:
     """Break pod traffic between these pairs of nodes."""
 
     def happens(world: World) -> None:
@@ -30,17 +30,17 @@ def overlay(host: str, **changes: object) -> Callable[[World], object]:
 
 def service(**link: object) -> Callable[[World], object]:
     """Set the diagnosis of the checked Service on all control planes."""
-    found = {"name": "shop/web", "way": "", "fix": "mend it", "nodes": ["w1"], **link}
+    found = {"name": "shop/web", "path": "", "fix": "mend it", "nodes": ["w1"], **link}
     return lambda world: world.on_control_planes("service", found)
 
 
 def dead_kubelet(world: World) -> None:
     """The kubelet is down on the node that runs a Service's only pod."""
-    service(wrong="none of its 1 pods is ready")(world)
+    service(error="none of its 1 pods is ready")(world)
     stop("w1", "kubelet")(world)
 
 
-NAMES = {"pods": "server failure", "silent": [], "answered": 1}
+NAMES = {"cluster_dns_error": "server failure", "failing_servers": [], "working_servers": 1}
 
 
 def policies(world: World) -> None:
@@ -52,7 +52,7 @@ CASES = (
     Case("PodNetworkConnects", "w1", "other nodes", cut(("w1", "cp1"), ("cp3", "w1"))),
     Case("PodNetworkConnects", "cp2 w1", "other nodes", cut(("w1", "cp2"))),
     Case("PodNetworkConnects", "cp1 cp2 cp3 w1", "other nodes", cut(("w1", "cp2"), ("cp1", "cp3"))),
-    Case("PodNetworkConnects", "w1", "large packets", cut(("w1", "cp2"), ("cp1", "w1"), fact="only_small")),
+    Case("PodNetworkConnects", "w1", "large packets", cut(("w1", "cp2"), ("cp1", "w1"), fact="mtu_too_large")),
     Case(
         "PodRoutesExist",
         "w1",
@@ -77,24 +77,24 @@ CASES = (
         "PodsReachOthers",
         "w1",
         "the cluster DNS and other nodes, although the node can: no answer",
-        fact("w1", "pod", {"wrong": "", "dns": "no answer", "unreached": ["pods-cp1"]}),
+        fact("w1", "pod", {"error": "", "dns": "no answer", "unreachable": ["pods-cp1"]}),
     ),
     Case(
         "PodsReachOthers",
         "w1",
         "network setup fails for new pods: no range",
-        fact("w1", "pod", {"wrong": "no range", "dns": "", "unreached": []}),
+        fact("w1", "pod", {"error": "no range", "dns": "", "unreachable": []}),
     ),
     Case("DnsAnswers", "w1", "DNS does not respond: no answer", fact("w1", "dns", "no answer")),
-    Case("NameServersAnswer", "", "but not external names", fact("w1", "outside", NAMES)),
+    Case("NameServersAnswer", "", "but not external names", fact("w1", "external_dns", NAMES)),
     Case(
         "NameServersAnswer",
         "w1",
         "192.0.2.1",
-        fact("w1", "outside", {"pods": "", "silent": ["192.0.2.1"], "answered": 1}),
+        fact("w1", "external_dns", {"cluster_dns_error": "", "failing_servers": ["192.0.2.1"], "working_servers": 1}),
         WARNING,
     ),
     Case("PoliciesHold", "", "ignores NetworkPolicies, such as shop/deny-all", policies, WARNING),
-    Case("ServiceAnswers", "", "shop/web: there is no such service", service(wrong="there is no such service")),
+    Case("ServiceAnswers", "", "shop/web: there is no such service", service(error="there is no such service")),
     Case("KubeletRuns", "w1", "Impact: shop/web: none of its 1 pods is ready", dead_kubelet, effects="ServiceAnswers"),
 )

@@ -16,8 +16,8 @@ def known(**changes: object) -> Callable[[World], object]:
 
 def waiting(pod: str, node_name: str = "w1", owned: bool = False, **more: object) -> Callable[[World], object]:
     """Make a pod wait for its image."""
-    pods = [{"pod": pod, "owned": owned, "node": node_name, "said": "ErrImagePull: not found", **more}]
-    return lambda world: world.on_control_planes("waiting", pods)
+    pods = [{"pod": pod, "owned": owned, "node": node_name, "message": "ErrImagePull: not found", **more}]
+    return lambda world: world.on_control_planes("pod_problems", pods)
 
 
 def state(**changes: object) -> Callable[[World], object]:
@@ -27,7 +27,7 @@ def state(**changes: object) -> Callable[[World], object]:
 
 def known_apis(world: World) -> None:
     """One API server has clients of an API that the upgrade removes."""
-    world.facts["cp2"]["cluster"]["objects"]["leaving"] = ["a/v1/b"]
+    world.facts["cp2"]["cluster"]["objects"]["removed_apis"] = ["a/v1/b"]
 
 
 def homeless_dns(world: World) -> None:
@@ -39,7 +39,7 @@ def homeless_dns(world: World) -> None:
 
 def scaled_away(world: World) -> None:
     """CoreDNS is scaled to zero."""
-    world.on_control_planes("objects", {"nodes": [], "nowhere": ["Deployment coredns has 0 desired pods"]})
+    world.on_control_planes("objects", {"nodes": [], "scaled_to_zero": ["Deployment coredns has 0 desired pods"]})
     world.facts["w1"]["dns"] = "rejected"
 
 
@@ -63,7 +63,7 @@ CASES = (
     Case("NodesTakePods", "w1", "cordoned", known(unschedulable=True), WARNING),
     Case("PodsStart", "w1", "shop/web does not start: ErrImagePull: not found", waiting("shop/web"), WARNING),
     Case("PodsStart", "w1", "pod kube-system/one does not start", waiting("kube-system/one")),
-    Case("PodsStart", "w1", "a/b is running but not ready: 500", waiting("a/b", runs=True, said="500"), WARNING),
+    Case("PodsStart", "w1", "a/b is running but not ready: 500", waiting("a/b", running=True, message="500"), WARNING),
     Case("PodsStart", "", "a pod of kube-system/coredns does not start", homeless_dns, effects="DnsAnswers"),
     Case("PodsStart", "", "Deployment coredns has 0 desired pods", scaled_away, effects="DnsAnswers"),
     Case("ApisStay", "", "clients use a/v1/b, which", known_apis, WARNING),

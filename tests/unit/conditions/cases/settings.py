@@ -22,7 +22,9 @@ def want(wanted: Configuration, kept: Configuration | None = None) -> Callable[[
 
     def happens(world: World) -> None:
         world.wanted, world.kept = wanted, kept or configuration()
-        world.facts["cp2"]["cluster"]["static"] = {"kube-scheduler": {"said": "", "settings": ["--leader-elect=true"]}}
+        world.facts["cp2"]["cluster"]["static_pods"] = {
+            "kube-scheduler": {"error": "", "settings": ["--leader-elect=true"]}
+        }
 
     return happens
 

@@ -30,20 +30,22 @@ def delete_addons(world: World) -> None:
     for host in CONTROL_PLANES:
         world.facts[host]["cluster"]["objects"]["coredns"] = ["the coredns Deployment does not exist"]
     for host in NODES:
-        world.facts[host].update(dns="refused", outside={"pods": "refused", "silent": [], "answered": 1})
-    world.facts["w1"].update(dns="", pod={"wrong": "", "dns": "refused", "unreached": []})
+        world.facts[host].update(
+            dns="refused", external_dns={"cluster_dns_error": "refused", "failing_servers": [], "working_servers": 1}
+        )
+    world.facts["w1"].update(dns="", pod={"error": "", "dns": "refused", "unreachable": []})
 
 
 def stop_haproxy(world: World) -> None:
     """HAProxy stops, but its socket file remains."""
     world.facts["lb2"]["services"]["haproxy"]["ready"] = False
-    world.facts["lb2"].update(balancer=None, failed={"balancer": "connection refused"})
+    world.facts["lb2"].update(haproxy_servers=None, failed={"haproxy_servers": "connection refused"})
 
 
 CASES = (
     Case("ProbesSucceed", "cp1 cp2 cp3", "(Forbidden)", refuse(*CONTROL_PLANES)),
     Case("ProbesSucceed", "cp1", "(Forbidden)", refuse("cp1"), WARNING),
-    Case("ProbesSucceed", "w1", "'disk' failed: OSError", fact("w1", "failed", {"disk": "OSError"}), WARNING),
+    Case("ProbesSucceed", "w1", "free disk space: OSError", fact("w1", "failed", {"disk": "OSError"}), WARNING),
     Case(
         "ProbesSucceed",
         "cp1 cp2 cp3",

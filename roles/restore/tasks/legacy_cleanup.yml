@@ -1,12 +1,12 @@
 ---
 # The first release of this collection could leave an unpacked backup behind if a restore was killed. Remove that directory,
 # unless it also contains files of other tools.
-- name: Earlier | Check for a backup that the first release unpacked
+- name: Legacy cleanup | Check for a backup that an older version of this collection unpacked
   ansible.builtin.stat:
     path: "{{ __restore_legacy_directory }}/opened/secrets.sealed"
   register: __restore_legacy_backup
 
-- name: Earlier | Check for unrelated files in that directory
+- name: Legacy cleanup | Check for unrelated files in that directory
   ansible.builtin.find:
     paths: "{{ __restore_legacy_directory }}"
     excludes: [opened, .open-*, "*.tar"]
@@ -15,7 +15,7 @@
   register: __restore_unrelated_files
   when: __restore_legacy_backup.stat.exists
 
-- name: Earlier | Remove the leftover directory
+- name: Legacy cleanup | Remove the leftover directory
   ansible.builtin.file:
     path: "{{ __restore_legacy_directory }}"
     state: absent

@@ -9,4 +9,4 @@
     - name: Check that all hosts are still reachable
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
-        tasks_from: together
+        tasks_from: require_reachable
