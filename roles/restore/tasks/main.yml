@@ -28,7 +28,7 @@
     quiet: true
   run_once: true
 
-- name: Check that kube_restore_keep_etcd is applicable
+- name: Check that the existing etcd data can be kept
   ansible.builtin.assert:
     that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
     fail_msg: >-

@@ -32,7 +32,7 @@ CONTAINERD = PackageToRemove(
     "containerd.io", SOURCES, apt.HEADER, "containerd", ("/etc/containerd", "/var/lib/containerd")
 )
 HAPROXY = PackageToRemove(
-    "haproxy", "/etc/haproxy/haproxy.cfg", "backend kube_api", "haproxy", theirs=r"frontend\s+(?!kube_api$)"
+    "haproxy", "/etc/haproxy/haproxy.cfg", "backend kube_api", "haproxy", unmanaged_pattern=r"frontend\s+(?!kube_api$)"
 )
 HELD = Result(0, "containerd.io\thi \t2.3.7-1\n")
 

@@ -64,7 +64,7 @@ CASES = (
         "PodRoutesExist",
         "w1",
         "interface is missing",
-        lambda world: world.facts["w1"]["overlay"].update(own="", routes=[]),
+        lambda world: world.facts["w1"]["overlay"].update(address="", routes=[]),
     ),
     Case(
         "PodRoutesExist",
