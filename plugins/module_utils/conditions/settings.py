@@ -41,6 +41,10 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
         for host, facts in cluster.facts_of(cluster.nodes):
             yield from _manifest_faults(cluster, host, facts.configuration) if facts.configuration else ()
         yield from _setting_faults(cluster)
+        is_encrypted = cluster.objects.encryption not in ("", secret_encryption.IDENTITY)
+        if cluster.inventory and encryption.is_requested(cluster.inventory) and not is_encrypted:
+            message = "encryption at rest is not finished, so etcd may contain unencrypted Secrets"
+            yield Fault(message, state=WARNING, fix="run cluster.yml", harmless=True)
 
 
 def _node_faults(cluster: Cluster) -> Iterator[Fault]:

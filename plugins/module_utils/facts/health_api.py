@@ -27,7 +27,7 @@ from ..core import log_lines, versions
 from ..core.errors import QuorumError
 from ..core.threads import parallel
 from ..host import tcp
-from ..kubeadm import config_facts
+from ..kubeadm import config_facts, secret_encryption
 from .health_model import ApiObjects, FailingObject, NodeHealth, StaleLease
 
 PROBE_FAILED = "E2710"
@@ -81,6 +81,7 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
         stuck_namespaces=stuck_namespaces(of_kind(items, ObjectWithConditions, "Namespace"), now),
         unavailable_apis=unavailable_apis(of_kind(items, ObjectWithConditions, "APIService")),
         unreachable_kubelets=unreachable_kubelets(all_nodes),
+        encryption=secret_encryption.provider_in(of_kind(items, ConfigMap)),
         stored_yaml=config_facts.yaml_texts(of_kind(items, ConfigMap)),
     )
 

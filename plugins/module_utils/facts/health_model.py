@@ -130,6 +130,7 @@ class ApiObjects:
     stuck_namespaces: Sequence[FailingObject] = ()
     unavailable_apis: Sequence[FailingObject] = ()
     unreachable_kubelets: Sequence[str] = ()
+    encryption: str = ""  # see `secret_encryption.recorded_provider`
     stored_yaml: Mapping[str, str] = field(default_factory=dict)  # kubeadm's ConfigMaps
 
 

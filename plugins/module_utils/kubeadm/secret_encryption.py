@@ -20,6 +20,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from ..api.kubectl import FIELD_MANAGER, Kubectl
+from ..api.schema import ConfigMap
 from ..core import paths
 from ..core.disk import Disk
 from . import control_plane_files, drift
@@ -112,7 +113,16 @@ def configured_file(settings: Sequence[str]) -> str:
 
 def recorded_provider(kubectl: Kubectl) -> str:
     """The key name, or IDENTITY, with which all Secrets were verified to be stored. Empty if there is no record."""
-    return ((kubectl.config_map(RECORD, NAMESPACE) or {}).get("data") or {}).get("provider", "")
+    return _provider(kubectl.config_map(RECORD, NAMESPACE) or {})
+
+
+def provider_in(config_maps: Sequence[ConfigMap]) -> str:
+    """`recorded_provider`, given all ConfigMaps of the namespace."""
+    return next((_provider(record) for record in config_maps if record["metadata"]["name"] == RECORD), "")
+
+
+def _provider(record: ConfigMap) -> str:
+    return (record.get("data") or {}).get("provider", "")
 
 
 def record_provider(kubectl: Kubectl, provider: str) -> None:

@@ -106,6 +106,7 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
         "etcd": found["etcd"],
         "uid": "",
         "tokens": None,
+        "encryption": None,
         "admin": found["admin"],
     }
     assert not cluster.etcd_members

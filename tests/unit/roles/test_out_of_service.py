@@ -89,6 +89,8 @@ def run(tmp_path: Path) -> Run:
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     (collection / "roles/upgrade/tasks/kubelet.yml").write_text("- quorum.kubernetes.new_kubelet:\n")
     (collection / "plugins" / "modules").mkdir(parents=True)
+    for directory in ("lookup", "module_utils", "plugin_utils"):
+        (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
     for module in MODULES:
         (collection / "plugins" / "modules" / f"{module}.py").write_text(MODULE.replace("NAME", repr(module)))
 

@@ -57,6 +57,11 @@ def installed(helm: bool, **settings: str) -> Callable[[World], object]:
     return happens
 
 
+def unencrypted(world: World) -> None:
+    world.wanted = world.kept = configuration()
+    world.inventory = site().set("kube_encrypt_secrets", True).inventory
+
+
 CASES = (
     Case(
         "InventoryAgrees",
@@ -66,6 +71,8 @@ CASES = (
         WARNING,
     ),
     Case("InventoryAgrees", "cp2", "kube-apiserver was interrupted", runs_with(unverified=["kube-apiserver"]), WARNING),
+    Case("InventoryAgrees", "", "unencrypted Secrets", unencrypted, WARNING),
+    Case("InventoryAgrees", "cp2", "/etc/policy.json", runs_with(missing_files=["/etc/policy.json"]), WARNING),
     Case("InventoryAgrees", "", "+ maxPods: 60", want(configuration(60)), WARNING),
     Case("InventoryAgrees", "cp2", "kube-scheduler differ", want(VERBOSE, VERBOSE), WARNING),
     Case(
