@@ -225,9 +225,16 @@ def apply_changes(
             raise
 
 
+class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
+    """Keeps the arguments out of syslog. Ansible does not mask a no_log suboption that contains a line break."""
+
+    def log(self, msg: str, log_args: object = None) -> None:
+        super().log("Invoked" if log_args else msg)
+
+
 def main() -> None:
     """Entry point."""
-    module = AnsibleModule(
+    module = Module(
         argument_spec={
             "documents": {"type": "list", "elements": "dict", "required": True},
             "kubelet_extra_args": {"type": "list", "elements": "dict", "default": []},
