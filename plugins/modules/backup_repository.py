@@ -87,7 +87,9 @@ from ..module_utils.host import restic
 def upload(client: restic.Restic, path: str, cluster: str, passphrase: str) -> list[str]:
     """Upload a backup file and apply the retention policy. Return warnings."""
     if not os.path.isfile(path):
-        raise QuorumError("E2355", f"{path} is not a file")
+        raise QuorumError(
+            "E2355", f"{path} is not a file", "set the upload option to the path of a backup on this host"
+        )
     directory = os.path.dirname(os.path.abspath(path))
     try:
         client.initialize()
@@ -121,7 +123,9 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     selected = remote_backups.select(available, params["id"])
     if params["dest"] and not module.check_mode:
         if not os.path.isdir(os.path.dirname(os.path.abspath(params["dest"]))):
-            raise QuorumError("E2367", f"the directory of {params['dest']} does not exist", "create it")
+            raise QuorumError(
+                "E2367", f"the directory of {params['dest']} does not exist", "create the directory, then run again"
+            )
         remote_backups.download(client, selected, os.path.abspath(params["dest"]))
     return {"changed": bool(params["dest"]), "backups": [selected.describe(time.time())], "id": selected.id}
 

@@ -118,7 +118,7 @@ class Steps:
         return {"changed": False, "content": _parse(self.disk.read(PATH)).text}
 
     def install(self) -> Result:
-        text, current = _parse(self.params["content"], "the option content").text, self.disk.read(PATH)
+        text, current = _parse(self.params["content"], "the content option").text, self.disk.read(PATH)
         if current == text:
             return changed([])
         if current:
@@ -187,8 +187,12 @@ class Steps:
             if not remaining:
                 return len(initial)
         reason = log_lines.sanitized(next(filter(None, errors), "the API server reported no error"))
-        problem = f"{len(remaining)} Secrets could not be rewritten, such as {remaining[0]}: {reason}"
-        raise QuorumError("E2592", problem, "let admission webhooks and policies accept the update, then run again")
+        problem = f"{len(remaining)} Secrets could not be rewritten, including {remaining[0]}: {reason}"
+        raise QuorumError(
+            "E2592",
+            problem,
+            "resolve the error and run again; if the update was denied, check admission webhooks and policies",
+        )
 
     def _touch(self, names: list[str]) -> str:
         """Send each Secret an empty patch, for which the API server rewrites it. Returns kubectl's error, if any."""

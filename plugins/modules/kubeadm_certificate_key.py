@@ -72,7 +72,11 @@ def upload(runner: Runner, kubectl: Kubectl, disk: Disk, kubeconfig: str, direct
         command = ["kubeadm", "init", "phase", "upload-certs", "--upload-certs", "--skip-certificate-key-print"]
         result = runner.run([*command, f"--config={path}", f"--kubeconfig={kubeconfig}"], timeout=TIMEOUT_SECONDS)
     if not result.ok:
-        raise QuorumError("E2156", f"the certificates could not be uploaded: {masked(result.reason())}")
+        raise QuorumError(
+            "E2156",
+            f"the certificates could not be uploaded: {masked(result.reason())}",
+            "resolve the error that kubeadm reports, then run again",
+        )
     return key
 
 

@@ -94,7 +94,11 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
     """Initialize this host as the first control plane, unless it is already initialized."""
     init, cluster = (documents.find(params["documents"], f"{kind}Configuration") for kind in ("Init", "Cluster"))
     if init is None or cluster is None:
-        raise QuorumError("E2151", "the documents option must contain an InitConfiguration and a ClusterConfiguration")
+        raise QuorumError(
+            "E2151",
+            "the documents option must contain an InitConfiguration and a ClusterConfiguration",
+            "generate the documents with the kubeadm_documents filter",
+        )
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     host_status = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])

@@ -158,7 +158,11 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     """Join this host to the cluster, unless it has already joined."""
     document = documents.find(params["documents"], "JoinConfiguration")
     if document is None:
-        raise QuorumError("E2151", "the documents option must contain a JoinConfiguration")
+        raise QuorumError(
+            "E2151",
+            "the documents option must contain a JoinConfiguration",
+            "generate the documents with the kubeadm_documents filter",
+        )
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     host_status = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])

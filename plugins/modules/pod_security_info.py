@@ -84,9 +84,9 @@ def run(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:
     if violations and params["fail"]:
         error = QuorumError(
             "E2594",
-            f"pods in these namespaces violate the Pod Security level {level} and could not be recreated:"
+            f"pods in these namespaces violate the Pod Security level {level} and would be rejected if recreated:"
             f" {', '.join(violations)}",
-            f"correct the pods, which --check lists; or run kubectl label namespace NAME {LABEL}=baseline (or"
+            f"fix the pod specs (--check lists them); or run kubectl label namespace NAME {LABEL}=baseline (or"
             " privileged); or set kube_allow_pod_security_violations: true",
         )
         if not check_mode:

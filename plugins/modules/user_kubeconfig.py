@@ -194,7 +194,11 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
     """The result includes the public parts of the kubeconfig, which the action plugin removes."""
     admin_conf = disk.read(params["kubeconfig"])
     if not admin_conf:
-        raise QuorumError("E2650", f"{params['kubeconfig']} is missing", "build the cluster with cluster.yml")
+        raise QuorumError(
+            "E2650",
+            f"{params['kubeconfig']} is missing",
+            "run this on a control plane; if there is no cluster yet, run cluster.yml first",
+        )
     local, public = servers(admin_conf, disk.read(paths.API_SERVER_MANIFEST))
     kubectl = Kubectl(runner, params["kubeconfig"], local, retry_seconds=RETRY_SECONDS)
     result, certificate = reconcile(params, check_mode, kubectl, time.time())

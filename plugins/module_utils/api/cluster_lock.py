@@ -67,7 +67,9 @@ class LockLease:
             if self._write(lease, spec, lock.who):
                 return None
         raise QuorumError(
-            "E2251", f"could not acquire the cluster lock: another process keeps updating the Lease {NAME}", "run again"
+            "E2251",
+            f"could not acquire the cluster lock: another process keeps updating the Lease {NAME}",
+            "wait for other playbook runs and certificate renewals to finish, then run again",
         )
 
     def release(self, run_id: str) -> None:

@@ -17,7 +17,14 @@ def check_repository(inventory: Inventory) -> Iterator[Finding]:
     """Check the URL, the credentials and the retention policy."""
     repository = snapshots.repository(inventory)
     for name, problem in repository.problems() if repository else ():
-        yield about(inventory, "E0730", restic.variable(name), problem, "see docs/backup.md for examples", observed="")
+        yield about(
+            inventory,
+            "E0730",
+            restic.variable(name),
+            problem,
+            "correct the value; see docs/backup.md for examples",
+            observed="",
+        )
 
 
 def check_restore_source(inventory: Inventory) -> Iterator[Finding]:

@@ -95,7 +95,9 @@ def _key_problems(table: object, path: Path = (), pattern: Path = ()) -> Iterato
         elif key not in known:
             yield from _unknown_key_problems(key_path, value, known)
         elif value is not None and (expected := _expected_type(known[key], value)):
-            yield _Problem(_FATAL, key_path, f"must be {expected}, or containerd would not load it", "correct its type")
+            yield _Problem(
+                _FATAL, key_path, f"must be {expected}, or containerd would not load it", "use a value of that type"
+            )
         else:
             yield from _key_problems(value, key_path, (*pattern, key))
 

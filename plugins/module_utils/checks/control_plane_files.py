@@ -60,7 +60,7 @@ def _conflicts(
     elif problem := inventory.sources.get(str(entry.get("src")), Source()).problem:
         yield (
             f"has a src that {problem}",
-            "give src the absolute path of a text file; it may start with {{ inventory_dir }}",
+            "set src to the absolute path of a text file; it may start with {{ inventory_dir }}",
         )
     if len(file["content"].encode(errors="replace")) > MAX_BYTES:
         yield "is larger than 1 MiB", "copy large files with your own playbook"
@@ -114,8 +114,15 @@ def check_files_of_replacements(context: Context) -> Iterator[Finding]:
             by_flag = control_plane_files.files_by_flag(drift.component_settings(first.stored_config.cluster, name))
             for flag, path in by_flag.items():
                 if path in dropped and not (facts.files or {}).get(path, FileState()).fingerprint:
-                    problem = f"is no longer in the inventory, but {name} would start with the cluster's --{flag}"
-                    yield Finding("E1092", path, "", problem, "keep the setting until this host has joined", host)
+                    problem = f"is no longer in the inventory, but {name} still needs it for --{flag}"
+                    yield Finding(
+                        "E1092",
+                        path,
+                        "",
+                        problem,
+                        "keep the file and its flag in the inventory until this host has joined",
+                        host,
+                    )
 
 
 def _file_findings(

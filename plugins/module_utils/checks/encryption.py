@@ -61,7 +61,7 @@ def check_restored_configuration(context: Context) -> Iterator[Finding]:
         differs = any(restored not in ("", fingerprint(user_file, file["content"])) for file in files)
         is_restored = facts.state != NONE and context.inventory.deferred.get("operation") == AFTER_RESTORE
         if is_restored and (differs or (facts.encryption and facts.encryption.encrypts)):
-            problem = "has the keys of the restored Secrets, but the inventory specifies other keys"
+            problem = "contains the keys that decrypt the restored Secrets, but the inventory specifies other keys"
             fix = "use the encryption settings from the time of the backup, and change them after the restore"
             yield Finding("E1094", user_file if differs else PATH, "", problem, fix, host)
 
@@ -97,8 +97,8 @@ def check_key(context: Context) -> Iterator[Finding]:
         key_names["for the Secrets in etcd"] = first.cluster.encryption
     if len(set(key_names.values()) - {""}) > 1:
         keys = ", ".join(f"{log_lines.sanitized(name)} {place}" for place, name in key_names.items() if name)
-        fix = "put the file with the key of the Secrets on all control planes"
-        yield Finding("E1095", PATH, "", f"does not have the same key everywhere: {keys}", fix)
+        fix = "find the version of this file whose key encrypted the Secrets, and copy it to every control plane"
+        yield Finding("E1095", PATH, "", f"has mismatched encryption keys: {keys}", fix)
 
 
 def check_stored_flag(context: Context) -> Iterator[Finding]:
@@ -131,7 +131,13 @@ def check_unset_variable(context: Context) -> Iterator[Finding]:
     """Warn that encryption stays on although the inventory no longer asks for it."""
     if context.purpose == BUILD and _plan(context)["encrypt"] and not encryption.is_requested(context.inventory):
         fix = "set kube_encrypt_secrets: true, or false to decrypt them"
-        yield Finding("W1097", "kube_encrypt_secrets", "", "is not set, so the cluster's Secrets stay encrypted", fix)
+        yield Finding(
+            "W1097",
+            "kube_encrypt_secrets",
+            "",
+            "is not set, but the cluster's Secrets are encrypted and stay encrypted",
+            fix,
+        )
 
 
 RULES = (

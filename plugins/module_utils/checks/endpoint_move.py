@@ -37,7 +37,7 @@ def check_move_confirmed(context: Context) -> Iterator[Finding]:
         yield from _check_all_nodes_move(context, current)
         return
     problem = f"would move from {current} to {desired}, which changes certificates and kubeconfigs"
-    alternative = f"set kube_api_endpoint: '{current}' to keep it"
+    alternative = f"set kube_api_endpoint: '{current}' to keep the current endpoint"
     if new_endpoint.kind == endpoint.LOAD_BALANCER and not any(
         facts.interface_of(address) for facts in context.facts.values()
     ):
@@ -51,7 +51,7 @@ def check_move_confirmed(context: Context) -> Iterator[Finding]:
         )
     if confirmation:
         problem += f"; kube_confirm_endpoint is {confirmation}"
-    fix = f"to move it, run cluster.yml with -e kube_confirm_endpoint={desired}; or {alternative}"
+    fix = f"to move the endpoint, run cluster.yml with -e kube_confirm_endpoint={desired}; or {alternative}"
     yield Finding("E0412", _SUBJECT, "", problem, fix, file=inventory.origin("kube_api_endpoint"))
 
 

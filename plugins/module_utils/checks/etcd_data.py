@@ -61,7 +61,7 @@ def check_single_etcd_cluster(context: Context) -> Iterator[Finding]:
             else:
                 matching_group.append(host)
     if len(groups) > 1:
-        problem = f"run separate etcd clusters: {'; '.join(' and '.join(group) for group in groups)}"
+        problem = f"are split across separate etcd clusters: {'; '.join(' and '.join(group) for group in groups)}"
         fix = f"choose the etcd cluster to keep; on the other hosts move {ETCD_MANIFEST} out of {MANIFESTS}, "
         fix += "then run cluster.yml, which renames their etcd data directories and rejoins them"
         yield Finding("W1040" if context.maintains else "E1031", "control planes", "", problem, fix)

@@ -134,7 +134,11 @@ def check_loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
         by_name = endpoint.is_loopback(host)
         if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
             subject, shown = ("", host) if by_name else ("ansible_host", address)
-            fix = "list it by its routable address" if by_name else "set kube_node_ip to its routable address"
+            fix = (
+                "use the host's routable address in the inventory"
+                if by_name
+                else "set kube_node_ip to its routable address"
+            )
             yield Finding("E0113", subject, shown, "is a loopback address, which other nodes cannot reach", fix, host)
 
 

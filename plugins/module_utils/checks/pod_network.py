@@ -87,7 +87,7 @@ def check_existing_calico(context: Context) -> Iterator[Finding]:
             fix,
         )
     namespace, mode = running.calico, running.vxlan
-    keep_fix = "set kube_network_plugin: none to leave it unchanged"
+    keep_fix = "set kube_network_plugin: none to keep the installed CNI plugin"
     if namespace not in ("", "kube-system"):
         problem = f"is already installed in the namespace {namespace}; this run would install a second copy"
         yield about(inventory, "E0451", "kube_network_plugin", problem, keep_fix)

@@ -22,7 +22,7 @@ _NAME = re.compile(r"([^:]+)(?::([1-9][0-9]{0,4}))?")
 _DOCKER_HUB_ALIASES = ("index.docker.io", "hub.docker.com")
 _PUBLIC_KEYS = ("username", "ca", "client_cert")
 _PEM_MARKER = re.compile(r"-----(BEGIN|END) [A-Z ]+-----")
-_PEM_FIX = "give the PEM text and not a path, for example with lookup('file', PATH)"
+_PEM_FIX = "provide the PEM content instead of a path, for example with lookup('file', PATH)"
 
 Problem = tuple[str, str, str]
 """A code, a message and a fix."""
@@ -57,7 +57,11 @@ def _problems(number: int, name: str, entry: object) -> Iterator[Problem]:
     elif name in _DOCKER_HUB_ALIASES:
         yield "E0720", f"containerd does not pull from {name}", "use docker.io for Docker Hub"
     elif not isinstance(entry, Mapping) or not entry:
-        yield "E0721", f"entry {number} is empty or not a dict", f"give each registry some of {', '.join(KEYS)}"
+        yield (
+            "E0721",
+            f"entry {number} is empty or not a dict",
+            f"configure each registry with one or more of {', '.join(KEYS)}",
+        )
     else:
         yield from _key_problems(name, entry)
         yield from _credential_problems(name, entry)
@@ -71,16 +75,16 @@ def _key_problems(name: str, entry: Mapping[str, object]) -> Iterator[Problem]:
             hint = f"did you mean {similar}? The" if similar else "the"
             yield "E0721", f"key {number} of {name} is unknown", f"{hint} keys are {', '.join(KEYS)}"
         elif not (isinstance(value, str) and value.strip()):
-            yield "E0721", f"{key} of {name} is empty or not a string", "give it a quoted value"
+            yield "E0721", f"{key} of {name} is empty or not a string", "use a non-empty, quoted string"
     for pair in (("username", "password"), ("client_cert", "client_key")):
         for present, absent in (pair, pair[::-1]):
             if present in entry and absent not in entry:
-                yield "E0721", f"{name} has {present} but no {absent}", "give both or neither"
+                yield "E0721", f"{name} has {present} but no {absent}", "set both or neither"
 
 
 def _credential_problems(name: str, entry: Mapping[str, object]) -> Iterator[Problem]:
     if ":" in str(entry.get("username")):
-        yield "E0722", f"username of {name} contains a colon", "give username and password separately"
+        yield "E0722", f"username of {name} contains a colon", "set username and password as separate keys"
     if str(entry.get("password")).lstrip().startswith("$ANSIBLE_VAULT;"):
         yield "E0722", f"password of {name} was not decrypted", "put the tag !vault before the encrypted text"
 
@@ -94,7 +98,11 @@ def _certificate_problems(name: str, entry: Mapping[str, object]) -> Iterator[Pr
     if "CERTIFICATE-----" not in access.client:
         yield "E0723", f"client_cert of {name} is not a PEM certificate", _PEM_FIX
     elif re.search("BEGIN ENCRYPTED|,ENCRYPTED", str(entry["client_key"])):
-        yield "E0723", f"client_key of {name} has a passphrase", "decrypt it with openssl pkey, and use ansible-vault"
+        yield (
+            "E0723",
+            f"client_key of {name} has a passphrase",
+            "decrypt it with openssl pkey, and protect it with ansible-vault instead",
+        )
     elif "PRIVATE KEY-----" not in access.client:
         yield "E0723", f"client_key of {name} is not a PEM private key", _PEM_FIX
     elif not _loads(Access(name, client=access.client)):
@@ -118,7 +126,7 @@ def check_http_mirrors(inventory: Inventory) -> Iterator[Finding]:
         urls = [url for urls in lists for url in map(str, urls) if is_url(url) and url.startswith("http://")]
         servers = {url.split("/")[2].rpartition("@")[2].lower() for url in urls}
         for name in sorted(servers.intersection(inventory.mapping(VARIABLE, host))):
-            problem = f"{name} is a mirror with an http URL, which gets no credentials or certificates"
+            problem = f"{name} is a mirror with an http URL, so its credentials and certificates are not used"
             yield about(inventory, "W0724", VARIABLE, problem, "use https in kube_registry_mirrors", host, observed="")
 
 

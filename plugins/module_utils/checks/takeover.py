@@ -24,7 +24,7 @@ from .findings import Finding
 # Matches CNI plugins in the file names in /etc/cni/net.d.
 _CNI_NAME = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
 _MANIFESTS = "static pod manifests"
-_KEEP_CNI_FIX = "set kube_network_plugin: none to leave it unchanged"
+_KEEP_CNI_FIX = "set kube_network_plugin: none to keep the installed CNI plugin"
 
 
 def check_distribution(context: Context) -> Iterator[Finding]:
@@ -151,7 +151,7 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
             f"is in {log_lines.sanitized(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
             " remove_node.yml do not delete it, and new members are not prevented from starting without data"
         )
-        fix = f"delete it yourself after a reset; or move it to {ETCD_DATA} on each control plane and change dataDir"
+        fix = f"delete it manually after a reset, or move it to {ETCD_DATA} on each control plane and change dataDir"
         yield Finding("W1074", "etcd data", "", problem, fix)
 
 
@@ -199,7 +199,7 @@ def check_shared_load_balancers(context: Context) -> Iterator[Finding]:
             group = (
                 " and remove the hosts from the load_balancer group" if host in context.inventory.load_balancers else ""
             )
-            fix = f"to keep it, set kube_api_endpoint to the address of your own load balancer{group}"
+            fix = f"to keep that configuration, set kube_api_endpoint to the address of your own load balancer{group}"
             yield Finding("E1052", program, "", problem, fix, host)
 
 

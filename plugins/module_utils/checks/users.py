@@ -31,13 +31,13 @@ def check_object_names(inventory: Inventory) -> Iterator[Finding]:
     for name, (kind, pattern) in _OBJECT_NAMES.items():
         if inventory.text(name) and not pattern.fullmatch(inventory.text(name)):
             fix = f"choose one from kubectl get {kind.lower()}s"
-            yield about(inventory, "E0741", name, f"is not the name of one {kind}", fix)
+            yield about(inventory, "E0741", name, f"is not a valid {kind} name", fix)
 
 
 def check_lifetime(inventory: Inventory) -> Iterator[Finding]:
     if users.lifetime_seconds(inventory.text("kube_user_lifetime")) is None:
         fix = "use minutes, hours or days, such as 30m, 8h or 7d"
-        yield about(inventory, "E0742", "kube_user_lifetime", "is not a lifetime from 10m to 365d", fix)
+        yield about(inventory, "E0742", "kube_user_lifetime", "is not a duration between 10m and 365d", fix)
 
 
 RULES: tuple[Rule[Inventory], ...] = (

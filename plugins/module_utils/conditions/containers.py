@@ -58,7 +58,9 @@ def unstarted_static_pods(names: Sequence[str], cluster: Cluster) -> Iterator[Fa
         pods = (facts.cluster and facts.cluster.static_pods) or {}
         for name in sorted(expected - present):
             detail = (name in pods and pods[name].error) or "the kubelet has not started a container for its manifest"
-            yield Fault(f"{name} is not running", (host,), detail=detail)
+            yield Fault(
+                f"{name} is not running", (host,), detail=detail, fix="check the kubelet's log: journalctl -u kubelet"
+            )
 
 
 def invalid_manifests(cluster: Cluster) -> Iterator[Fault]:

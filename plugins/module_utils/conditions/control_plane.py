@@ -147,7 +147,7 @@ def stale_uploads(cluster: Cluster) -> Iterator[Fault]:
     uploads = {host: facts.upload for host, facts in cluster.facts.items() if not isinstance(facts.upload, Unknown)}
     errors = {host: status["error"] for host, status in uploads.items() if status.get("error")}
     for host, error in errors.items():
-        fix = "check the server, kube_backup_repository and its credentials"
+        fix = "check the backup server, kube_backup_repository and its credentials"
         yield Fault("the backup repository cannot be read", (host,), WARNING, error, fix=fix)
     newest = max((status.get("last", 0.0) for status in uploads.values()), default=0.0)
     hours = (cluster.inventory or Inventory({}, {})).number("kube_backup_repository_max_age_hours")

@@ -127,7 +127,8 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
         by_fix: dict[str, dict[str, float]] = {}
         for one in facts.certificates or ():
             if one.get("error"):
-                yield Fault("a certificate cannot be read", (host,), detail=one["error"])
+                fix = "restore the file from a backup, or regenerate it with kubeadm"
+                yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
             else:
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
                 by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
@@ -171,13 +172,14 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
         error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("error")}.get(name)
         if unit is None:
             if host in required_hosts:
-                yield Fault(f"{name} is not installed", (host,))
+                yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")
         elif not unit.ready and (host in required_hosts or unit.enabled):
             when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
             detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
             yield Fault(f"{name} is not running", (host,), detail=detail)
         elif error:
-            yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error))
+            fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}"
+            yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error), fix=fix)
         elif host in required_hosts and not unit.enabled:
             fix = f"run systemctl enable {name}"
             yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)

@@ -41,7 +41,12 @@ def broken_overlay(cluster: Cluster) -> Iterator[Fault]:
         yield Fault("pods cannot reach pods on other nodes", common_hosts(cluster, links), detail=detail)
     if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["mtu_too_large"] if ip in peers]:
         detail = "the MTU of flannel.1 is too large for the underlying network"
-        yield Fault("large packets between pods are lost", common_hosts(cluster, links), detail=detail)
+        yield Fault(
+            "large packets between pods are lost",
+            common_hosts(cluster, links),
+            detail=detail,
+            fix="correct the MTU of the network between these nodes, or lower kube_network_mtu",
+        )
 
 
 def isolated_pods(cluster: Cluster) -> Iterator[Fault]:

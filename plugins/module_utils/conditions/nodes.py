@@ -28,7 +28,12 @@ def unhealthy_nodes(cluster: Cluster) -> Iterator[Fault]:
         if not node["ready"]:
             yield Fault(f"{subject} is NotReady", hosts, detail=node["reason"])
         elif node["pressure"]:
-            yield Fault(f"{subject} is under resource pressure", hosts, detail="; ".join(node["pressure"]))
+            yield Fault(
+                f"{subject} is under resource pressure",
+                hosts,
+                detail="; ".join(node["pressure"]),
+                fix="free up memory, disk space or process IDs on the node; kubectl describe node shows which is low",
+            )
     names = {host: cluster.node_names.get(host, host) for host in cluster.nodes}
     for host in predicates.unregistered_hosts(names, {node["name"] for node in cluster.objects.nodes}):
         yield Fault("the host has no Node object", (host,), fix="restart its kubelet, which registers the node")
@@ -58,7 +63,7 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
         if not (kubeadm := facts.kubeadm):
             continue
         if kubeadm.state == NONE:
-            yield Fault("kubeadm has not run on this host", (host,))
+            yield Fault("kubeadm has not run on this host", (host,), fix="run cluster.yml to join it to the cluster")
         elif kubeadm.state == PARTIAL:
             yield Fault("the node is only partly set up", (host,), detail="; ".join(kubeadm.reasons))
         # The kubelet reads every file in the directory, and runs only one of two pods with the same name.

@@ -43,7 +43,7 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
         yield from _setting_faults(cluster)
         is_encrypted = cluster.objects.encryption not in ("", secret_encryption.IDENTITY)
         if cluster.inventory and encryption.is_requested(cluster.inventory) and not is_encrypted:
-            message = "encryption at rest is not finished, so etcd may contain unencrypted Secrets"
+            message = "encryption at rest is not fully enabled yet, so etcd may contain unencrypted Secrets"
             yield Fault(message, state=WARNING, fix="run cluster.yml", harmless=True)
 
 

@@ -38,5 +38,5 @@ def wait_until(
             return state
         if clock() + interval > deadline:
             prefix = f"{summary} within" if summary else "timed out after"
-            raise QuorumError(code, f"{prefix} {timeout:g} s: {'; '.join(unmet)}", fix)
+            raise QuorumError(code, f"{prefix} {round(timeout, 1):g} s: {'; '.join(unmet)}", fix)
         sleep(interval)

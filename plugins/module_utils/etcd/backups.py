@@ -38,6 +38,7 @@ CONFIGURATION = "kubeadm.yaml"
 PARTS = {FORMAT_1: (MANIFEST, CONFIGURATION, SEALED, SNAPSHOT), FORMAT_2: (MANIFEST, SEALED, ENCRYPTED_SNAPSHOT)}
 SNAPSHOT_PARTS = (MANIFEST, SNAPSHOT)
 
+_CHECK_FILE = "use a complete, unmodified file written by backup.yml or by the snapshot timer"
 USE_ANOTHER_BACKUP = "use another backup, or restore it with the collection version that created it"
 
 # The cluster's PKI, and the client PKI of external etcd.
@@ -117,7 +118,11 @@ def parse_manifest(text: str, cluster: str, expected_format: str) -> Manifest:
     if actual_format != expected_format:
         raise QuorumError("E2353", f"the backup has the unsupported format {actual_format!r}", USE_ANOTHER_BACKUP)
     if name != cluster:
-        raise QuorumError("E2354", f"the backup belongs to the cluster {name}, not to {cluster}")
+        raise QuorumError(
+            "E2354",
+            f"the backup belongs to the cluster {name}, not to {cluster}",
+            "use a backup of this cluster, or correct kube_cluster_name",
+        )
     return manifest
 
 
@@ -166,13 +171,18 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = ()) -> None:
                 fix = "pass it as kube_restore_snapshot, together with an earlier backup in kube_restore_backup"
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)
             if set(members) != set(parts) or not all(member.isfile() for member in members.values()):
-                raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: it contains {sorted(members)}")
+                contents = (
+                    f"expected the files {', '.join(sorted(parts))}; found {', '.join(sorted(members)) or 'none'}"
+                )
+                raise QuorumError("E2355", f"{path} is truncated or has the wrong format: {contents}", _CHECK_FILE)
             for name in sorted(parts):
                 _extract(archive, members[name], os.path.join(directory, name))
     except (tarfile.TarError, OSError, EOFError) as error:
         if isinstance(error, OSError) and error.errno == errno.ENOSPC:
             raise QuorumError("E2346", f"not enough space in {directory} to unpack {path}", "free up space") from error
-        raise QuorumError("E2355", f"{path} is not a backup, or it is truncated: {error}") from error
+        raise QuorumError(
+            "E2355", f"{path} cannot be read as a backup or snapshot archive: {error}", _CHECK_FILE
+        ) from error
 
 
 def _extract(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
@@ -181,4 +191,4 @@ def _extract(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> No
         if source:
             shutil.copyfileobj(source, target)
     if os.path.getsize(path) != member.size:
-        raise QuorumError("E2355", f"{member.name} in the backup is truncated")
+        raise QuorumError("E2355", f"{member.name} in the backup is truncated", _CHECK_FILE)

@@ -33,9 +33,10 @@ class MemberSpec(TypedDict, total=False):
 def peer_url(member: MemberSpec) -> str:
     """A member's peer URL. By default it is built from its address."""
     if not member.get("name") or not (member.get("peer_url") or member.get("address")):
+        entry = ", ".join(f"{key}: {value}" for key, value in member.items() if value) or "empty"
         raise QuorumError(
             "E2330",
-            f"etcd member {dict(member)} needs a name and either peer_url or address",
+            f"the etcd member entry ({entry}) needs a name and either peer_url or address",
             "add the missing keys to this entry of the members option",
         )
     return str(member.get("peer_url") or etcd_peer_url(str(member["address"])))

@@ -75,7 +75,11 @@ def select(available: Sequence[Entry], wanted: str) -> Entry:
     matching = available[-1:] if wanted == LATEST else [one for one in available if one.id.startswith(wanted)]
     if len(matching) != 1:
         problem = f"{wanted!r} matches {len(matching)} of this cluster's {len(available)} backups in the repository"
-        raise QuorumError("E2370", problem, "list them with restore.yml --tags list, and check kube_cluster_name")
+        raise QuorumError(
+            "E2370",
+            problem,
+            "choose a backup ID from restore.yml --tags list; if none is listed, check kube_cluster_name",
+        )
     return matching[0]
 
 

@@ -41,7 +41,9 @@ def require_healthy(member: Member) -> None:
     if not member.healthy:
         reason = member.error or f"it has an active alarm: {', '.join(member.alarms)}"
         raise QuorumError(
-            "E2340", f"{member.label} is not healthy, so its snapshot could be stale or corrupt: {reason}"
+            "E2340",
+            f"{member.label} is not healthy, so its snapshot could be stale or corrupt: {reason}",
+            "run check.yml to find the cause, and repair the member",
         )
 
 

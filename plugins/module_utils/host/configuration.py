@@ -208,4 +208,6 @@ def _desired_file(path: str, content: str, mode: str, owner: str, group: str, va
     try:
         return DesiredFile(path, content, int(mode, 8), owner, group, validate)
     except ValueError as error:
-        raise QuorumError("E2408", f"mode {mode!r} of {path} is not octal") from error
+        raise QuorumError(
+            "E2408", f"mode {mode!r} of {path} is not octal", "use a quoted octal mode, such as '0644'"
+        ) from error

@@ -157,7 +157,11 @@ def _set_attributes(path: str, desired: DesiredFile) -> None:
     try:
         shutil.chown(path, desired.owner, desired.group)
     except LookupError as error:
-        raise QuorumError("E2402", f"the owner of {desired.path} does not exist on this host: {error}") from error
+        raise QuorumError(
+            "E2402",
+            f"the owner of {desired.path} does not exist on this host: {error}",
+            "create the user or group, or choose an existing one",
+        ) from error
     os.chmod(path, desired.mode)
 
 

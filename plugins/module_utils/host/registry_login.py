@@ -48,7 +48,7 @@ def _refuse_manual_configuration(directory: str) -> None:
         raise QuorumError(
             "E2426",
             f"{current.path if is_manual else preferred} was created manually and conflicts with kube_registries",
-            "move the settings to kube_registries and kube_registry_mirrors, then delete it",
+            "move its settings to kube_registries and kube_registry_mirrors, then delete that path from the host",
         )
 
 

@@ -59,9 +59,13 @@ class Repository:
             repository = cls(**json.loads(text))
             problems = [f"{variable(name)} {problem}" for name, problem in repository.problems()]
         except (ValueError, TypeError, AttributeError):
-            raise QuorumError("E2371", "the settings of kube_backup_repository are missing or malformed") from None
+            raise QuorumError(
+                "E2371",
+                "the settings of kube_backup_repository are missing or malformed",
+                "check the kube_backup_repository variables; see docs/backup.md for examples",
+            ) from None
         if problems:
-            raise QuorumError("E2371", problems[0], "correct the variable")
+            raise QuorumError("E2371", problems[0], "correct the value; see docs/backup.md for examples")
         return repository
 
     def to_json(self) -> str:

@@ -105,7 +105,11 @@ def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] =
         members = [member for member in members if f"/{member.name}" not in without]
         for member in members:
             if ".." in member.name.split("/") or not (member.isfile() or member.isdir()):
-                raise QuorumError("E2352", f"the encrypted archive contains an unsafe entry: {member.name}")
+                raise QuorumError(
+                    "E2352",
+                    f"the encrypted archive contains an unsafe entry: {member.name}",
+                    "do not restore this backup; use one from a trusted source",
+                )
         for member in members:
             _write(archive, member, os.path.join(root, member.name))
     return sorted(os.path.join(root, member.name) for member in members if member.isfile())
@@ -140,7 +144,7 @@ def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
         salt, mac, data = (base64.b64decode(sealed[name], validate=True) for name in ("salt", "mac", "data"))
         is_known_format = sealed["format"] == FORMAT
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2351", "the encrypted part of the backup is corrupt") from error
+        raise QuorumError("E2351", "the encrypted part of the backup is corrupt", "use another backup") from error
     if not is_known_format or not hmac.compare_digest(mac, _mac(passphrase, salt, data)):
         raise QuorumError(
             "E2351",
@@ -170,7 +174,11 @@ def _convert(runner: Runner, source: str, target: str, passphrase: str, directio
     argv = ["openssl", *CIPHER, direction, "-in", source, "-out", target]
     result = runner.run(argv, passphrase + "\n", None, timeout)
     if not result.ok:
-        raise QuorumError("E2351", f"openssl could not encrypt or decrypt the backup: {result.reason()}")
+        raise QuorumError(
+            "E2351",
+            f"openssl could not encrypt or decrypt the backup: {result.reason()}",
+            "resolve the error that openssl reports, then run again",
+        )
 
 
 def _mac(passphrase: str, salt: bytes, data: bytes) -> bytes:

@@ -1,6 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The flags of etcd 3.5 to 3.7 and their value types, from embed/config.go and etcdmain/config.go."""
+"""The flags of etcd 3.5 to 3.7 and their value types, from embed/config.go and etcdmain/config.go.
+
+Each entry is `name:type`, with a type from VALUE_TYPES in accepted.py. A flag without a type takes a string.
+"""
 
 from __future__ import annotations
 

@@ -2,9 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The settings that each Kubernetes release accepts. Written by `make release`; do not edit.
 
-A word is a name and, behind a colon, the kind of its value: one of accepted.py, a section of this table, a []list or
-{}map of them, or =one|of|these. A feature gate that cannot be changed any more has its value there. Later releases only
-have what they change; a - stands before what they removed.
+Each section lists configuration fields, flags, feature gates or admission plugins, separated by whitespace:
+
+    name             a string (the default type), or just the name of a feature gate or admission plugin
+    name:type        a scalar type from VALUE_TYPES in accepted.py, or another section for a nested object
+    name:[]type      a list of that type; `[]` alone is a list of strings
+    name:{}type      a map with values of that type; `{}` alone is a map of strings
+    name:=a|b        one of the listed values
+    name:duration?   a duration that may also be null
+    Name:true        a feature gate that is locked to this value (true or false)
+    -name            an entry that this release removed
+
+The oldest release is listed in full. Each later release lists only its changes from the previous one.
 """
 
 from __future__ import annotations

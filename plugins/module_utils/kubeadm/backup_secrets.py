@@ -52,7 +52,7 @@ def managed_files(secrets: bytes) -> list[str]:
 
 
 def restore_missing(secrets: bytes, files: Sequence[str]) -> list[str]:
-    """Write those of the files that this host lacks. An empty file may be left from an interrupted restore."""
+    """Restore the files that this host lacks. An empty file may be left from an interrupted restore."""
     if not os.path.isdir(paths.MANAGED_FILES):  # create it with its original mode
         sealed.unpack(secrets, paths.MANAGED_FILES, without=managed_files(secrets))
     return [written for path in files if not Disk().has_content(path) for written in sealed.unpack(secrets, path)]

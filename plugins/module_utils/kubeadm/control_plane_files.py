@@ -3,7 +3,7 @@
 """Configuration files of the control plane components: their state on a host, and how a change takes effect.
 
 An index on each host records the fingerprint of every file that this collection wrote. It reveals manual changes, and
-tells backups which files to include. A file that leaves the inventory stays on the host, because it may hold a key.
+tells backups which files to include. A file removed from the inventory stays on the host, as it may hold a key.
 """
 
 from __future__ import annotations
@@ -144,7 +144,7 @@ def _mounts(settings: Sequence[str]) -> list[drift.Mount]:
 def reload_flag(path: str, settings: Sequence[str]) -> str:
     """The flag by which an API server with these settings reads and reloads the file, "" if there is none."""
     if any(mount.host_path == path for mount in _mounts(settings)):
-        return ""  # a mount of a single file keeps showing the replaced inode
+        return ""  # a single-file bind mount still points to the old inode
     reloads_keys = drift.flag_value(settings, f"{ENCRYPTION_FLAG}-automatic-reload").lower() == "true"
     flags = (AUTHENTICATION_FLAG, "authorization-config", *([ENCRYPTION_FLAG] if reloads_keys else []))
     return next((flag for flag in flags if files_by_flag(settings).get(flag) == path), "")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Change control plane files so that the change can be rolled back, also by a later run."""
+"""Change control plane files so that the change can be rolled back, even by a later run."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .journal import Journal
 
 
 class FileChange:
-    """The change of the files of one part. The journal has their previous content until the change ends."""
+    """A transaction on one component's files. The journal keeps their previous content for a rollback."""
 
     def __init__(self, disk: Disk, part: str) -> None:
         self._disk = disk

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The program of the renewal timer: renew this control plane's certificates when they are due and it is its turn.
+"""The renewal timer's job: renew this control plane's expiring certificates while holding the cluster lock.
 
 It keeps no state. An interrupted renewal shows as a certificate that is still due, or is newer than its container.
 """
@@ -63,7 +63,7 @@ class Job:
         """Return a line for the journal. `fallback` has the ClusterConfiguration fields to use if the API is down."""
         status = self._certs.status(days)
         if not (status.renew or status.restart):
-            return "No certificate is due."
+            return "No certificate is due for renewal."
         is_urgent = bool(certificates.to_renew(status.certificates, URGENT_DAYS, status.now))
         try:
             # After an interruption, the API may be down until the renewal is finished.
@@ -111,7 +111,7 @@ class Job:
         stale = [name for name in certificates.RELOADING if name in started and not self._certs.has_reloaded(name)]
         readyz = self._kubectl.raw("/readyz")
         return [
-            *(f"{name} does not keep running" for name in crashing),
+            *(f"{name} has not stayed running since its restart" for name in crashing),
             *(f"{name} does not serve its new certificate" for name in stale),
             *([] if readyz.ok else [f"the API is not ready: {readyz.reason()}"]),
         ]
@@ -137,7 +137,7 @@ class Job:
         finally:
             if self._file.held() == lock:
                 self._file.release()
-            with contextlib.suppress(QuorumError):  # it expires
+            with contextlib.suppress(QuorumError):  # an unreleased Lease expires by itself
                 self._lease.release(lock.run_id)
 
     def _take_lease(self) -> list[str]:

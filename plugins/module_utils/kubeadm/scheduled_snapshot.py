@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The program of the snapshot timer: take a snapshot, prune old ones, and upload it with this control plane's keys."""
+"""The snapshot timer's job: take a snapshot, prune old ones, and upload it with this control plane's keys."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from . import backup_secrets
 
 
 def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
-    """Do the job, and yield lines for the journal. The arguments contain paths of keys, but no secrets."""
+    """Take the snapshot, and yield lines for the journal. The arguments contain paths of keys, but no secrets."""
     parser = argparse.ArgumentParser(prog="etcd-snapshot", description="Take a snapshot of an etcd member.")
     for name in ("cluster", "directory", "endpoint", "etcdutl", "ca-cert", "client-cert", "client-key"):
         parser.add_argument(f"--{name}", required=True)
@@ -50,7 +50,11 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
 def _with_external_member(job: Job) -> Job:
     connection = etcd_client.api_server_connection(Disk().read(paths.API_SERVER_MANIFEST))
     if connection is None:
-        raise QuorumError("E2301", f"{paths.API_SERVER_MANIFEST} is missing or names no etcd servers")
+        raise QuorumError(
+            "E2301",
+            f"{paths.API_SERVER_MANIFEST} is missing or has no --etcd-servers flag",
+            "run check.yml, and repair this control plane",
+        )
     endpoints, credentials = connection
     member = snapshots.find_member(etcd_client.HttpGateway(credentials), endpoints)
     return replace(job, endpoint=member.client_urls[0], credentials=credentials)

@@ -50,7 +50,7 @@ _IDENTITY = "      - identity: {}\n"
 
 @dataclass(frozen=True)
 class State:
-    """What facts reveal of the file. `key_name` is empty if the file was edited."""
+    """The file's non-secret state, as reported in facts. `key_name` is empty if the file was edited."""
 
     key_name: str = ""
     encrypts: bool = False
@@ -69,7 +69,7 @@ class Config(NamedTuple):
 
     @property
     def provider(self) -> str:
-        """The value for the record, once all Secrets are stored as this file demands."""
+        """The value for the record, once all Secrets have been rewritten with this file's first provider."""
         return self.key_name if self.encrypts else IDENTITY
 
     @property
@@ -126,7 +126,7 @@ def _provider(record: ConfigMap) -> str:
 
 
 def record_provider(kubectl: Kubectl, provider: str) -> None:
-    """Update the record. Pass "" before Secrets are written in another way."""
+    """Update the record. Pass "" before switching providers."""
     metadata = {"name": RECORD, "namespace": NAMESPACE}
     record = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"provider": provider}}
     options = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MANAGER}"]

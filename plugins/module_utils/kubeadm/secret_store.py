@@ -52,8 +52,12 @@ def require_keys_in_use(store: SecretStore, kubectl: Kubectl, old_config: str, n
     for name, value in store.values() if lost else ():
         if prefix := next((prefix for prefix in lost if value.startswith(prefix.encode())), ""):
             key = prefix.split(":")[-2] if ":" in prefix else "identity"
-            problem = f"the new EncryptionConfiguration removes or changes '{key}', which the Secret {name} needs"
-            raise QuorumError("E2590", problem, "keep it in the file until all Secrets are rewritten with another key")
+            problem = (
+                f"the new EncryptionConfiguration removes or changes '{key}', which is needed to read Secret {name}"
+            )
+            raise QuorumError(
+                "E2590", problem, "keep that entry unchanged until all Secrets are rewritten with another key"
+            )
 
 
 def _keys(config: object) -> Iterator[tuple[str, str]]:

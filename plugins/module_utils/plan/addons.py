@@ -1,6 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The kubelet settings, ports and certificates that add-ons need."""
+"""Plans add-ons, tools and kubelet serving certificates.
+
+Determines the kubelet settings and host ports that add-ons need, and the hosts that install add-ons and tools. Also
+decides which names and IPs may be approved in a kubelet's CSR, so that it cannot impersonate the API or a Service.
+"""
 
 from __future__ import annotations
 

@@ -261,7 +261,7 @@ def test_full_disk_is_not_reported_as_a_corrupt_backup(backup: Backup, tmp_path:
 
 
 def test_missing_file_is_reported(backup: Backup, tmp_path: Path) -> None:
-    with pytest.raises(QuorumError, match=r"E2355 .*none.tar is not a backup"):
+    with pytest.raises(QuorumError, match=r"E2355 .*none.tar"):
         backup.restore(backup=str(tmp_path / "none.tar"))
     assert not (tmp_path / "opened" / "here").exists()
 

@@ -77,7 +77,7 @@ WRONG = [
         both(value("kube_api_vip", "10.0.0.101")),
         "API endpoint",
         "would move from 10.0.0.100:6443 to 10.0.0.101:6443, which changes certificates and kubeconfigs."
-        " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=10.0.0.101:6443; or set",
+        " Fix: to move the endpoint, run cluster.yml with -e kube_confirm_endpoint=10.0.0.101:6443; or set",
         living,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
@@ -86,8 +86,8 @@ WRONG = [
         more_control_planes,
         "API endpoint",
         "10.0.0.11:6443, the address of cp1, so it cannot fail over to the other control planes."
-        " Fix: to move it, run cluster.yml with -e kube_confirm_endpoint=127.0.0.1:8443; or set kube_api_endpoint:"
-        " '10.0.0.11:6443' and kube_allow_single_endpoint: true",
+        " Fix: to move the endpoint, run cluster.yml with -e kube_confirm_endpoint=127.0.0.1:8443; or set"
+        " kube_api_endpoint: '10.0.0.11:6443' and kube_allow_single_endpoint: true",
         began_alone,
         fix=value("kube_confirm_endpoint", "127.0.0.1:8443"),
     ),
