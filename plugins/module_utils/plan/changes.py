@@ -93,15 +93,18 @@ def kubelet_canary(
     There is no canary while a control plane needs repair, because the worker might be unable to renew its Lease.
     If API servers are about to verify kubelet certificates, all other nodes follow the canary, to request theirs.
     """
-    servers = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
-    if any(not server.api_ready or server.running_config.unverified for server in servers):
-        return []
+    servers = {
+        host: facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE
+    }
+    interrupted = [host for host, server in servers.items() if server.running_config.unverified]
+    down = [host for host, server in servers.items() if not server.api_ready]
     nodes = [host for host in inventory.nodes if {drift.KUBELET, drift.KUBELET_FLAGS} & set(changes.get(host, ()))]
     workers = [host for host in nodes if not inventory.is_control_plane(host)]
     canary = sorted(workers, key=lambda host: UNVERIFIED not in changes[host])[:1]
     desired = drift.desired_configuration(documents)
-    needs_certificates = any(drift.starts_verifying_kubelets(server.running_config, desired) for server in servers)
-    return list(dict.fromkeys([*canary, *nodes])) if needs_certificates else canary
+    if nodes and any(drift.starts_verifying_kubelets(server.running_config, desired) for server in servers.values()):
+        return list(dict.fromkeys([*interrupted, *canary, *(host for host in nodes if host not in down)]))
+    return [] if interrupted or down else canary
 
 
 def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
