@@ -19,10 +19,12 @@ options:
       - V(export) only returns the file. Run it with C(no_log).
       - V(install) writes O(content). An existing file with other content is kept under another name.
       - V(verify) waits until this host's API server has loaded the file.
-      - V(switch) makes this host's API server write Secrets as O(encrypt) says, without a restart.
-      - V(rewrite) rewrites Secrets until etcd has all of them in that form. After encrypting, it compacts and
-        defragments etcd until no member's snapshot has an unencrypted Secret. Run it on one control plane.
-      - V(record) takes the place of the last three steps in a cluster that has encrypted since its installation.
+      - V(switch) enables or disables the encryption of new writes on this host's API server, depending on O(encrypt).
+        It needs no restart.
+      - V(rewrite) rewrites the existing Secrets, so that all are stored encrypted, or unencrypted if O(encrypt=false).
+        After encrypting, it compacts and defragments etcd to remove the old values. Run it on one control plane.
+      - V(record) records in the cluster that all Secrets are encrypted. Use it instead of V(verify), V(switch) and
+        V(rewrite) if encryption was enabled when the cluster was created.
     type: str
     choices: [generate, export, install, verify, switch, rewrite, record]
     required: true
@@ -159,7 +161,7 @@ class Steps:
         return self.planned()
 
     def planned(self) -> Result:
-        """The result of this step if it has something to do."""
+        """The change that this step reports, in check mode too."""
         form = "encrypted" if self.params["encrypt"] else "unencrypted"
         steps = {
             "generate": [f"generate a key in {PATH}"],
@@ -175,7 +177,7 @@ class Steps:
         return cluster_facts.own_api_server(self.runner, self.disk, REQUEST_SECONDS)
 
     def _rewrite_secrets(self, config: Config, store: SecretStore) -> int:
-        """Rewrite Secrets until etcd has none in the old form, and return their number."""
+        """Rewrite Secrets until all are stored with the current provider. Returns how many were rewritten."""
 
         def outdated() -> list[str]:
             return [name for name, value in store.values() if not config.is_current(value)]
@@ -195,7 +197,7 @@ class Steps:
         )
 
     def _touch(self, names: list[str]) -> str:
-        """Send each Secret an empty patch, for which the API server rewrites it. Returns kubectl's error, if any."""
+        """Apply an empty patch, which makes the API server rewrite each Secret. Returns kubectl's error, if any."""
         metadata = (dict(zip(("namespace", "name"), name.split("/"))) for name in names)
         stubs = "\n".join(json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": one}) for one in metadata)
         result = self._kubectl.run(["patch", "-f", "-", "--type=merge", "--patch={}"], stubs)

@@ -14,22 +14,22 @@ from .journal import Journal
 
 
 class FileChange:
-    """A transaction on one component's files. The journal keeps their previous content for a rollback."""
+    """Replaces a set of files. The journal keeps a backup of them under `journal_key` until the change is verified."""
 
-    def __init__(self, disk: Disk, part: str) -> None:
+    def __init__(self, disk: Disk, journal_key: str) -> None:
         self._disk = disk
-        self._part = part
+        self._journal_key = journal_key
         self._journal = Journal(disk)
 
     @property
     def is_pending(self) -> bool:
-        return self._part in self._journal.unverified()
+        return self._journal_key in self._journal.unverified()
 
     def begin(self, files: Sequence[File]) -> None:
         """Save the current files, then write the new ones."""
         if files:
             previous = {file["path"]: control_plane_files.read(self._disk, file["path"]) for file in files}
-            self._journal.begin(self._part, json.dumps(previous))
+            self._journal.begin(self._journal_key, json.dumps(previous))
         for file in files:
             control_plane_files.write(self._disk, file)
 
@@ -38,22 +38,22 @@ class FileChange:
         return [file for path in self._previous() if (file := control_plane_files.read(self._disk, path))]
 
     def commit(self) -> None:
-        """Keep the new files, and record them in the index."""
+        """Keep the new files, and record their fingerprints in the host's index of managed files."""
         if self.is_pending:
             control_plane_files.record(self._disk, self.current_files())
-            self.end()
+            self.discard_backup()
 
     def restore(self) -> None:
-        """Write the previous content. A file that did not exist stays, because a flag names it."""
+        """Restore the backup. Newly created files are kept, because the component's flags still refer to them."""
         previous = self._previous()
         for file in filter(None, previous.values()):
             control_plane_files.write(self._disk, file)
         if created := [file for file in self.current_files() if not previous[file["path"]]]:
             control_plane_files.record(self._disk, created)
 
-    def end(self) -> None:
-        """Delete the previous content."""
-        self._journal.end(self._part)
+    def discard_backup(self) -> None:
+        """Remove the saved copies from the journal."""
+        self._journal.end(self._journal_key)
 
     def _previous(self) -> dict[str, File | None]:
-        return dict(json.loads(self._journal.previous(self._part) or "{}"))
+        return dict(json.loads(self._journal.previous(self._journal_key) or "{}"))

@@ -308,7 +308,7 @@ class Host:
             raise QuorumError("E2579", message, fix) from error
         finally:
             if part == RELOAD or self._disk.read(path) == self._journal.previous(part):
-                files.end()
+                files.discard_backup()
                 self._journal.end(part)
 
     def _update_cluster_info(self, desired: Configuration) -> None:
