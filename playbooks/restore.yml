@@ -27,7 +27,7 @@
   vars:
     __purpose: restore
 
-# With --tags list, plays that validate role arguments get no hosts, because Ansible does that regardless of tags.
+# Ansible validates role arguments regardless of tags. With --tags list, the affected plays therefore target no hosts.
 - name: Verify the backup
   hosts: "{{ [] if 'list' in ansible_run_tags else '~^(kube_control_plane|etcd)$' }}"
   gather_facts: false

@@ -1,5 +1,5 @@
 ---
-# Files that must exist before an API server starts with a flag that refers to them. Running control planes get changed
+# Write the files that API server flags refer to, before the API server starts. Running control planes receive changed
 # files in changes.yml, together with their flags.
 
 - name: Distribute the encryption key

@@ -10,10 +10,10 @@ class ModuleDocFragment:
 options:
   repository:
     description:
-      - A restic repository, as JSON text. The key C(url) has the value of C(kube_backup_repository). The keys
-        C(password), C(environment), C(ca_cert), C(ssh_key), C(known_hosts) and C(keep) have the values of
+      - The settings of a restic repository, as a JSON string. C(url) corresponds to C(kube_backup_repository). The keys
+        C(password), C(environment), C(ca_cert), C(ssh_key), C(known_hosts) and C(keep) correspond to the variables
         C(kube_backup_repository_KEY).
-      - It is text, because Ansible would mask every value of a secret dictionary wherever it occurs in the result.
+      - The option is a string because Ansible would mask each value of a C(no_log) dictionary throughout the result.
     type: str
     default: ""
 """

@@ -28,11 +28,11 @@ options:
     type: path
     default: ""
   passphrase:
-    description: Passphrase of O(upload).
+    description: Passphrase that decrypts the file in O(upload).
     type: str
     default: ""
   id:
-    description: The backup to select, as V(latest) or the beginning of its ID.
+    description: The backup to select, either V(latest) or a unique prefix of its ID.
     type: str
     default: ""
   dest:

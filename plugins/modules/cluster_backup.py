@@ -13,7 +13,7 @@ version_added: 0.1.0
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.
-  - The passphrase authenticates all of it, and encrypts all but the manifest.
+  - Everything except the manifest is encrypted with O(passphrase). The whole backup is protected against tampering.
   - The backup includes the API server's EncryptionConfiguration, which is located through the volume mounts of
     its pod. Fails if the API server uses one and the file is missing.
   - The backup gets its final file name only when it is complete. Older backups are then removed; see O(keep).

@@ -53,7 +53,7 @@ options:
     type: path
     required: true
   paths:
-    description: Directories and files to restore from the encrypted part. Existing files are replaced.
+    description: Directories and files to restore from the backup. Existing files are replaced.
     type: list
     elements: path
     default: []
@@ -70,12 +70,13 @@ options:
       - Restores the API server's EncryptionConfiguration to its original path, if the backup has one.
       - If the file on the host differs, V(replace) overwrites it and V(if_missing) keeps it. Use V(if_missing) when the
         etcd data is newer than the backup. In both cases the unused version is saved next to the file.
-      - If this is empty, the file is restored only as a part of O(paths).
+      - If this is empty, the file is restored only if O(paths) or O(managed_files) includes it.
     type: str
     choices: ["", replace, if_missing]
     default: ""
   managed_files:
-    description: Whether to restore the managed control plane files that are missing. Existing ones are kept.
+    description: Whether to restore missing control plane files that this collection manages, such as the audit policy
+      and C(kube_control_plane_files). Existing files are kept.
     type: bool
     default: false
   data_directory:
@@ -261,7 +262,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     """Unpack and verify the backup, restore files, and return the module's result."""
     params, check_mode = module.params, module.check_mode
     target = params["directory"]
-    # Unpack on the target's file system, so that the parts can be renamed. Check mode uses the system's temp directory.
+    # Unpack on the target's file system, so that files can be moved atomically. Check mode uses the temp directory.
     parent = None if check_mode else os.path.dirname(target)
     if parent:
         os.makedirs(parent, mode=0o700, exist_ok=True)

@@ -15,8 +15,8 @@ description:
     that runs it.
   - Each file contains a snapshot and a manifest, but no PKI. A restore takes the PKI from an earlier backup; see
     M(quorum.kubernetes.cluster_restore).
-  - With O(repository), which is for control planes, each snapshot is also uploaded with the PKI as a complete backup.
-    The settings are stored in a file that only root can read.
+  - If O(repository) is set (control planes only), each snapshot is also uploaded with the PKI as a complete backup.
+    The repository settings are stored in a file that only root can read.
 extends_documentation_fragment:
   - quorum.kubernetes.restic
 author: quorum.kubernetes contributors (@quorum-kubernetes)
@@ -37,7 +37,7 @@ options:
     type: path
     default: /var/backups/kubernetes
   cluster:
-    description: Name of the cluster. If it is set, O(service) and O(timer) are optional.
+    description: Name of the cluster, used to generate the units. Required unless O(service) and O(timer) are set.
     type: str
     default: ""
   keep:
@@ -45,7 +45,8 @@ options:
     type: int
     default: 24
   etcd_version:
-    description: Version of the installed etcdutl. It is recorded, so that the plan notices when it is outdated.
+    description: Version of the installed etcdutl. It is stored in the service unit, so that C(cluster.yml) can detect
+      when etcdutl needs an update.
     type: str
     default: ""
   external_etcd:
@@ -58,8 +59,8 @@ options:
     default: ""
   initialize:
     description:
-      - Whether to open O(repository) before new settings are stored, and to create it if it is missing.
-      - Do this on one host at a time.
+      - Whether to test access to O(repository) before storing new settings, and to create it if it is missing.
+      - If enabled, run the task on one host at a time, so that two hosts do not both create the repository.
     type: bool
     default: true
   service:
@@ -133,7 +134,7 @@ def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk)
         host.changes.append(f"create {params['directory']}")
         if not check_mode:
             os.makedirs(params["directory"], mode=0o700)
-    # An outdated CA file is removed first. If the run is killed, the facts then show that the timer is incomplete.
+    # Remove an outdated CA file first. After an interruption, the next run sees that it is missing and writes it.
     is_current = repository and has_same_files(runner, disk.read(ETCD_CA), params["etcd_ca"], repository.password)
     host.remove_files([] if is_current else [disk.path(ETCD_CA)])
     timers.install(timer, host, disk, check_mode)

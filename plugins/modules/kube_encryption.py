@@ -16,8 +16,8 @@ options:
     description:
       - V(generate) creates the file with a new key unless it exists, and returns it. Run it on one control plane, with
         C(no_log).
-      - V(export) only returns the file. Run it with C(no_log).
-      - V(install) writes O(content). An existing file with other content is kept under another name.
+      - V(export) returns the content of the existing file. Run it with C(no_log).
+      - V(install) writes O(content) to the file. If the existing file differs, it is backed up first.
       - V(verify) waits until this host's API server has loaded the file.
       - V(switch) enables or disables the encryption of new writes on this host's API server, depending on O(encrypt).
         It needs no restart.
@@ -30,11 +30,12 @@ options:
     required: true
   encrypt:
     description: >-
-      Whether Secrets are written encrypted. For V(generate), set it only if the cluster has no API server yet.
+      Whether to store Secrets encrypted. With O(step=generate), enable it only for a new cluster, because API servers
+      that have not loaded the key cannot read encrypted Secrets.
     type: bool
     default: false
   content:
-    description: The file from another control plane, for V(install).
+    description: The EncryptionConfiguration exported from another control plane. Used with O(step=install).
     type: str
     default: ''
   timeout:
@@ -62,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 content:
-  description: The file, including the key.
+  description: The EncryptionConfiguration, including the key.
   returned: for the steps generate and export
   type: str
 """

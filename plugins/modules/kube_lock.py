@@ -26,7 +26,7 @@ options:
     type: int
     default: 7200
   shared:
-    description: Record the lock in the Lease even if this host has no renewal timer.
+    description: Also store the lock in the Lease that certificate renewal timers check, even if this host has no timer.
     type: bool
     default: false
   run_id:

@@ -19,7 +19,7 @@ options:
     type: str
     required: true
   days:
-    description: Certificates with fewer days left are renewed.
+    description: Certificates that expire within this many days are renewed.
     type: int
     default: 90
   validity:

@@ -2,7 +2,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Module quorum.kubernetes.kubeadm_config."""
+"""Module quorum.kubernetes.kubeadm_config.
+
+Changes are grouped by part: a unit of configuration that is applied on its own, such as a static pod manifest or a
+ConfigMap. The module option `part` selects which of these to apply.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +65,7 @@ options:
         V(host) includes this step.
       - V(kubelet) changes only this host's kubelet, and does not read or store anything in the cluster. Use it to try a
         setting on a worker before V(host) on the control planes.
-      - V(files) only writes O(files), on a control plane that is yet to be initialized or joined.
+      - V(files) only writes O(files). Use it on a new control plane before C(kubeadm init) or C(kubeadm join).
       - V(unverified) only verifies or rolls back an interrupted change. All other values do that first.
     type: str
     choices: [host, cluster, kubeconfigs, kubelet, files, unverified]
@@ -71,7 +75,7 @@ options:
     type: bool
     default: false
   timeout:
-    description: Seconds to wait for each part.
+    description: Seconds to wait for each changed component to become healthy.
     type: int
     default: 300
 attributes:
@@ -80,7 +84,7 @@ attributes:
     description: Reports what would be changed.
   diff_mode:
     support: full
-    description: Shows the settings that are added and removed, for each part.
+    description: Shows the settings that are added and removed, for each component, file or ConfigMap.
 """
 
 EXAMPLES = r"""
@@ -91,7 +95,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changes:
-  description: For each changed part, the settings that were added (C(+)) and removed (C(-)), or would be.
+  description: The added (C(+)) and removed (C(-)) settings by component, file or ConfigMap, also in check mode.
   returned: success
   type: dict
   sample: {"kube-apiserver": ["+ --profiling=false"]}
@@ -178,7 +182,7 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
         files = with_manifest_changes(host.file_changes(params["files"], running), changes)
         if drift.starts_verifying_kubelets(running, desired) and not check_mode:
             host.wait_for_kubelet_certificates()
-    # New files come first, because new flags may name them.
+    # Write files before changing manifests, because new flags may refer to them.
     parts = dict.fromkeys([*(part for part in files if part not in changes), *changes])
     described = {part: [*changes.get(part, ()), *host.describe(files.get(part, ()))] for part in parts}
     if not check_mode:
@@ -191,7 +195,7 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
 def with_manifest_changes(
     files: Mapping[str, list[File]], manifests_to_change: Container[str]
 ) -> dict[str, list[File]]:
-    """Move files into the change of their component's manifest, so that both take effect in one restart."""
+    """If a component's files and manifest both change, group them so that the component restarts only once."""
     components = {RELOAD: paths.API_SERVER, **{part: name for name, part in RESTART.items()}}
     return {
         components[part] if components.get(part, "") in manifests_to_change else part: part_files

@@ -9,8 +9,8 @@ short_description: List the pods that a default Pod Security level would reject
 version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Has the API server evaluate the existing pods of every namespace without the label
-    C(pod-security.kubernetes.io/enforce), by a server-side dry run of that label.
+  - Checks the existing pods against O(level) in every namespace that does not have the label
+    C(pod-security.kubernetes.io/enforce). To do so, it applies that label in a server-side dry run.
   - Workloads that have no pod at the moment, such as CronJobs, are not evaluated.
 extends_documentation_fragment: [quorum.kubernetes.kube_api]
 options:

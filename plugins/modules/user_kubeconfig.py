@@ -191,7 +191,7 @@ def reconcile(params: Params, check_mode: bool, kubectl: Kubectl, now: float) ->
 
 
 def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
-    """The result includes the public parts of the kubeconfig, which the action plugin removes."""
+    """Run the module. The action plugin builds the kubeconfig from the result's `parts` key, then removes that key."""
     admin_conf = disk.read(params["kubeconfig"])
     if not admin_conf:
         raise QuorumError(

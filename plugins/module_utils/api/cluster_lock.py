@@ -42,7 +42,7 @@ def client(runner: Runner) -> Kubectl:
 
 
 class LockLease:
-    """Writes carry the resourceVersion that was read, so only one of two contenders succeeds."""
+    """The lock's Lease. Updates include the resourceVersion, so only one of two concurrent writers succeeds."""
 
     def __init__(self, kubectl: Kubectl, clock: Callable[[], float] = time.time) -> None:
         self._kubectl = kubectl

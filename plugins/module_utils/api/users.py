@@ -26,7 +26,7 @@ LABEL = "quorum.kubernetes/personal-kubeconfig"
 EXPIRES = "quorum.kubernetes/expires"
 LIFETIME = "quorum.kubernetes/lifetime"
 RBAC = "rbac.authorization.k8s.io"
-#: With the prefix and the suffix, the name must fit the 64 characters of a common name.
+#: The full username, including its prefix and random suffix, must fit in a 64-character X.509 common name.
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._@-]{0,39}")
 #: The minimum of the CSR API, and the controller manager's default maximum.
 MIN_SECONDS, MAX_SECONDS = 600, 365 * 86400
@@ -39,7 +39,10 @@ class Binding(Object, total=False):
 
 @dataclass(frozen=True)
 class Grant:
-    """The access of one certificate. `username` also names the binding. Times are seconds, 0 if unknown."""
+    """The RBAC access granted to one certificate.
+
+    `username` is also the name of the binding. `lifetime` is in seconds and `expires` in epoch seconds; 0 if unknown.
+    """
 
     username: str
     role: str

@@ -21,7 +21,7 @@ from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 from .records import Field
 
-# A file's directory is mounted, so /etc/kubernetes itself would expose the kubeconfigs.
+# The file's whole directory is mounted into the pod. Mounting /etc/kubernetes would expose the kubeconfigs.
 _is_valid_path = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}){2,}")
 _FIELDS = {
     "path": Field(f"a file in a subdirectory of {paths.KUBERNETES}", _is_valid_path, required=True),
@@ -103,7 +103,10 @@ def check_mounted_files(context: Context) -> Iterator[Finding]:
 
 
 def check_files_of_replacements(context: Context) -> Iterator[Finding]:
-    """Check the files of replacement control planes. They join with the stored flags, because changes are postponed."""
+    """Check that a replacement control plane will have the files that its flags refer to.
+
+    It joins with the flags in the kubeadm-config ConfigMap, because inventory changes are applied only after the join.
+    """
     first = context.first_control_plane()
     if first is None or context.purpose != BUILD:
         return

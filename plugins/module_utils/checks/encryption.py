@@ -83,7 +83,7 @@ def check_key_files(context: Context) -> Iterator[Finding]:
 
 
 def check_key(context: Context) -> Iterator[Finding]:
-    """Check that the control planes and the stored Secrets have the same key. A lost key is never replaced."""
+    """Check that all control planes have the key that encrypted the Secrets. A lost key is never regenerated."""
     plan, first = _plan(context), context.first_control_plane()
     if context.purpose not in (BUILD, UPGRADE) or not plan["source"]:
         return
@@ -102,7 +102,10 @@ def check_key(context: Context) -> Iterator[Finding]:
 
 
 def check_stored_flag(context: Context) -> Iterator[Finding]:
-    """Check that kubeadm writes no manifest without the key. A restore can roll back its stored configuration."""
+    """Check that the kubeadm-config ConfigMap sets --encryption-provider-config if Secrets are encrypted.
+
+    Restoring an older backup can remove the flag. kubeadm would then start API servers without the key.
+    """
     first = context.first_control_plane()
     if not (first and first.encryption and first.encryption.encrypts and first.stored_config.cluster):
         return

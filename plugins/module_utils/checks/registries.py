@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks kube_registries. Findings quote only valid names and keys: a typo can put a password anywhere else."""
+"""Checks kube_registries. Messages quote only valid names and keys, because invalid ones may contain a password."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ Problem = tuple[str, str, str]
 def secret_parts(value: object) -> list[object]:
     """The parts of the variable that no finding may contain. Registry names are public: they are in image names."""
     if not isinstance(value, Mapping):
-        return []  # only the type check sees it, and does not quote it
+        return []  # the type check rejects this value without quoting it
     parts: list[object] = []
     for entry in value.values():
         items = entry.items() if isinstance(entry, Mapping) else [("", entry)]
@@ -120,7 +120,7 @@ def _loads(access: Access) -> bool:
 
 
 def check_http_mirrors(inventory: Inventory) -> Iterator[Finding]:
-    """Warn about a private registry that is a mirror with an http URL, to which no credentials are sent."""
+    """Warn if a private registry is used as a mirror over plain HTTP, where its credentials are not sent."""
     for host in inventory.holders(VARIABLE):
         lists = [urls for urls in inventory.mapping("kube_registry_mirrors", host).values() if isinstance(urls, list)]
         urls = [url for urls in lists for url in map(str, urls) if is_url(url) and url.startswith("http://")]

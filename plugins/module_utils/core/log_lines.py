@@ -19,7 +19,7 @@ _ERROR_PATTERNS = (
 )
 # Logs can leak tokens, and passwords in URLs and settings.
 _SECRETS = (
-    (re.compile(r"(' is missing) in '.*"), r"\1"),  # Kubernetes quotes the whole file that lacks a kind
+    (re.compile(r"(' is missing) in '.*"), r"\1"),  # the error about a missing `kind` quotes the whole file
     (re.compile(r"(://(?:[^/\s:@]*:)?)[^/\s]+@"), r"\1…@"),
     (re.compile(r"((?:passw\w*|token|secret|api_?key)\\*[\"']?\s*[=:]\s*|\bbearer\s+)[^\s,;]+", re.IGNORECASE), r"\1…"),
 )

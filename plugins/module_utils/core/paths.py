@@ -26,7 +26,7 @@ KUBELET_INSTANCE_CONFIG = f"{KUBELET}/instance-config.yaml"
 KUBELET_CERTIFICATE = f"{KUBELET}/pki/kubelet-client-current.pem"
 CA_CERTIFICATE = f"{PKI}/ca.crt"
 
-# The files that this collection generates for the API server, and the index of all control plane files.
+# The directory of generated API server files, and the file with the fingerprints of all managed control plane files.
 MANAGED_FILES = f"{KUBERNETES}/quorum"
 AUTHENTICATION_CONFIG = f"{MANAGED_FILES}/authentication.json"
 FILE_INDEX = f"{MANAGED_FILES}/files.json"

@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Write and read backups.
 
-A backup is a tar file. Its part secrets.sealed is encrypted and authenticated, and contains the keys and a copy of the
-manifest. The manifest has the digests of the other parts, so nothing can be changed without the passphrase.
+A backup is a tar file. The file secrets.sealed in it is encrypted and authenticated. It has the keys and a copy of the
+manifest. The manifest has the digests of the other files, so any tampering is detected.
 
-In format 2, only the manifest is plain text. In format 1, the snapshot and the kubeadm configuration are too. It is
-written only into restic repositories, which encrypt it themselves, and could not compress or deduplicate format 2.
+Format 2 encrypts all but the manifest. Format 1 leaves the snapshot and the kubeadm configuration unencrypted. It is
+written only to restic repositories: restic encrypts them itself, and cannot compress or deduplicate encrypted input.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ SCRATCH = ".quorum-backup-"
 
 @dataclass(frozen=True)
 class Backup:
-    """A decrypted backup. `snapshot` is a path, `secrets` a tar archive, and `configuration` is kubeadm's."""
+    """A decrypted backup: the snapshot's path, a tar archive of the secrets, and the kubeadm configuration."""
 
     manifest: backups.Manifest
     snapshot: str
@@ -38,7 +38,7 @@ class Backup:
 
 
 def write(runner: Runner, backup: Backup, path: str, passphrase: str, file_format: str = FORMAT_2) -> backups.Manifest:
-    """Create the file atomically, and return its manifest. Removes the snapshot, so that two copies of it suffice."""
+    """Write the backup atomically and return its manifest. Deletes the input snapshot to limit peak disk usage."""
     with backups.assemble(path, backups.PARTS[file_format], SCRATCH) as parts:
         if file_format == FORMAT_2:
             sealed.encrypt_file(runner, backup.snapshot, parts[ENCRYPTED_SNAPSHOT], passphrase)
@@ -81,7 +81,7 @@ def read(runner: Runner, path: str, directory: str, cluster: str, passphrase: st
 
 
 def change_passphrase(runner: Runner, backup: Backup, old: str, new: str) -> Backup:
-    """The backup with the archives of other hosts, which are encrypted separately, under a new passphrase."""
+    """Return a copy of the backup in which the archives from other hosts are re-encrypted with a new passphrase."""
     archives = {
         name: sealed.seal(runner, sealed.unseal(runner, content.decode(), old), new)
         for name, content in sealed.files(backup.secrets).items()

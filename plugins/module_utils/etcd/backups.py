@@ -104,7 +104,7 @@ def is_in_pki(path: str) -> bool:
 
 
 def format_of(names: Collection[str]) -> str:
-    """The format of a backup with these parts. It may be truncated."""
+    """Detect a backup's format from the names of its files. The list is incomplete if the archive is truncated."""
     return FORMAT_1 if CONFIGURATION in names else FORMAT_2
 
 
@@ -162,7 +162,10 @@ def bundle(path: str, files: Mapping[str, str]) -> None:
 
 
 def unbundle(path: str, directory: str, parts: Sequence[str] = ()) -> None:
-    """Unpack a backup into ``directory``. Raises QuorumError unless it has exactly these parts, or a backup's."""
+    """Unpack an archive into ``directory``.
+
+    Raises QuorumError unless it contains exactly the expected files, which default to those of a backup.
+    """
     try:
         with tarfile.open(path, mode="r:") as archive:
             members = {member.name: member for member in archive.getmembers()}

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Backups in a restic repository. Each restic snapshot has one file: a complete backup in format 1.
+"""Backups in a restic repository. Each restic snapshot contains one complete backup (format 1, see backup_file.py).
 
-Its passphrase is the repository's password, so a restore needs no other secret.
+The backup's passphrase is the repository password, so a restore needs no other secret.
 """
 
 from __future__ import annotations
@@ -46,7 +46,8 @@ def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
     cluster, created = backup.manifest["cluster"], backup.manifest["created"]
     path = os.path.join(os.path.dirname(backup.snapshot), f"{cluster}-{created}.tar")
     backup_file.write(client.runner, backup, path, client.repository.password, backups.FORMAT_1)
-    # Retention applies to each set of tags. So a new cluster with the same name cannot displace the old one's backups.
+    # Retention is applied per set of tags. The CA tag prevents a new cluster with the same name from pruning the old
+    # cluster's backups.
     ca = x509.ca_cert_hash(sealed.read_text(backup.secrets, backups.CA_CERTIFICATE))[-12:]
     client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},ca={ca}", path], "E2368")
 

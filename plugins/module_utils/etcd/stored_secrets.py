@@ -52,7 +52,7 @@ def has_plaintext(snapshot: Iterable[bytes], prefix: str) -> bool:
 def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -> list[str]:
     """Compact etcd and defragment one member at a time, until its snapshot has no unencrypted Secret.
 
-    A member serves no requests while it is defragmented, so the quorum rule treats that like a restart.
+    A member serves no requests during defragmentation, so the same quorum check applies as for a restart.
     """
     steps: list[str] = []
     for member in sorted(membership.query().members, key=lambda member: member.leads):

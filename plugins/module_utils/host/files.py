@@ -116,7 +116,7 @@ def put(desired: DesiredFile, current: CurrentFile) -> None:
 
 
 def remove(path: str) -> None:
-    """Remove a file. Also remove an emptied registry directory, which would disable the default mirrors."""
+    """Remove a file, and its registry directory if now empty: an empty one would disable the default mirrors."""
     os.unlink(path)
     directory = os.path.dirname(path)
     if os.path.dirname(directory).endswith("/certs.d"):

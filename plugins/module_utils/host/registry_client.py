@@ -24,7 +24,7 @@ _CERTIFICATE_ALERT = re.compile(r"ALERT_\w*(CERTIFICATE|UNKNOWN_CA)")
 
 
 class TokenServiceError(ValueError):
-    """The registry names a token service with a different URL scheme than its own."""
+    """The registry and its token service use different URL schemes, such as https and http."""
 
 
 def request(method: str, url: str, access: Access | None, headers: Mapping[str, str], timeout: float) -> Message:

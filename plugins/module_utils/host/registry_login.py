@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Verifies new settings of private registries before they are written to a host.
 
-The probes of a rollout pull only the sandbox image. A wrong password for any other registry would pass them, reach
+Health checks in a rollout pull only the pause image. A wrong password for any other registry would go unnoticed, reach
 every node, and show up later as ImagePullBackOff.
 """
 
@@ -62,7 +62,7 @@ def verify(registries: Sequence[Access], proxy: Mapping[str, str], strict: bool)
         except (OSError, ValueError, http.client.HTTPException) as error:
             reason = log_lines.sanitized(registry_client.rejection(error, access))
             problem = f"cannot log in to the registry {access.name}: {reason}"
-            # containerd would send the password to that service in plain text.
+            # containerd would send the password to the token service in plain text.
             if reason and isinstance(error, registry_client.TokenServiceError):
                 raise QuorumError("E2427", problem, "configure the registry with an https token service") from error
             failure = QuorumError("E2425", problem, "correct its entry in kube_registries, then run again")
@@ -76,5 +76,5 @@ def verify(registries: Sequence[Access], proxy: Mapping[str, str], strict: bool)
 
 
 def _needs_pull_secret(error: Exception) -> bool:
-    """Whether TLS worked and only a password is missing, which pods may provide."""
+    """Whether TLS succeeded but the registry requires credentials, which pods can supply with imagePullSecrets."""
     return isinstance(error, urllib.error.HTTPError) and error.code == HTTPStatus.UNAUTHORIZED

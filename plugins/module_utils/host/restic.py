@@ -42,7 +42,7 @@ _FIX = "check kube_backup_repository, its password and credentials, and that thi
 
 @dataclass(frozen=True, repr=False)
 class Repository:
-    """The values of kube_backup_repository (`url`) and of the variables that start with that name."""
+    """Repository settings. `url` is kube_backup_repository, and the others are kube_backup_repository_FIELD."""
 
     url: str = ""
     password: str = ""
@@ -54,7 +54,7 @@ class Repository:
 
     @classmethod
     def from_json(cls, text: str) -> Repository:
-        """Parse and validate the settings. The preflight checks do not stop every playbook that uses them."""
+        """Parse and validate the settings. Some playbooks get here even if preflight checks found them invalid."""
         try:
             repository = cls(**json.loads(text))
             problems = [f"{variable(name)} {problem}" for name, problem in repository.problems()]

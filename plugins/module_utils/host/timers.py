@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """systemd timers that run a program of this collection: install them, remove them, and tell if they are up to date.
 
-The planner compares the desired `Timer` with the fingerprint in a host's facts, and skips the task if they match.
+Each host's facts include a fingerprint of its timers. If it matches the desired `Timer`, playbooks skip the task.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ from .services import DesiredService
 UNITS = "/etc/systemd/system"
 SETTINGS = "/etc/quorum-timers"
 PUBLIC, PRIVATE = 0o644, 0o600
-#: A comment in a service unit that names a required path. A failed AssertPathExists= would not mark the unit as failed.
+#: Prefix of the comments that list the paths a service needs. AssertPathExists= is not used, because a failed assertion
+#: does not mark the unit as failed.
 REQUIRES = "# Requires "
 
 _TIMER_UNIT = re.compile(r"(quorum-.+)\.timer")
@@ -80,7 +81,7 @@ def timer_unit(description: str, schedule: str, spread: str = "5min") -> str:
 def install(timer: Timer, host: HostConfig, disk: Disk, check_mode: bool) -> None:
     """Write the files that differ, and start the timer. The diff shows only the units."""
     paths = _paths_on(disk, timer.name)
-    # The timer unit is written first and removed last, so that the facts also report an incomplete timer.
+    # Fact gathering finds timers by their timer unit. Write it first, so that a partial installation is detected.
     unit = DesiredFile(paths.timer, timer.timer, validate=("systemd-analyze", "calendar", timer.schedule))
     host.write_files([unit, DesiredFile(paths.service, timer.service)])
     write(paths.program, timer.program, PUBLIC, host, check_mode)

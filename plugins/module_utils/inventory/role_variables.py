@@ -26,7 +26,7 @@ NAMES: dict[str, str] = {
 SNAPSHOT_TIMER = frozenset(
     f"backup_{name}" for name in ("cluster", "directory", "schedule", "snapshot_keep", "external_etcd", "etcd_version")
 )
-"""Variables of the backup role. If one is set, the plan leaves it to the role to compare the snapshot timer."""
+"""Backup role variables that affect the snapshot timer. If one is set, the role always runs to check the timer."""
 
 
 def apply(raw: RawInventory) -> None:

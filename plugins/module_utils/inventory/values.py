@@ -210,7 +210,7 @@ def _to_taints(value: object) -> list[dict[str, object]]:
 
 
 def _to_records(value: object) -> list[dict[str, object]]:
-    """A list of dicts, whose keys the variable's own check validates. The value is not shown: it may be secret."""
+    """Check for a list of dicts. Their keys are validated separately. The value may be secret, so it is not shown."""
     if not isinstance(value, list) or not all(isinstance(item, dict) for item in value):
         raise WrongType("expects a list of dicts", "define it in a YAML file, and start each item with a dash")
     return [_to_dict(item) for item in value]

@@ -28,7 +28,7 @@ def encryption_config_path(runner: Runner, manifest_path: str) -> str:
 
 
 def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes, list[str]]:
-    """An archive of this host's files and the encrypted archives of other hosts, and warnings.
+    """Archive this host's files together with the encrypted archives of other hosts. Return the archive and warnings.
 
     A missing managed file does not prevent a backup, because cluster.yml can write it again.
     """
@@ -52,7 +52,7 @@ def managed_files(secrets: bytes) -> list[str]:
 
 
 def restore_missing(secrets: bytes, files: Sequence[str]) -> list[str]:
-    """Restore the files that this host lacks. An empty file may be left from an interrupted restore."""
+    """Restore missing files. Empty files count as missing, because an interrupted restore can leave them behind."""
     if not os.path.isdir(paths.MANAGED_FILES):  # create it with its original mode
         sealed.unpack(secrets, paths.MANAGED_FILES, without=managed_files(secrets))
     return [written for path in files if not Disk().has_content(path) for written in sealed.unpack(secrets, path)]

@@ -27,7 +27,7 @@ KUBELET = "kubelet"
 
 # In stop order: each component stops before its dependencies.
 COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd")
-# The components that reload their certificates while they run, with the path of the serving pair.
+# The components that reload certificates without a restart, and the base path of their serving certificate and key.
 RELOADING = {"kube-apiserver": f"{paths.PKI}/apiserver", "etcd": f"{paths.PKI}/etcd/server"}
 
 # Name, path, and who uses it: the component to restart after a renewal ("" if none), AUTHORITY (a CA) or KUBELET.

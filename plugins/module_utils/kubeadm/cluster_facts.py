@@ -97,7 +97,7 @@ def local_kubectl(
 
 
 def own_api_server(runner: Runner, disk: Disk, timeout: int) -> Kubectl:
-    """`local_kubectl` for the address in this host's manifest."""
+    """A kubectl client for this host's API server, at the address in its static pod manifest."""
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         problem = f"{paths.API_SERVER_MANIFEST} is missing or has no --advertise-address"

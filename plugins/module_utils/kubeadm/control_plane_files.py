@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Configuration files of the control plane components: their state on a host, and how a change takes effect.
 
-An index on each host records the fingerprint of every file that this collection wrote. It reveals manual changes, and
+Each host has an index file with the fingerprint of every file that this collection wrote. It reveals manual edits, and
 tells backups which files to include. A file removed from the inventory stays on the host, as it may hold a key.
 """
 
@@ -32,7 +32,7 @@ ENCRYPTION_FLAG, AUTHENTICATION_FLAG = "encryption-provider-config", "authentica
 #: Matches the names of flags whose value is a file.
 FILE_FLAG = re.compile(r".+(file|config|filepath-.+|-manifest|-authority|-cert|-key|-bundle)")
 
-# A host's changes are listed by part. File changes belong to one of these parts.
+# Changes are applied in groups called parts. A changed file's part depends on how the new content takes effect.
 WRITE = "files"  # no running component reads the new content
 RELOAD = "reloaded files"  # the API server reloads them
 RESTART = {name: f"{name} files" for name in paths.COMPONENTS}  # the component must restart
@@ -62,7 +62,7 @@ class FileState:
 
 @cache
 def fingerprint(path: str, content: str) -> str:
-    """Identifies a file's content in facts. A user's file may contain a password, so it gets a memory-hard hash."""
+    """Hash a file's content for the facts. User-defined files may contain passwords, so they use scrypt."""
     data = content.encode(errors="surrogateescape")
     if is_inside(path, paths.MANAGED_FILES):
         return hashlib.sha256(data).hexdigest()[:32]
@@ -84,7 +84,7 @@ def index(disk: Disk) -> dict[str, str]:
 
 
 def parse_index(text: str) -> dict[str, str] | None:
-    """None if the index is corrupt."""
+    """Parse the index file into fingerprints by path. Return None if it is corrupt."""
     try:
         entries = json.loads(text or "{}")
     except ValueError:
@@ -120,7 +120,7 @@ def has_manual_change(file: File, state: FileState) -> bool:
 
 
 def files_by_flag(settings: Sequence[str]) -> dict[str, str]:
-    """The host path of each file that a component's flags name, if it is in one of these mounts or in the PKI."""
+    """Map a component's file flags to host paths. Only files in its volume mounts or the PKI directory are included."""
     mounts = {paths.PKI: paths.PKI, **{mount.path: mount.host_path for mount in _mounts(settings)}}
     values = {drift.flag_name(setting): setting.partition("=")[2] for setting in settings}
     return {
@@ -132,7 +132,7 @@ def files_by_flag(settings: Sequence[str]) -> dict[str, str]:
 
 
 def missing(disk: Disk, components: Mapping[str, Sequence[str]]) -> list[str]:
-    """The files that the flags of these static pods name but that do not exist, other than kubeadm's."""
+    """The missing files that static pod flags refer to, excluding the files that kubeadm creates."""
     named = {path for name in paths.COMPONENTS for path in files_by_flag(components.get(name, ())).values()}
     return sorted(path for path in named.difference(paths.ALL_FILES) if not disk.exists(path))
 
@@ -142,7 +142,10 @@ def _mounts(settings: Sequence[str]) -> list[drift.Mount]:
 
 
 def reload_flag(path: str, settings: Sequence[str]) -> str:
-    """The flag by which an API server with these settings reads and reloads the file, "" if there is none."""
+    """The API server flag that refers to this file, if the file is reloaded automatically.
+
+    Otherwise an empty string.
+    """
     if any(mount.host_path == path for mount in _mounts(settings)):
         return ""  # a single-file bind mount still points to the old inode
     reloads_keys = drift.flag_value(settings, f"{ENCRYPTION_FLAG}-automatic-reload").lower() == "true"
@@ -153,7 +156,7 @@ def reload_flag(path: str, settings: Sequence[str]) -> str:
 def changes(
     desired: Sequence[File], current: Mapping[str, FileState], components: Mapping[str, Sequence[str]]
 ) -> dict[str, list[File]]:
-    """The files to write, by part. `components` has the settings of the running static pods."""
+    """Group the files to write by how they take effect (see PARTS). `components` has the running pods' settings."""
     by_part: dict[str, list[File]] = {part: [] for part in PARTS}
     for file in desired:
         state = current.get(file["path"], FileState())
@@ -171,12 +174,15 @@ def _part(path: str, state: FileState, target: FileState, components: Mapping[st
         return WRITE
     if reload_flag(path, components.get(paths.API_SERVER, ())) and state.anonymous == target.anonymous:
         return RELOAD
-    # A shared file changes with its first reader, whose transaction restarts the others too.
+    # A file that several components read is assigned to the first. Applying that change restarts the others too.
     return next((RESTART[name] for name in readers(path, components, is_new=not state.fingerprint)), WRITE)
 
 
 def readers(path: str, components: Mapping[str, Sequence[str]], is_new: bool = False) -> list[str]:
-    """The components whose flags name a file. If none does, those that mount it: another file may refer to it."""
+    """The components that read a file, which are those with a flag that refers to it.
+
+    If there are none and the file already exists, return those that mount it, because another file may refer to it.
+    """
     settings = {name: components.get(name, ()) for name in paths.COMPONENTS}
     naming = [name for name in settings if path in files_by_flag(settings[name]).values()]
     mounting = [name for name in settings if any(is_inside(path, mount.host_path) for mount in _mounts(settings[name]))]

@@ -14,7 +14,7 @@ from .journal import Journal
 
 
 class FileChange:
-    """Replaces a set of files. The journal keeps a backup of them under `journal_key` until the change is verified."""
+    """Replaces a set of files. The old versions are saved in the `Journal` until the change is verified."""
 
     def __init__(self, disk: Disk, journal_key: str) -> None:
         self._disk = disk
@@ -38,7 +38,7 @@ class FileChange:
         return [file for path in self._previous() if (file := control_plane_files.read(self._disk, path))]
 
     def commit(self) -> None:
-        """Keep the new files, and record their fingerprints in the host's index of managed files."""
+        """Keep the new files, and save their fingerprints so that later runs can detect manual edits."""
         if self.is_pending:
             control_plane_files.record(self._disk, self.current_files())
             self.discard_backup()

@@ -1,7 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Record configuration changes on a host, so that a later run can finish, roll back or recognize them."""
+"""Track configuration changes on a host.
+
+A later run uses this state to finish or roll back an interrupted change, and to distinguish the settings that this
+collection applied from manual edits.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..host import files
 
-# Backups stay outside the static pod directory, where the kubelet would run them. reset.yml removes them.
+# Keep backups out of the static pod directory, or the kubelet would run them as pods. reset.yml removes them.
 PREVIOUS = f"{paths.KUBEADM_SCRATCH}/quorum-previous"
 APPLIED = f"{paths.KUBEADM_SCRATCH}/quorum-applied.json"
 

@@ -1,6 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Change one part of a host, such as a static pod or the kubelet; verify it; and roll it back if it fails."""
+"""Apply a configuration change to a host, verify it, and roll it back if it fails.
+
+Changes are applied one part at a time. A part is a unit of configuration, such as a static pod manifest, a kubelet
+file, a ConfigMap or a group of control plane files.
+"""
 
 from __future__ import annotations
 
@@ -128,7 +132,7 @@ class Host:
         return "verified"
 
     def file_changes(self, files: Sequence[File], running: drift.Running) -> dict[str, list[File]]:
-        """The files that differ on this host, by part. Raises QuorumError if one would make Secrets unreadable."""
+        """Group the changed files by part. Raises QuorumError if a change would make Secrets unreadable."""
         api_server = running.components.get(paths.API_SERVER, ())
         key_file = control_plane_files.files_by_flag(api_server).get(control_plane_files.ENCRYPTION_FLAG)
         for file in (file for file in files if file["path"] == key_file):
@@ -197,7 +201,7 @@ class Host:
         wait_until(pending, list, min(ENDPOINT_SECONDS, self._timeout), "E2575", fix, 1.0, self._clock, self._sleep)
 
     def wait_for_kubelet_certificates(self) -> None:
-        """Wait until all kubelets serve a certificate of the cluster CA."""
+        """Wait until the kubelets of all Ready nodes serve a certificate signed by the cluster CA."""
 
         def pending() -> list[str]:
             return kubelet_tls.untrusted(Kubectl(self._runner).nodes(), self._disk.path(paths.CA_CERTIFICATE))[:3]
@@ -234,7 +238,7 @@ class Host:
 
     @contextlib.contextmanager
     def _transaction(self, part: str, path: str, files: Sequence[File] = ()) -> Iterator[None]:
-        """Save the file at `path`, if any, and write `files`. Both are rolled back if the block fails."""
+        """Back up the file at `path`, if given, and write `files`. Roll everything back if the `with` block fails."""
         self._journal.begin(part, self._disk.read(path) if path else "")
         try:
             self._files_of(part).begin(files)

@@ -60,7 +60,7 @@ class Certs:
         restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
         if control_plane and not renew:
             restart = certificates.to_restart(host_certs, self.start_times())
-            if self._disk.exists(paths.RENEWAL_TIMER):  # the timer leaves these components running
+            if self._disk.exists(paths.RENEWAL_TIMER):  # the timer relies on etcd and the API server reloading
                 restart = [name for name in restart if not (name in certificates.RELOADING and self.has_reloaded(name))]
         return Status(host_certs, now, renew, restart)
 

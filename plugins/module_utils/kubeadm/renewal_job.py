@@ -3,7 +3,8 @@
 
 """The renewal timer's job: renew this control plane's expiring certificates while holding the cluster lock.
 
-It keeps no state. An interrupted renewal shows as a certificate that is still due, or is newer than its container.
+The job is stateless. It detects an interrupted renewal from certificates that are still due for renewal, or that were
+written after the container that uses them started.
 """
 
 from __future__ import annotations
@@ -23,11 +24,11 @@ from ..core.runner import Runner, SubprocessRunner, run_checked
 from ..core.waiter import wait_until
 from . import certificates, disk_facts, documents, renewal
 
-#: With fewer days left, expiry is a greater risk than a renewal on an unhealthy cluster.
+#: Certificates that expire within this many days are renewed even if the cluster is unhealthy.
 URGENT_DAYS = 7
 QUEUE_SECONDS = 2 * run_lock.TIMER_SECONDS
 STEP_SECONDS = 150
-#: Without an API, etcd may have no quorum until the other hosts' timers have run, up to five minutes later.
+#: The timeout if the API is down. etcd may lack quorum until the other hosts' timers run, up to five minutes later.
 RECOVERY_SECONDS = 420
 #: How long a restarted container must keep running.
 SETTLE_SECONDS = 5
@@ -36,7 +37,7 @@ FIX = "run check.yml to find the cause, then renew_certs.yml"
 
 
 class PostponedError(Exception):
-    """A playbook holds the cluster lock. The argument is its user."""
+    """A playbook holds the cluster lock. The exception's argument identifies the holder."""
 
 
 class Job:
@@ -60,7 +61,7 @@ class Job:
         self._node = disk_facts.read(disk).node_name
 
     def run(self, days: int, fallback: dict[str, str]) -> str:
-        """Return a line for the journal. `fallback` has the ClusterConfiguration fields to use if the API is down."""
+        """Renew if due, and return a log line. `fallback` has ClusterConfiguration fields for when the API is down."""
         status = self._certs.status(days)
         if not (status.renew or status.restart):
             return "No certificate is due for renewal."
@@ -95,7 +96,7 @@ class Job:
             raise QuorumError("E2546", "the kubelet is not running, so a stopped component would not restart", FIX)
 
     def _without_standby(self) -> list[str]:
-        """Components whose only Ready replica is on this host. A faulty renewal must not spread to the last one."""
+        """Report replicated components whose last Ready replica is on this host. A failed renewal would stop it."""
         problems = []
         for name in (name for name in certificates.COMPONENTS if name not in certificates.RELOADING):
             replicas = self._kubectl.pods("kube-system", f"tier=control-plane,component={name}")
@@ -105,7 +106,7 @@ class Job:
 
     def _unverified(self) -> list[str]:
         started = self._certs.start_times()
-        # A component that crashes at startup is also running for a moment.
+        # Require a minimum uptime, because a container in a crash loop also appears to be running briefly.
         settled = {name: since for name, since in started.items() if self._clock() - since >= SETTLE_SECONDS}
         crashing = certificates.missing_components(self._certs.status(0).certificates, settled)
         stale = [name for name in certificates.RELOADING if name in started and not self._certs.has_reloaded(name)]

@@ -14,9 +14,9 @@ from . import renewal_job
 DESCRIPTION = "Renew the Kubernetes control plane certificates"
 
 
-@lru_cache(maxsize=1)  # the plan asks once for each control plane
+@lru_cache(maxsize=1)  # called with the same arguments for every control plane
 def build(schedule: str, days: int, validity: str, algorithm: str) -> timers.Timer:
-    """The service has no sandbox: it needs the CA keys, the container runtime and systemctl."""
+    """Build the timer. Its service is not sandboxed, as it needs the CA keys, the container runtime and systemctl."""
     name = paths.RENEWAL_UNIT
     service = f"""# Ansible managed
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The snapshot timer's job: take a snapshot, prune old ones, and upload it with this control plane's keys."""
+"""The snapshot timer's job: take an etcd snapshot, prune old ones, and optionally upload the new one with the PKI."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from . import backup_secrets
 
 
 def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
-    """Take the snapshot, and yield lines for the journal. The arguments contain paths of keys, but no secrets."""
+    """Take the snapshot, and yield log lines. The arguments contain paths to keys, but no secrets."""
     parser = argparse.ArgumentParser(prog="etcd-snapshot", description="Take a snapshot of an etcd member.")
     for name in ("cluster", "directory", "endpoint", "etcdutl", "ca-cert", "client-cert", "client-key"):
         parser.add_argument(f"--{name}", required=True)

@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The EncryptionConfiguration for kube_encrypt_secrets, and the record of how the Secrets in etcd are stored.
+"""The EncryptionConfiguration for kube_encrypt_secrets, and the ConfigMap that tracks the encryption status.
 
 The file always lists both providers, secretbox and identity, so every API server can read every Secret at every
 stage, and after the restore of any backup. Only their order changes: the first provider is used for writing.
 
-The record is a ConfigMap, so that a restore rolls it back together with the Secrets that it describes.
+The ConfigMap quorum-encryption records which provider all Secrets are stored with. Because it is in etcd, a restore
+rolls it back together with the Secrets.
 """
 
 from __future__ import annotations
@@ -69,7 +70,7 @@ class Config(NamedTuple):
 
     @property
     def provider(self) -> str:
-        """The value for the record, once all Secrets have been rewritten with this file's first provider."""
+        """The provider to record in the ConfigMap once all Secrets have been rewritten with this configuration."""
         return self.key_name if self.encrypts else IDENTITY
 
     @property
@@ -89,7 +90,7 @@ def new_key() -> str:
 
 
 def parse(text: str) -> Config | None:
-    """The configuration, or None unless this module wrote the text, comments and empty lines aside."""
+    """Parse the file. Return None if it differs from the generated format, ignoring comments and empty lines."""
     candidates = (Config(key, encrypts) for key in re.findall(r"secret: (\S+)", text) for encrypts in (True, False))
     return next((config for config in candidates if _COMMENT.sub("", config.text) == _COMMENT.sub("", text)), None)
 
@@ -112,12 +113,12 @@ def configured_file(settings: Sequence[str]) -> str:
 
 
 def recorded_provider(kubectl: Kubectl) -> str:
-    """The key name, or IDENTITY, with which all Secrets were verified to be stored. Empty if there is no record."""
+    """Read from the ConfigMap which key encrypts all Secrets: IDENTITY if they are unencrypted, empty if unknown."""
     return _provider(kubectl.config_map(RECORD, NAMESPACE) or {})
 
 
 def provider_in(config_maps: Sequence[ConfigMap]) -> str:
-    """`recorded_provider`, given all ConfigMaps of the namespace."""
+    """Like `recorded_provider`, but uses ConfigMaps that were already fetched from kube-system."""
     return next((_provider(record) for record in config_maps if record["metadata"]["name"] == RECORD), "")
 
 
@@ -126,7 +127,7 @@ def _provider(record: ConfigMap) -> str:
 
 
 def record_provider(kubectl: Kubectl, provider: str) -> None:
-    """Update the record. Pass "" before switching providers."""
+    """Store the provider in the ConfigMap. Pass "" to mark it as unknown before switching providers."""
     metadata = {"name": RECORD, "namespace": NAMESPACE}
     record = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"provider": provider}}
     options = ["--server-side", "--force-conflicts", f"--field-manager={FIELD_MANAGER}"]

@@ -46,7 +46,7 @@ def require_keys_in_use(store: SecretStore, kubectl: Kubectl, old_config: str, n
     """
     try:
         old_keys, new_keys = (set(_keys(config)) for config in kubectl.yaml_to_json([old_config, new_config]))
-    except QuorumError:  # not passed on, because kubectl quotes the file; the API server rejects an invalid one
+    except QuorumError:  # ignored: kubectl's error may quote keys, and the API server rejects an invalid file
         return
     lost = {prefix for prefix, _secret in old_keys - new_keys}
     for name, value in store.values() if lost else ():

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The desired state of the snapshot timer, for the module etcd_snapshot_timer and for the plan."""
+"""The desired state of the snapshot timer. etcd_snapshot_timer installs it, and plan/snapshots.py checks for drift."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ SystemCallFilter=@system-service
 UMask=0077
 """
 _LOCAL_ACCESS = "CapabilityBoundingSet=\nProtectHome=yes"
-# Managed files may have any path and owner. Temporary files with keys stay in memory.
+# Uploads must read control plane files with any path and owner. TMPDIR is under /run to keep keys off the disk.
 _UPLOAD_ACCESS = f"""\
 CapabilityBoundingSet=CAP_DAC_READ_SEARCH
 ProtectHome=read-only

@@ -430,7 +430,7 @@ class _Planner:
         return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
 
     def _security_groups(self, host: str, action: str) -> dict[str, bool]:
-        """The groups of a control plane for files, Pod Security and encryption."""
+        """The dynamic host groups that select this control plane for the file, Pod Security and encryption plays."""
         steps = self.encryption
         is_source = host == steps["source"] and (steps["generate"] or bool(steps["copy_to"]))
         has_postponed_changes = any(name not in self.changing for name in self.changes)

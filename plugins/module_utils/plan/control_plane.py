@@ -43,7 +43,7 @@ def files(inventory: Inventory) -> list[File]:
 
 
 def additions(inventory: Inventory, component: str, has_encryption_key: bool = False) -> Additions:
-    """The flags and mounts that the features add to a component."""
+    """The flags and mounts that a component needs for hardening, auditing, OIDC, encryption and user-defined files."""
     flags = hardening.flags(inventory, component)
     directories = dict.fromkeys(_user_directories(inventory, component), True)
     if component != API_SERVER:

@@ -24,7 +24,7 @@ def settings(inventory: Inventory) -> Renewal:
 
 
 def timer_differs(inventory: Inventory, host: str, facts: HostFacts | None) -> bool:
-    # restore.yml continues with an invalid value, which reads as unset and would remove the timer.
+    # restore.yml tolerates invalid values and treats them as unset. That must not cause the timer to be removed.
     is_invalid = inventory.invalid & {"kube_renew_schedule", "kube_renew_days"}
     if facts is None or is_invalid or not inventory.is_control_plane(host):
         return False

@@ -18,7 +18,7 @@ from .model import Etcd
 
 
 def repository(inventory: Inventory) -> restic.Repository | None:
-    """The restic repository, not validated. A value that YAML has misread becomes null."""
+    """The unvalidated repository settings. Values that JSON cannot represent, such as YAML dates, become None."""
     values = {one.name: inventory.value(restic.variable(one.name)) for one in fields(restic.Repository)}
     return restic.Repository(**json.loads(json.dumps(values, default=lambda _value: None))) if values["url"] else None
 

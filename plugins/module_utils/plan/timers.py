@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decides whether a host's systemd timer needs a task."""
+"""Compares a host's systemd timer with its desired state."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@
     name: quorum.kubernetes.backup
     tasks_from: restic
 
-# One host selects for all, because a timer may upload a newer backup at any moment.
+# Query once, so that all hosts restore the same backup even if a timer uploads a newer one in the meantime.
 - name: List | Query the repository
   quorum.kubernetes.backup_repository:
     repository: "{{ quorum_backup_repository }}"

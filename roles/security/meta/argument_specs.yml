@@ -8,7 +8,7 @@ argument_specs:
         description: Whether Secrets are stored encrypted.
       security_new_cluster: &new_cluster
         type: bool
-        description: Whether this run installs the cluster, which then encrypts from its first write.
+        description: Whether this run creates the cluster. If so, Secrets are encrypted from the start.
       security_timeout:
         type: int
         default: 300
@@ -21,7 +21,8 @@ argument_specs:
         description: The control plane that has or generates the key. It must be in the play.
       security_generate_key:
         type: bool
-        description: Whether that host generates a key if it has none. Never set it for a cluster that has lost its key.
+        description: Whether to generate a key if C(security_key_source) has none. Never enable it to replace a lost
+          key.
       security_new_cluster: *new_cluster
   pod_security:
     short_description: Check running pods against a Pod Security level
