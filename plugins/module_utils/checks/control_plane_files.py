@@ -81,7 +81,9 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
         for file in () if host in context.delegates or facts.running_config.unverified else files:
             if control_plane_files.has_manual_change(file, (facts.files or {}).get(file["path"], FileState())):
                 problem = "was created or edited manually, and this run would overwrite it"
-                yield Finding("E1091", file["path"], "", problem, "update the inventory to match the file", host)
+                is_generated = is_inside(file["path"], paths.MANAGED_FILES)
+                variables = "kube_audit_policy, kube_oidc or a file of your own" if is_generated else VARIABLE
+                yield Finding("E1091", file["path"], "", problem, f"move the changes into {variables}", host)
 
 
 def check_mounted_files(context: Context) -> Iterator[Finding]:

@@ -112,9 +112,12 @@ def check_unused_vars_files(raw: RawInventory) -> Iterator[Finding]:
             unmatched.append(one.file)
             continue
         problem = f"applies to no host because no group is named {one.owner}, but sets {', '.join(one.variables)}"
-        fix = f"add [{one.owner}:children] with kube_control_plane and kube_node, or move it into group_vars/all"
+        fix = (
+            f"move the file into group_vars/all, or add [{one.owner}:children] with kube_control_plane and kube_node; "
+            f"or add {one.owner} to kube_own_groups if the file is not meant for this cluster"
+        )
         blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(one.owner) else IF_CLUSTER_IS_NEW
-        yield Finding("E0926", one.file, "", problem, f"{fix}; or add {one.owner} to kube_own_groups", blocks=blocks)
+        yield Finding("E0926", one.file, "", problem, fix, blocks=blocks)
     if unmatched:
         fix = "rename or remove these files, or add the names to kube_own_groups"
         yield Finding("W0927", ", ".join(unmatched), "", "ignored because no group or host has that name", fix)

@@ -86,7 +86,7 @@ class SubprocessRunner:
                 check=False,
             )
         except subprocess.TimeoutExpired:
-            return Result(RC_TIMEOUT, "", f"{argv[0]} timed out after {round(timeout, 2):g} s")
+            return Result(RC_TIMEOUT, "", f"{argv[0]} timed out after {round(timeout or 0, 2):g} s")
         except OSError as error:
             return Result(RC_NOT_FOUND, "", f"{argv[0]}: {error.strerror or error}")
         return Result(proc.returncode, proc.stdout.decode(errors="replace"), proc.stderr.decode(errors="replace"))

@@ -74,13 +74,12 @@ def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS)
 def select(available: Sequence[Entry], wanted: str) -> Entry:
     """The newest backup, or the only one whose ID starts with `wanted`."""
     matching = available[-1:] if wanted == LATEST else [one for one in available if one.id.startswith(wanted)]
+    if not available:
+        fix = "check kube_cluster_name and kube_backup_repository"
+        raise QuorumError("E2370", "the repository has no backups of this cluster", fix)
     if len(matching) != 1:
-        problem = f"{wanted!r} matches {len(matching)} of this cluster's {len(available)} backups in the repository"
-        raise QuorumError(
-            "E2370",
-            problem,
-            "choose a backup ID from restore.yml --tags list; if none is listed, check kube_cluster_name",
-        )
+        problem = f"{'more than one' if matching else 'no'} backup has an ID that starts with {wanted!r}"
+        raise QuorumError("E2370", problem, "run restore.yml --tags list, and choose an ID")
     return matching[0]
 
 
