@@ -13,9 +13,8 @@ from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
-from tests.support.registry_pki import Identity, issue
-
 from tests.support import token_service
+from tests.support.registry_pki import Identity, issue
 
 AUDIENCE = "kubernetes"
 
