@@ -42,7 +42,8 @@ options:
 attributes:
   check_mode:
     support: partial
-    description: Lists and selects, but transfers nothing. With O(upload), only validates the settings.
+    description: Can run in check mode.
+    details: Lists and selects, but transfers nothing. With O(upload), only validates the settings.
   diff_mode:
     support: none
     description: Returns no diff.
