@@ -9,6 +9,6 @@ scenario:
     - syntax
     - create
     - converge
-    - verify ../../tests/clusters/bad_changes/test_wrong_settings.py
-    - verify ../../tests/clusters/bad_changes/test_partial_runs.py
+    - verify ../../tests/clusters/bad_changes/wrong_settings
+    - verify ../../tests/clusters/bad_changes/partial_runs
     - destroy

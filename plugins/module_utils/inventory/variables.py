@@ -657,7 +657,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_backup_repository_environment",
             "dict",
             {},
-            "Environment variables for restic, such as `AWS_ACCESS_KEY_ID` or `RESTIC_REST_USERNAME`.",
+            "Environment variables for restic, such as `{AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: key}`.",
             secret=True,
             needed_by="control_planes",
         ),

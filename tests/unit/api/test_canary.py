@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api import canar
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import tcp
-from ansible_collections.quorum.kubernetes.tests.unit.api.test_transaction import content, settle
+from ansible_collections.quorum.kubernetes.tests.unit.api.test_transaction import content, reconcile
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, KilledError, daemon_set
 
 
@@ -31,14 +31,14 @@ def cluster(monkeypatch):
 def test_the_canary_is_a_worker_if_there_is_one(cluster, control_planes, node):
     cluster.control_planes = set(control_planes.split())
     with pytest.raises(QuorumError, match="E2763"):
-        settle(cluster, cni("crashes"))
+        reconcile(cluster, cni("crashes"))
     assert cluster.disrupted == {node}
 
 
 def test_a_ready_pod_that_cuts_its_node_off_is_rolled_back(cluster):
     before = content(cluster)
     with pytest.raises(QuorumError, match=r"E2763 node n2 .*network_verify_traffic=false"):
-        settle(cluster, cni("isolating"))
+        reconcile(cluster, cni("isolating"))
     assert (cluster.disrupted, content(cluster)) == ({"n2"}, before)
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v1")
 
@@ -47,21 +47,21 @@ def test_a_ready_pod_that_cuts_its_node_off_is_rolled_back(cluster):
 def test_a_canary_that_a_killed_run_left_cut_off_is_no_excuse(cluster, seconds):
     before, cluster.kill_at = content(cluster), cluster.now + seconds
     with pytest.raises(KilledError):
-        settle(cluster, cni("isolating"))
+        reconcile(cluster, cni("isolating"))
     with pytest.raises(QuorumError, match="E2763 node n2"):
-        settle(cluster, cni("isolating"))
+        reconcile(cluster, cni("isolating"))
     assert (cluster.disrupted, content(cluster)) == ({"n2"}, before)
 
 
 def test_a_good_change_leaves_no_probe_pod(cluster):
-    settle(cluster, cni("v2"))
+    reconcile(cluster, cni("v2"))
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
     assert content(cluster) == content(Cluster(*cni("v2")))
 
 
 def test_a_network_that_was_unreachable_before_does_not_block_a_change(cluster, monkeypatch):
     monkeypatch.setattr(tcp, "connect", lambda *_address: "timed out")
-    assert len(settle(cluster, cni("v2"))["warnings"]) == 1
+    assert len(reconcile(cluster, cni("v2"))["warnings"]) == 1
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v2")
 
 
@@ -73,7 +73,7 @@ def test_one_failed_request_does_not_turn_the_probe_off(cluster, monkeypatch):
 
     monkeypatch.setattr(cluster, "run", flaky)
     with pytest.raises(QuorumError, match="E2763 node n2"):
-        settle(cluster, cni("isolating"))
+        reconcile(cluster, cni("isolating"))
     assert (errors, cluster.disrupted) == ([], {"n2"})
 
 
@@ -86,16 +86,16 @@ def test_a_canary_node_that_goes_down_stops_the_rollout(cluster, monkeypatch):
 
     monkeypatch.setattr(cluster.kubectl, "delete", fatal)
     with pytest.raises(QuorumError, match="E2763 node n2"):
-        settle(cluster, cni("crashes"), verify_traffic=False)
+        reconcile(cluster, cni("crashes"), verify_traffic=False)
     assert cluster.disrupted <= {"n2"}
 
 
 def test_a_node_that_stays_cut_off_after_the_rollback_is_reported(cluster, monkeypatch):
     monkeypatch.setattr(tcp, "connect", lambda node, _port: "timed out" if node in cluster.disrupted else "")
     with pytest.raises(QuorumError, match="E2767 node n2"):
-        settle(cluster, cni("isolating"))
+        reconcile(cluster, cni("isolating"))
 
 
 def test_the_probe_can_be_turned_off(cluster):
-    settle(cluster, cni("isolating"), verify_traffic=False)
+    reconcile(cluster, cni("isolating"), verify_traffic=False)
     assert cluster.images() == dict.fromkeys(cluster.nodes, "isolating")

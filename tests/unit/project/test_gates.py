@@ -125,7 +125,8 @@ def test_every_scenario_is_a_gate_and_has_its_folder() -> None:
 
 def test_what_takes_long_or_wants_other_machines_or_tools_runs_only_when_it_is_named() -> None:
     usual = {one.name for one in gates.select([])}
-    asked_for = {"controller", "newest", "releases", *(f"molecule-{name}" for name in (*LONG, *MACHINES))}
+    asked_for = {"control-plane", "controller", "newest", "registries", "releases"}
+    asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES)}
     assert {one.name for one in GATES} - usual == asked_for
     assert {one.name for one in gates.select(ASKED_FOR)} == asked_for
     assert [one.name for one in gates.select(["molecule-life"])] == ["molecule-life"]
@@ -151,5 +152,7 @@ def is_running(pid: int) -> bool:
 def test_every_verify_step_finds_tests(scenario: str) -> None:
     """Molecule reports success for a path without tests, and for a single file."""
     directory = ROOT / "molecule" / scenario
-    steps = re.findall(r"^ +(?:- verify|directory:) (.+)$", (directory / "molecule.yml").read_text(), re.MULTILINE)
+    config = (ROOT / ".config/molecule/config.yml").read_text() + (directory / "molecule.yml").read_text()
+    steps = re.findall(r"^ +(?:- verify|directory:) (.+)$", config, re.MULTILINE)
+    assert steps
     assert [path for step in steps for path in step.split() if not any((directory / path).rglob("test_*.py"))] == []

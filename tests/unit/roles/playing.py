@@ -14,14 +14,14 @@ from typing import Any
 
 
 def run_plays(
-    plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path, *options: str
+    plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path, *options: str, wrapper: tuple[str, ...] = ()
 ) -> subprocess.CompletedProcess[str]:
     """Run plays with an inventory of groups, in a folder of their own; the exit status is the caller's to judge."""
     playbook, hosts = folder / "playbook.json", folder / "inventory.json"
     playbook.write_text(json.dumps(plays))
     hosts.write_text(json.dumps(inventory))
     return subprocess.run(
-        [str(Path(sys.executable).with_name("ansible-playbook")), "-i", str(hosts), *options, str(playbook)],
+        [*wrapper, str(Path(sys.executable).with_name("ansible-playbook")), "-i", str(hosts), *options, str(playbook)],
         capture_output=True,
         text=True,
         timeout=120,

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import resource
 import sys
 from pathlib import Path
 
@@ -20,11 +19,12 @@ from tools.collection_link import ROOT
 KEY = "/etc/etcd/pki/ca.key"
 SUDO = '#!/bin/sh\nwhile [ "$1" != /bin/sh ]; do shift; done\nexec "$@"\n'
 LARGE = 150 * 1024 * 1024
-
-
-def most_memory() -> int:
-    """Bytes of the largest process that this one has started and waited for."""
-    return resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024
+# Runs a command and prints its peak memory in bytes. The peak of a direct child would include pytest's own memory.
+PEAK_MEMORY = """
+import resource, subprocess, sys
+subprocess.run(sys.argv[1:], check=True)
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024)
+"""
 
 
 @pytest.mark.parametrize(("etcd1", "etcd2", "enough"), [([KEY], [], True), ([], [KEY], True), ([], [], False)])
@@ -60,8 +60,8 @@ def test_a_large_backup_is_not_read_into_memory_even_if_the_inventory_asks_for_r
     made = {"__backup_result": {"path": str(backup)}, "backup_fetch_directory": str(fetched)}
     tasks = load(ROOT / "roles/backup/tasks/fetch.yml")
     play = {"hosts": "cp1", "gather_facts": False, "become": True, "vars": made, "tasks": tasks}
-    earlier = most_memory()
-    done = run_plays([play], {"all": {"hosts": {"cp1": {}}, "vars": here | root}}, tmp_path)
+    inventory = {"all": {"hosts": {"cp1": {}}, "vars": here | root}}
+    done = run_plays([play], inventory, tmp_path, wrapper=(sys.executable, "-c", PEAK_MEMORY))
     assert done.returncode == 0, done.stdout
     assert os.path.getsize(fetched / backup.name) == LARGE
-    assert most_memory() < max(earlier + 1, LARGE)
+    assert int(done.stdout.split()[-1]) < LARGE

@@ -227,7 +227,7 @@ WRONG = [
         "E0926",
         without_owner(Orphan("group_vars/k8s_cluster", "k8s_cluster", ("kube_pods_subnet",))),
         "group_vars/k8s_cluster",
-        "kube_pods_subnet. Fix: add [k8s_cluster:children]",
+        "kube_pods_subnet. Fix: move the file into group_vars/all, or add [k8s_cluster:children]",
     ),
     Case(
         "W0927",
