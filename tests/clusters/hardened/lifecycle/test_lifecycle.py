@@ -47,7 +47,9 @@ def test_the_repository_restores_a_cluster_that_lost_all_control_planes(site: Ha
     restic.upload_by_timer(site.inventory.control_planes[-1], site.variables)
     replace_machines(site, site.inventory.control_planes)
     kubeconfig_path(site.inventory).unlink()
-    shutil.rmtree(site.inventory.path.parent / "backups", ignore_errors=True)
+    fetched = site.inventory.path.parent / "backups"
+    if fetched.exists():  # the repository must be the only source
+        shutil.rmtree(fetched)
     outcome = site.succeed("restore.yml", restic.LATEST, CONFIRMED)
     figure(f"restore from the repository onto new machines: {outcome.seconds:.0f} s")
     site.assert_hardened()
