@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import os
 import re
 import secrets
@@ -16,6 +17,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.api import users
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, require
+from ..module_utils.host import x509
 from ..module_utils.kubeadm import kubeconfigs
 from ..plugin_utils import kubeconfig_files
 from ..plugin_utils.ansible_types import TaskVars
@@ -61,6 +63,13 @@ class ActionModule(ActionBase):
         username = f"{users.PREFIX}{user}:{secrets.token_hex(5)}"
         key, request = kubeconfig_files.key_and_request(username)
         result, parts = self._call(task_vars, request=request, username=username, current_username=current_username)
+        if (
+            current
+            and parts
+            and not parts["certificate"]
+            and _signer(parts["ca"]) != _signer(kubeconfigs.ca_data(current))
+        ):
+            result, parts = self._call(task_vars, request=request, username=username, current_username="")
         if result.get("failed"):
             return result
         if parts["certificate"]:
@@ -68,7 +77,9 @@ class ActionModule(ActionBase):
             context = {"cluster": cluster, "user": username, "namespace": self._option("namespace") or "default"}
             desired = kubeconfig_files.render(f"{user}@{cluster}", context, parts, key)
         else:
-            desired = kubeconfigs.with_server(current, parts["server"])
+            desired = kubeconfigs.with_data(
+                kubeconfigs.with_server(current, parts["server"]), {"certificate-authority-data": _decode(parts["ca"])}
+            )
         if desired == current and kubeconfig_files.is_private(path):
             return result
         if not self._task.check_mode:
@@ -95,3 +106,12 @@ def _username(kubeconfig: str, user: str) -> str:
     """The username in a personal kubeconfig of this user. "" for any other file, including a merged kubeconfig."""
     match = re.search(rf"{re.escape(users.PREFIX + user)}:[0-9a-f]+", kubeconfig)
     return match[0] if match and kubeconfig.count(" server:") == 1 else ""
+
+
+def _signer(ca_data: str) -> list[str]:
+    """The CA that signs, which is the first in a bundle. It changes in a rotation."""
+    return x509.pem_blocks(_decode(ca_data))[:1]
+
+
+def _decode(data: str) -> str:
+    return base64.b64decode(data).decode(errors="replace")

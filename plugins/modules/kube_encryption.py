@@ -139,7 +139,7 @@ class Steps:
         if config.encrypts == self.params["encrypt"]:
             return self.verify()
         secret_encryption.record_provider(self._kubectl, "")
-        secret_encryption.write(self.disk, Config(config.key, self.params["encrypt"]).text)
+        secret_encryption.write(self.disk, config._replace(encrypts=self.params["encrypt"]).text)
         return {**self.verify(), **self.planned()}
 
     def rewrite(self) -> Result:

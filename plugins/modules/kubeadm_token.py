@@ -121,6 +121,8 @@ def ttl_seconds(ttl: str) -> int:
 
 def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: float) -> Result:
     lifetime = ttl_seconds(params["ttl"])
+    if disk.exists(paths.ROTATION_JOURNAL):
+        raise QuorumError("E2915", "no node can join during a key rotation", "run rotate.yml to finish it")
     ca_cert_hash = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
     if check_mode:
         return {"changed": True, "ca_cert_hash": ca_cert_hash}

@@ -24,6 +24,7 @@ class TaskVars(TypedDict, total=False):
 
     ansible_inventory_sources: list[str]
     ansible_limit: str
+    ansible_play_hosts: list[str]
     ansible_play_hosts_all: list[str]
     groups: dict[str, list[str]]
     hostvars: HostVars

@@ -5,13 +5,13 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import ClassVar
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.core.module import Result
+from ..module_utils.core.module import Json, Result
 from ..module_utils.inventory import reading
 from ..module_utils.inventory.model import Inventory
 from . import inventory_reader
@@ -38,3 +38,11 @@ class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyp
 def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
     """The whole inventory with typed values, regardless of `--limit`."""
     return reading.inventory_of(inventory_reader.read(task_vars, action._templar, action._loader), date.today())
+
+
+def registered(task_vars: TaskVars, variable: str, key: str) -> Iterator[tuple[str, Json]]:
+    """A key of a registered result, for each host of the play that has it and is still reachable."""
+    for host in task_vars["ansible_play_hosts"]:
+        result = task_vars["hostvars"].raw_get(host).get(variable)
+        if isinstance(result, dict) and result.get(key):
+            yield host, result[key]

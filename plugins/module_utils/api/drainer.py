@@ -129,17 +129,9 @@ class Drainer:
         if not pods:
             return False
         with ThreadPoolExecutor(min(PARALLEL_EVICTIONS, len(pods))) as threads:
-            errors = list(threads.map(self._evict_one, pods))
+            errors = list(threads.map(lambda pod: evict(self.kubectl, pod), pods))
         self._eviction_errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
         return bool(self._eviction_errors)
-
-    def _evict_one(self, pod: Pod) -> str:
-        """Evict one pod, and return the error or ""."""
-        path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}/eviction"
-        result = self.kubectl.run_once(["create", "--raw", path, "-f", "-"], stdin=json.dumps(eviction.eviction(pod)))
-        # A conflict is a UID mismatch: the pod is gone, and a new pod has its name.
-        gone = is_not_found(result) or "(conflict)" in result.stderr.lower()
-        return "" if result.ok or gone else result.reason()
 
     def _refuse_second_control_plane(self) -> None:
         """Raise if another control plane is in maintenance, because it may be powered off at any moment."""
@@ -194,3 +186,12 @@ class Drainer:
                 "spec": {"unschedulable": unschedulable or None},
             }
             self.kubectl.patch("node", self.node, patch, kind="merge")
+
+
+def evict(kubectl: Kubectl, pod: Pod) -> str:
+    """Evict one pod, and return the error or ""."""
+    path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}/eviction"
+    result = kubectl.run_once(["create", "--raw", path, "-f", "-"], stdin=json.dumps(eviction.eviction(pod)))
+    # A conflict is a UID mismatch: the pod is gone, and a new pod has its name.
+    gone = is_not_found(result) or "(conflict)" in result.stderr.lower()
+    return "" if result.ok or gone else result.reason()

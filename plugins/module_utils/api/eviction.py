@@ -70,7 +70,7 @@ def uid(pod: Pod) -> str:
     return pod["metadata"].get("uid", "")
 
 
-def _controller_kind(pod: Pod) -> str:
+def controller_kind(pod: Pod) -> str:
     owners = pod["metadata"].get("ownerReferences") or []
     return next((owner.get("kind", "") for owner in owners if owner.get("controller")), "")
 
@@ -78,7 +78,7 @@ def _controller_kind(pod: Pod) -> str:
 def _stays_on_node(pod: Pod) -> bool:
     """Whether this is a DaemonSet pod or the mirror pod of a static pod."""
     is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
-    return is_mirror or (_controller_kind(pod) == "DaemonSet" and not is_finished(pod))
+    return is_mirror or (controller_kind(pod) == "DaemonSet" and not is_finished(pod))
 
 
 def _tolerates_cordon(pod: Pod) -> bool:
@@ -104,7 +104,7 @@ def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) ->
 def policy_violations(pods: Iterable[Pod], policy: Policy) -> list[Blocker]:
     """The pods whose eviction the policy forbids, grouped by reason."""
     running = [pod for pod in pods if not is_finished(pod) and not is_terminating(pod)]
-    unmanaged = tuple(full_name(pod) for pod in running if not _controller_kind(pod))
+    unmanaged = tuple(full_name(pod) for pod in running if not controller_kind(pod))
     with_data = tuple(full_name(pod) for pod in running if _has_empty_dir(pod))
     violations = []
     if unmanaged and not policy.unmanaged:

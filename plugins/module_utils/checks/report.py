@@ -47,6 +47,7 @@ from . import (
     registries,
     releases,
     renewal,
+    rotation,
     scope,
     secrets,
     security,
@@ -87,6 +88,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *other_tools.RULES,
     *users.RULES,
     *renewal.RULES,
+    *rotation.RULES,
     *ownership.RULES,
     *addons.RULES,
     *network_settings.RULES,
@@ -103,6 +105,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *secrets.HOST_RULES,
     *firewalls.RULES,
     *reachability.RULES,
+    *rotation.HOST_RULES,
     *existing_cluster.RULES,
     *containerd_edits.RULES,
     *etcd_data.RULES,
@@ -216,6 +219,8 @@ def check_hosts(context: Context) -> Report:
     )
     # An invalid variable falls back to its default, so findings about it would be misleading.
     found = [one for one in run_rules(HOST_RULES, context) if one.subject not in inventory.invalid]
+    # The keys and flags of an unfinished rotation would be mistaken for manual changes.
+    found = [one for one in found if one.code == rotation.IN_PROGRESS and run_scope.concerns(one, inventory)] or found
     result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(

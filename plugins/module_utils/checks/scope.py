@@ -21,6 +21,7 @@ from .findings import Finding
 
 INVENTORY = "inventory"
 """The operation that only checks the inventory."""
+ROTATE = "rotate"
 FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
@@ -82,6 +83,7 @@ _MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1024 E1031"
 _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
+_BACKUP_VARIABLES = "cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"
 _DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name"
 _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_service"
 
@@ -111,12 +113,20 @@ SCOPES: dict[str, Scope] = {
     "backup": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, "E0603 E1007 E1031"),
-        _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
+        _variables(_BACKUP_VARIABLES),
         _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES),
         only_servers=True,
     ),
     RESTORE: _RESTORE,
     AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERSHIP_ERRORS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
+    ROTATE: Scope(
+        MAINTAIN,
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
+        _variables(_FACT_VARIABLES, _BACKUP_VARIABLES, _DRAIN_VARIABLES)
+        | _variables("certificate_authorities confirm_rotate kubeconfig_path api_vip upgrade_batch"),
+        _variables(_ARCHIVE_VARIABLES),
+        used_prefixes=("kube_rotate",),
+    ),
     "reset": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, "E0615"),  # E0615: it would delete the backups
@@ -142,7 +152,7 @@ SCOPES: dict[str, Scope] = {
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
     "renew_certs": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1222"),
         _variables(
             _FACT_VARIABLES,
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",

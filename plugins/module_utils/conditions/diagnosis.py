@@ -60,6 +60,7 @@ ORDER = (
     "EtcdIsSaved",  # a recent backup or snapshot exists
     "EtcdWritesFast",
     "PoliciesHold",  # NetworkPolicies are enforced
+    "RotationFinished",
     "VersionsAgree",
     "InventoryAgrees",
     "CniIsManaged",

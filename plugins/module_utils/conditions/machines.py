@@ -25,7 +25,7 @@ MAX_CONNTRACK_USAGE = 0.95
 
 _CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
-_ROTATE_CA = "follow 'Manual Rotation of CA Certificates' on kubernetes.io; no playbook rotates a CA"
+_ROTATE_CA = "replace the CA with rotate.yml before it expires"
 #: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
 _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
@@ -151,7 +151,7 @@ def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
     """Control planes whose service account key differs from the majority. They reject other hosts' tokens."""
     keys = {host: facts.signing_key for host, facts in cluster.facts_of(cluster.control_planes) if facts.signing_key}
     majority_key = max(keys.values(), key=list(keys.values()).count, default="")
-    if hosts := tuple(host for host, key in keys.items() if key != majority_key):
+    if not cluster.rotation and (hosts := tuple(host for host, key in keys.items() if key != majority_key)):
         fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
         yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
 

@@ -14,6 +14,7 @@ from ..facts.health_model import ApiObjects, ClusterHealth, HealthFacts
 from ..inventory.model import Inventory
 from ..kubeadm.drift import Configuration
 from ..plan import repair
+from ..rotation.stages import Journal
 
 ERROR = "error"
 WARNING = "warning"
@@ -61,6 +62,11 @@ class Cluster:
     def objects(self) -> ApiObjects:
         """The objects from the first API server that returned them; empty if none did."""
         return next((view.objects for view in self.views.values() if view.objects), ApiObjects())
+
+    @cached_property
+    def rotation(self) -> list[Journal]:
+        """The hosts' progress in a key rotation, empty if there is none."""
+        return [facts.rotation for facts in self.facts.values() if facts.rotation]
 
     def facts_of(self, hosts: Iterable[str]) -> Iterator[tuple[str, HealthFacts]]:
         """The hosts that returned facts, with their facts."""

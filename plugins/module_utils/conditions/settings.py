@@ -14,6 +14,7 @@ from ..inventory.model import Inventory
 from ..kubeadm import drift, kubeconfigs, manual_changes, secret_encryption
 from ..kubeadm.drift import Configuration, Running
 from ..plan import cni_takeover, control_plane, documents, encryption
+from ..rotation import stages
 from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
@@ -37,7 +38,8 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
     """All differences between the inventory and the cluster."""
     yield from _node_faults(cluster)
     yield from _containerd_faults(cluster)
-    if cluster.stored_config.cluster and cluster.stored_config.kubelet:
+    # A rotation changes flags and the encryption status temporarily.
+    if cluster.stored_config.cluster and cluster.stored_config.kubelet and not cluster.rotation:
         for host, facts in cluster.facts_of(cluster.nodes):
             yield from _manifest_faults(cluster, host, facts.configuration) if facts.configuration else ()
         yield from _setting_faults(cluster)
@@ -125,7 +127,18 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(message, state=WARNING, harmless=True)
 
 
+def unfinished_rotation(cluster: Cluster) -> Iterator[Fault]:
+    if cluster.rotation:
+        yield Fault(stages.status(cluster.rotation), state=WARNING, harmless=True)
+
+
 CONDITIONS = (
+    Condition(
+        "RotationFinished",
+        "Until a key rotation ends, the old keys may be accepted, and cluster.yml, upgrades and renewals are refused.",
+        "run rotate.yml, which continues or says what it waits for",
+        unfinished_rotation,
+    ),
     Condition(
         "InventoryAgrees",
         "Settings that are not in the inventory are lost when a host is rebuilt, or may be reverted by cluster.yml.",

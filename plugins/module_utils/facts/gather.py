@@ -39,6 +39,7 @@ from ..kubeadm import (
 )
 from ..kubeadm.disk_facts import OnDisk
 from ..kubeadm.drift import Running
+from ..rotation import stages
 from . import existing_setup, pod_network
 from .model import Address, ClusterFacts, HostFacts, KubeadmState, LoadBalancer
 from .records import NOT_REPORTED, Unknown
@@ -131,6 +132,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
             files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),
+            rotation=probe("rotation", lambda: stages.read_journal(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),

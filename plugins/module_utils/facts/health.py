@@ -50,6 +50,7 @@ from ..kubeadm import (
     kubelet_config,
 )
 from ..kubeadm.kubelet_config import KubeletConfig
+from ..rotation import stages
 from . import gather, health_api, pod_network
 from .gather import Probes
 from .health_api import PROBE_FAILED, probe_peers
@@ -128,6 +129,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
+            rotation=_only_if(disk.exists(stages.JOURNAL), probe)("rotation", lambda: stages.read_journal(disk)),
             snapshots=probe("snapshots", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("haproxy_servers", lambda: haproxy_servers(disk)),
             slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),

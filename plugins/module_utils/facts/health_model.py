@@ -22,6 +22,7 @@ from ..host.apparmor import Exposure
 from ..host.system import DiskSpace, Machine
 from ..kubeadm.crashes import Containers
 from ..kubeadm.drift import Running
+from ..rotation.stages import Journal
 from .model import KubeadmState, UnmanagedCni
 from .records import NOT_REPORTED, Unknown, from_json, json_format, to_json
 
@@ -170,6 +171,7 @@ class HealthFacts:
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
     services: Mapping[str, Unit] | Unknown = NOT_REPORTED
     certificates: Sequence[Certificate] | Unknown = NOT_REPORTED
+    rotation: Journal | Unknown | None = NOT_REPORTED
     snapshots: BackupStatus | Unknown = NOT_REPORTED
     haproxy_servers: Mapping[str, bool] | Unknown = NOT_REPORTED
     slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow

@@ -25,6 +25,7 @@ from ..kubeadm.control_plane_files import FileState
 from ..kubeadm.drift import KUBEADM_MAP, Configuration, Running
 from ..kubeadm.host_state import NONE
 from ..kubeadm.kubeconfigs import CLUSTER_INFO, ENDPOINT
+from ..rotation.stages import Journal
 from .records import NOT_REPORTED, Unknown, from_json, json_format, to_json
 
 
@@ -209,6 +210,7 @@ class HostFacts(KubeadmState):
     kubelet_certificates: bool | Unknown = NOT_REPORTED
     files: Mapping[str, FileState] | Unknown = NOT_REPORTED
     encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key
+    rotation: Journal | Unknown | None = NOT_REPORTED  # None unless a key rotation is in progress
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
     cluster: ClusterFacts | None = None  # None except on control planes

@@ -104,6 +104,16 @@ def alternative_names(pem: str) -> list[str]:
     return []
 
 
+def pem_blocks(text: str) -> list[str]:
+    """The PEM blocks of any type in a text, each with a final newline."""
+    return [f"{block}\n" for block in re.findall(r"-----BEGIN [A-Z ]+-----.+?-----END [A-Z ]+-----", text, re.DOTALL)]
+
+
+def der_integers(der: bytes) -> list[int]:
+    """The numbers in a DER sequence of positive integers, such as an ECDSA signature."""
+    return [int.from_bytes(element.content, "big") for element in _child_elements(_read_element(der).content)]
+
+
 def _parse_error(reason: str) -> QuorumError:
     fix = (
         "check the certificates in /etc/kubernetes/pki with openssl x509 -noout -in FILE, "

@@ -729,6 +729,30 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by=None,
         ),
     ),
+    "Key rotation": (
+        Variable(
+            "kube_rotate",
+            "str",
+            "",
+            "Comma-separated keys that rotate.yml replaces: `encryption-key`, `service-account-key`, `ca`, `etcd-ca`, "
+            "`front-proxy-ca`, or `all`. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
+            "kube_confirm_rotate",
+            "str",
+            "",
+            "Name of the cluster whose rotation may continue after the pause. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
+            "kube_rotate_restart_workloads",
+            "bool",
+            False,
+            "Restart the pods that may depend on the old keys, within their PodDisruptionBudgets.",
+        ),
+        Variable("kube_rotate_abandon", "bool", False, "Return to the old keys. Pass it with `-e`.", needed_by=None),
+    ),
     "Personal kubeconfigs": (
         Variable("kube_user", "str", "", "User whose kubeconfig kubeconfig.yml issues or revokes.", needed_by=None),
         Variable("kube_user_role", "str", "", "ClusterRole to grant, such as `view` or `edit`.", needed_by=None),
@@ -765,6 +789,7 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
+    *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon", "rotate_confirm"),
     *("reset_confirm", "restore_confirm", OVERWRITE),
 )
 """Collection and role variables that confirm a destructive operation."""

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
 import re
 from collections.abc import Iterable, Mapping
@@ -46,6 +47,11 @@ def certificate_data(kubeconfig: str) -> str:
     return _field(kubeconfig, "client-certificate-data")
 
 
+def key_data(kubeconfig: str) -> str:
+    """The embedded private key in base64, or ""."""
+    return _field(kubeconfig, "client-key-data")
+
+
 def ca_data(kubeconfig: str) -> str:
     """The embedded CA certificates in base64, or ""."""
     return _field(kubeconfig, "certificate-authority-data")
@@ -60,6 +66,14 @@ def node_name(kubeconfig: str) -> str:
 def with_server(kubeconfig: str, url: str) -> str:
     """The kubeconfig with another API server URL."""
     return _SERVER.sub(lambda match: match[1] + url, kubeconfig)
+
+
+def with_data(kubeconfig: str, files: Mapping[str, str]) -> str:
+    """The kubeconfig with other embedded files, by field name. A field that it lacks is not added."""
+    for name, text in files.items():
+        value = base64.b64encode(text.encode()).decode()
+        kubeconfig = re.sub(rf"^(\s*{name}:\s*)\S+", rf"\g<1>{value}", kubeconfig, flags=re.MULTILINE)
+    return kubeconfig
 
 
 def identity(kubeconfig: str) -> str:

@@ -31,7 +31,7 @@ CLIENT_CREDENTIALS = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
 
 
-def _insecure_context() -> ssl.SSLContext:
+def insecure_context() -> ssl.SSLContext:
     """A TLS context without verification, for self-signed local servers. No secret is sent to them."""
     context = ssl.create_default_context()
     context.check_hostname = False
@@ -46,7 +46,7 @@ def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
 
 def pods(disk: Disk) -> list[Pod]:
     """The pods of this host's kubelet. Raises OSError, ValueError or HTTPException with the reason."""
-    context = _insecure_context()
+    context = insecure_context()
     context.load_cert_chain(disk.path(f"{CLIENT_CREDENTIALS}.crt"), disk.path(f"{CLIENT_CREDENTIALS}.key"))
     host, port = address(kubelet_config.read(disk))
     with contextlib.closing(
@@ -131,7 +131,7 @@ def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float
         return False
     connection = http.client.HTTPConnection(host, int(port), timeout=timeout)
     if probe.get("scheme") == "HTTPS":
-        connection = http.client.HTTPSConnection(host, int(port), timeout=timeout, context=_insecure_context())
+        connection = http.client.HTTPSConnection(host, int(port), timeout=timeout, context=insecure_context())
     try:
         with contextlib.closing(connection):
             connection.request("GET", probe.get("path") or "/")

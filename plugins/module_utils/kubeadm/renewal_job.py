@@ -17,7 +17,7 @@ import time
 from collections.abc import Callable, Iterator
 
 from ..api import cluster_lock, pods
-from ..core import long_command, run_lock
+from ..core import long_command, paths, run_lock
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, SubprocessRunner, run_checked
@@ -33,7 +33,7 @@ RECOVERY_SECONDS = 420
 #: How long a restarted container must keep running.
 SETTLE_SECONDS = 5
 POLL_SECONDS = 2
-FIX = "run check.yml to find the cause, then renew_certs.yml"
+FIX = "repair the cluster (check.yml has details), then run renew_certs.yml"
 
 
 class PostponedError(Exception):
@@ -51,6 +51,7 @@ class Job:
         sleep: Callable[[float], None] = time.sleep,
     ) -> None:
         self._runner = runner
+        self._disk = disk
         self._clock = clock
         self._sleep = sleep
         self._certs = renewal.Certs(runner, disk, clock, sleep)
@@ -62,6 +63,8 @@ class Job:
 
     def run(self, days: int, fallback: dict[str, str]) -> str:
         """Renew if due, and return a log line. `fallback` has ClusterConfiguration fields for when the API is down."""
+        if self._disk.exists(paths.ROTATION_JOURNAL):
+            return "Postponed until the key rotation has finished."
         status = self._certs.status(days)
         if not (status.renew or status.restart):
             return "No certificate is due for renewal."

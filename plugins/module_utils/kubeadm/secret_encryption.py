@@ -42,6 +42,8 @@ resources:
 _SECRETBOX = """\
       - secretbox:
           keys:
+"""
+_KEY = """\
             - name: {name}
               secret: {key}
 """
@@ -58,10 +60,11 @@ class State:
 
 
 class Config(NamedTuple):
-    """The content of the file: a base64-encoded key, and whether new writes use it."""
+    """The content of the file: a base64-encoded key, whether new writes use it, and keys that only decrypt."""
 
     key: str
     encrypts: bool
+    read_only_keys: tuple[str, ...] = ()  # only during a rotation
 
     @property
     def key_name(self) -> str:
@@ -75,7 +78,8 @@ class Config(NamedTuple):
 
     @property
     def text(self) -> str:
-        secretbox = _SECRETBOX.format(name=self.key_name, key=self.key)
+        keys = (self.key, *self.read_only_keys)
+        secretbox = _SECRETBOX + "".join(_KEY.format(name=Config(key, True).key_name, key=key) for key in keys)
         return _HEADER + (secretbox + _IDENTITY if self.encrypts else _IDENTITY + secretbox)
 
     def is_current(self, stored_value: bytes) -> bool:
@@ -91,7 +95,8 @@ def new_key() -> str:
 
 def parse(text: str) -> Config | None:
     """Parse the file. Return None if it differs from the generated format, ignoring comments and empty lines."""
-    candidates = (Config(key, encrypts) for key in re.findall(r"secret: (\S+)", text) for encrypts in (True, False))
+    keys = re.findall(r"secret: (\S+)", _COMMENT.sub("", text))
+    candidates = (Config(keys[0], encrypts, tuple(keys[1:])) for encrypts in (True, False) if keys)
     return next((config for config in candidates if _COMMENT.sub("", config.text) == _COMMENT.sub("", text)), None)
 
 

@@ -17,7 +17,7 @@ from tools.collection_link import ROOT
 MODULE_UTILS = ROOT / "plugins" / "module_utils"
 
 #: Lowest first.
-LAYERS = ("core", "host", "etcd", "api", "kubeadm", "facts", "inventory", "plan", "checks", "conditions")
+LAYERS = ("core", "host", "etcd", "api", "kubeadm", "rotation", "facts", "inventory", "plan", "checks", "conditions")
 
 TESTS = ROOT / "tests" / "unit"
 TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {

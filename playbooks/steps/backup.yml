@@ -1,0 +1,28 @@
+---
+# Takes a verified backup, unless the importing playbook sets `__skip_backup`.
+
+- name: Encrypt the CA of external etcd
+  hosts: "{{ [] if __skip_backup | default(false) else groups['etcd'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Encrypt the etcd CA for the backup
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.backup
+        tasks_from: seal
+
+- name: Back up the cluster
+  hosts: "{{ [] if __skip_backup | default(false) else groups['quorum_first'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars:
+    __etcd_hosts: "{{ groups['quorum_etcd_ca_archived'] | default([]) }}"
+    __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_ca_archive', 'sealed']) }}"
+  tasks:
+    - name: Back up the cluster
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.backup
+      vars:
+        backup_more_secrets: "{{ dict(__etcd_hosts | zip(__encrypted_archives)) }}"

@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Plans the next stage of a key rotation from what the hosts have reported. Does not connect to any host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import ClassVar
+
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result
+from ..module_utils.facts import predicates, records
+from ..module_utils.facts.model import HostFacts
+from ..module_utils.host import authority
+from ..module_utils.inventory.model import Inventory, split_list
+from ..module_utils.kubeadm.host_state import NONE, PARTIAL
+from ..module_utils.rotation import planner
+from ..module_utils.rotation.host import Inspection, fingerprint
+from ..plugin_utils.ansible_types import TaskVars
+from ..plugin_utils.controller_action import ControllerAction, read_inventory, registered
+
+
+class ActionModule(ControllerAction):
+    ARGUMENT_SPEC: ClassVar = {
+        "names": {"type": "str", "default": ""},
+        "confirmed": {"type": "bool", "default": False},
+        "abandon": {"type": "bool", "default": False},
+    }
+
+    def execute(self, task_vars: TaskVars) -> Result:
+        inventory, arguments = read_inventory(self, task_vars), self.arguments
+        facts = {host: HostFacts.from_json(one) for host, one in registered(task_vars, "__preflight_info", "host")}
+        hosts = {
+            host: records.from_json(Inspection, one) for host, one in registered(task_vars, "__rotate_host", "host")
+        }
+        cluster = cluster_of(inventory, facts, hosts)
+        try:
+            entries = inventory.mapping(authority.VARIABLE).items()
+            supplied = {name: fingerprint(authority.normalize(entry).certificate) for name, entry in entries}
+            order = planner.Order(
+                split_list(arguments["names"]), arguments["confirmed"], arguments["abandon"], supplied
+            )
+            plan = planner.next_step(cluster, order)
+        except QuorumError as error:
+            return {"failed": True, "msg": str(error), "code": error.code}
+        lines = planner.describe(cluster, order, plan)
+        return {
+            "changed": self._task.check_mode and plan.stage != planner.PAUSE,
+            "plan": records.to_json(plan),
+            "lines": lines,
+        }
+
+
+def cluster_of(
+    inventory: Inventory, facts: Mapping[str, HostFacts], hosts: Mapping[str, Inspection]
+) -> planner.Cluster:
+    nodes = next((one.cluster_nodes for one in facts.values() if one.cluster_nodes), ())
+    listed = set(map(inventory.node_name, inventory.nodes))
+    return planner.Cluster(
+        control_planes=inventory.control_planes,
+        etcd_hosts=inventory.etcd_hosts,
+        workers=inventory.workers,
+        hosts=hosts,
+        unlisted_nodes=predicates.unknown_nodes((node["name"] for node in nodes), listed),
+        unhealthy={**{node["name"]: "is NotReady" for node in nodes if not node["ready"]}, **dict(_problems(facts))},
+    )
+
+
+def _problems(facts: Mapping[str, HostFacts]) -> Iterator[tuple[str, str]]:
+    for host, one in ((host, one) for host, one in facts.items() if one.state != NONE):
+        if one.state == PARTIAL:
+            yield host, f"is incomplete ({one.reasons[0]})"
+        elif one.running_config.unverified:
+            yield host, "has an unfinished change from cluster.yml"
+        elif one.cluster and not (one.api_ready and one.cluster_nodes):
+            yield host, "has an API server that is not ready"
+        for member in (member for member in one.etcd_members if not member["healthy"]):
+            yield f"the etcd member {member['name']}", "is unhealthy"

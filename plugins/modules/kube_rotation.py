@@ -1,0 +1,158 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_rotation
+short_description: Perform one step of a key rotation on a host
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Keeps the old keys, the new keys and the host's progress in C(/etc/kubernetes/pki/rotation).
+  - A stage must finish on all hosts before the next one starts. M(quorum.kubernetes.kube_rotation_plan) ensures that.
+  - The module restarts etcd and the API server without asking the other hosts. Take the host out of service first.
+options:
+  step:
+    description:
+      - V(inspect) returns the host's progress and the fingerprints of its keys.
+      - V(request) saves the current keys, and generates a private key for each certificate that they have signed.
+      - V(prepare) stores O(issued).
+      - V(trust), V(switch), V(serve) and V(distrust) write the files of that stage, restart the components that read
+        them, and wait until the host is healthy. Otherwise they restore the previous files.
+      - V(verify) proves that the host's servers refuse the retired keys.
+      - V(cleanup) deletes the retired keys.
+      - V(abandon) exchanges the roles of the old and the new keys.
+    type: str
+    choices: [inspect, request, prepare, trust, switch, serve, distrust, verify, cleanup, abandon]
+    required: true
+  names:
+    description: The keys to rotate. Used with V(request) and V(prepare).
+    type: list
+    elements: str
+    choices: [encryption-key, service-account-key, ca, etcd-ca, front-proxy-ca]
+    default: []
+  rotation_id:
+    description: Identifies the rotation. Used with V(prepare).
+    type: str
+  issued:
+    description: This host's new keys and certificates from M(quorum.kubernetes.kube_rotation_keys).
+    type: dict
+  resume_after:
+    description: The last stage that an abandoned rotation skips. Used with V(abandon).
+    type: str
+    choices: [trust, serve, verify]
+  timeout:
+    description: Seconds to wait for each component.
+    type: int
+    default: 300
+attributes:
+  check_mode:
+    support: partial
+    details: Every step except V(inspect) only reports a change.
+    description: Changes nothing.
+  diff_mode:
+    support: full
+    description: Lists the files and the restarts, never a key.
+seealso:
+  - module: quorum.kubernetes.kube_rotation_cluster
+"""
+
+EXAMPLES = r"""
+- name: Trust the new keys beside the old ones
+  quorum.kubernetes.kube_rotation:
+    step: trust
+"""
+
+RETURN = r"""
+host:
+  description: The input for M(quorum.kubernetes.kube_rotation_plan).
+  returned: for the step inspect
+  type: dict
+request:
+  description: The input for M(quorum.kubernetes.kube_rotation_keys). It contains no private key.
+  returned: for the step request
+  type: dict
+proofs:
+  description: What was proved.
+  returned: for the step verify
+  type: list
+  elements: str
+"""
+
+from dataclasses import asdict
+from typing import TypedDict
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.core import paths
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils.rotation import stages
+from ..module_utils.rotation.components import Components
+from ..module_utils.rotation.host import Host, inspect
+from ..module_utils.rotation.layout import Pair
+from ..module_utils.rotation.openssl import OpenSsl
+from ..module_utils.rotation.store import Store
+
+
+class Params(TypedDict):
+    step: str
+    names: list[str]
+    rotation_id: str
+    issued: dict[str, list[str]]
+    resume_after: str
+
+
+def run(params: Params, check_mode: bool, host: Host) -> Result:
+    if params["step"] == "inspect":
+        return {"changed": False, "host": asdict(inspect(host.disk))}
+    if check_mode:
+        return changed([params["step"]])
+    with Store(host.disk).locked():
+        return change(params, host)
+
+
+def change(params: Params, host: Host) -> Result:
+    step = params["step"]
+    if step == "request":
+        return {"changed": True, "request": asdict(host.request(params["names"]))}
+    if step == stages.VERIFY:
+        return {"changed": True, "proofs": host.verify()}
+    if step == stages.PREPARE:
+        issued = {name: Pair(*pair) for name, pair in params["issued"].items()}
+        host.prepare(stages.Journal(params["rotation_id"], params["names"]), issued)
+    elif step == stages.ABANDON:
+        host.abandon(params["resume_after"])
+    elif step == stages.CLEANUP:
+        host.clean_up()
+    else:
+        return changed(host.apply(step))
+    return {"changed": True}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "step": {
+                "type": "str",
+                "choices": ["inspect", "request", *stages.STAGES, stages.ABANDON],
+                "required": True,
+            },
+            "names": {"type": "list", "elements": "str", "choices": list(stages.KEYS), "default": []},
+            "rotation_id": {"type": "str"},
+            "issued": {"type": "dict", "no_log": True},
+            "resume_after": {"type": "str", "choices": [stages.TRUST, stages.SERVE, stages.VERIFY]},
+            "timeout": {"type": "int", "default": 300},
+        },
+        required_if=[("step", stages.PREPARE, ["rotation_id", "issued"]), ("step", stages.ABANDON, ["resume_after"])],
+        supports_check_mode=True,
+    )
+    runner, disk = SubprocessRunner(), Disk()
+    host = Host(disk, OpenSsl(runner, paths.ROTATION), Components(runner, disk, module.params["timeout"]))
+    finish(module, lambda: run(module.params, module.check_mode, host))
+
+
+if __name__ == "__main__":
+    main()

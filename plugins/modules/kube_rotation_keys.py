@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# Documentation only: the action plugin of the same name runs on the controller.
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_rotation_keys
+short_description: Generate the new keys of a rotation, and sign the new certificates
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs on the controller and writes no file. Run it with C(no_log), because the result contains private keys.
+  - Reads the result of M(quorum.kubernetes.kube_rotation) with C(step=request), which each host of the play must have
+    registered as C(__rotate_request).
+  - Uses the CAs in C(kube_certificate_authorities), and generates self-signed ones for the others.
+extends_documentation_fragment:
+  - quorum.kubernetes.on_controller
+"""
+
+EXAMPLES = r"""
+- name: Generate the new keys
+  quorum.kubernetes.kube_rotation_keys:
+  run_once: true
+  no_log: true
+  register: new_keys
+"""
+
+RETURN = r"""
+rotation_id:
+  description: A random identifier of this set of keys.
+  returned: success
+  type: str
+issued:
+  description: The keys and certificates by host. A host gets a private key only if it has the old one.
+  returned: success
+  type: dict
+"""
