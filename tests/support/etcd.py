@@ -18,6 +18,7 @@ pki, client = "/etc/etcd/pki/", "client"
 if not os.path.exists(pki + "client.crt"):
     pki, client = "/etc/kubernetes/pki/etcd/", "healthcheck-client"
 context = ssl.create_default_context(cafile=pki + "ca.crt")
+context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
 context.load_cert_chain(pki + client + ".crt", pki + client + ".key")
 def ask(path, body):
     request = urllib.request.Request("https://127.0.0.1:2379/v3/" + path, json.dumps(body).encode())

@@ -38,6 +38,7 @@ _COUNT_IN_SNAPSHOT = f"""python3 - <<'PYTHON'
 import base64, json, ssl, urllib.request
 pki = "/etc/kubernetes/pki/etcd/"
 context = ssl.create_default_context(cafile=pki + "ca.crt")
+context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
 context.load_cert_chain(pki + "healthcheck-client.crt", pki + "healthcheck-client.key")
 lines = urllib.request.urlopen("https://127.0.0.1:2379/v3/maintenance/snapshot", b"{{}}", context=context)
 print(b"".join(base64.b64decode(json.loads(line)["result"]["blob"]) for line in lines).count(b"{CANARY}"))

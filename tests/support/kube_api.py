@@ -48,7 +48,9 @@ class KubeConfig:
 
     def trust(self) -> ssl.SSLContext:
         """A TLS context that trusts this cluster's CA alone and shows no client certificate."""
-        return ssl.create_default_context(cadata=self.ca.decode())
+        context = ssl.create_default_context(cadata=self.ca.decode())
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # the CA may be an intermediate
+        return context
 
     def login(self) -> ssl.SSLContext:
         """The same context with the administrator's client certificate."""

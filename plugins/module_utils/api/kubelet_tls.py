@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+from ..host import tls
 from . import nodes
 from .schema import Node
 
@@ -19,7 +20,7 @@ CONNECT_SECONDS = 5.0
 
 def untrusted(cluster_nodes: Sequence[Node], ca_file: str) -> list[str]:
     """An error message for each Ready node whose kubelet certificate cannot be verified."""
-    verify = partial(_verification_error, ssl.create_default_context(cafile=ca_file))
+    verify = partial(_verification_error, tls.trusting(cafile=ca_file))
     with ThreadPoolExecutor(max_workers=20) as pool:
         return list(filter(None, pool.map(verify, filter(nodes.is_ready, cluster_nodes))))
 

@@ -25,6 +25,9 @@ KUBELET_FLAGS = f"{KUBELET}/kubeadm-flags.env"
 KUBELET_INSTANCE_CONFIG = f"{KUBELET}/instance-config.yaml"
 KUBELET_CERTIFICATE = f"{KUBELET}/pki/kubelet-client-current.pem"
 CA_CERTIFICATE = f"{PKI}/ca.crt"
+# The directory exists during a key rotation. The file has the certificates of all CAs that were replaced.
+ROTATION = f"{PKI}/rotation"
+RETIRED_AUTHORITIES = f"{PKI}/retired-authorities.crt"
 
 # The directory of generated API server files, and the file with the fingerprints of all managed control plane files.
 MANAGED_FILES = f"{KUBERNETES}/quorum"

@@ -167,7 +167,7 @@ class Pki:
             return "the private key is missing"
         if not os.path.exists(cert) or not os.path.exists(ca):
             return "the certificate is missing"
-        if not self._runner.run(["openssl", "verify", "-CAfile", ca, cert], timeout=60).ok:
+        if not self._runner.run(["openssl", "verify", "-partial_chain", "-CAfile", ca, cert], timeout=60).ok:
             return "it does not verify against the CA"
         if self.openssl("x509", "-in", cert, "-noout", "-pubkey") != self.openssl("pkey", "-in", key, "-pubout"):
             return "it does not match the private key"

@@ -22,6 +22,7 @@ from urllib.parse import urlsplit
 from ..core.addresses import ETCD_CLIENT_PORT
 from ..core.errors import QuorumError
 from ..core.paths import STACKED_ETCD_PKI
+from ..host import tls
 from .members import (
     ClusterStatus,
     ClusterView,
@@ -138,7 +139,7 @@ class HttpGateway:
 def client_context(credentials: Credentials) -> ssl.SSLContext:
     """A TLS context that presents the client certificate and verifies the server."""
     try:
-        context = ssl.create_default_context(cafile=credentials.ca)
+        context = tls.trusting(cafile=credentials.ca)
         context.load_cert_chain(credentials.cert, credentials.key)
     except OSError as error:
         problem = f"the etcd client certificate cannot be loaded ({credentials.cert}, {credentials.ca}): {error}"

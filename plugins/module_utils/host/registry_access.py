@@ -12,10 +12,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
+from . import tls
+
 KEYS = ("username", "password", "ca", "client_cert", "client_key")
 """The keys of an entry in kube_registries."""
-
-_PARTIAL_CHAIN = 0x80000  # ssl.VERIFY_X509_PARTIAL_CHAIN, which Python 3.9 lacks
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ def tls_context(access: Access) -> ssl.SSLContext:
     """A context with the registry's CA and client certificate. Raises ssl.SSLError if one of them is invalid."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     # Like containerd, accept an intermediate CA as the trust anchor, and require a SAN.
-    context.verify_flags |= _PARTIAL_CHAIN
+    context.verify_flags |= tls.PARTIAL_CHAIN
     context.hostname_checks_common_name = False
     if access.ca:
         context.load_verify_locations(cadata=access.ca)

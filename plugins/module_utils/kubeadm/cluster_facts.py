@@ -8,7 +8,6 @@ from __future__ import annotations
 import contextlib
 import http.client
 import re
-import ssl
 import time
 from collections.abc import Callable, Sequence
 
@@ -20,6 +19,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..etcd import client as etcd_client
 from ..etcd.members import ClusterStatus, MemberStatus
+from ..host import tls
 from . import host_state, pod_manifest
 
 REQUEST_SECONDS = 5
@@ -40,7 +40,7 @@ def readyz(
     kubeadm's default rules allow anonymous requests to ``/readyz`` (system:public-info-viewer).
     """
     try:
-        context = ssl.create_default_context(cafile=ca_path)
+        context = tls.trusting(cafile=ca_path)
         with contextlib.closing(http.client.HTTPSConnection(host, int(port), timeout=timeout, context=context)) as api:
             api.request("GET", path)
             response = api.getresponse()
