@@ -989,6 +989,20 @@ The existing cluster:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
+etcd's quota, and metrics:
+  E1120:
+    title: The new etcd quota is too small for the database
+    explanation: The first member to restart with it would raise the NOSPACE alarm, which stops all writes in the cluster.
+  W1121:
+    title: etcd is full
+    explanation: Changes and backups fail until you [recover it](defrag.md#recover-a-full-etcd).
+  W1122:
+    title: A flag overrides kube_etcd_quota_mib
+    explanation: Set the quota in one place.
+  W1123:
+    title: kube_metrics overrides the hardening profile
+    explanation: See [what it exposes](monitoring.md#what-it-exposes).
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1701,3 +1715,19 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+
+Defragmenting etcd:
+  E2840:
+    title: etcd is still full after defragmentation
+    explanation: >-
+      Its current data needs more than 95% of the quota. [Raise the quota or delete objects](defrag.md#recover-a-full-etcd).
+      The quota is only raised on reachable hosts, and only if etcd keeps its quorum while a member restarts.
+  E2841:
+    title: Some etcd members were not defragmented
+    explanation: The alarm is cleared. A member that returns with a full database raises it again.
+  E2842:
+    title: The quota cannot be set in etcd's manifest
+    explanation: The manifest was reformatted manually. Edit it on one control plane at a time.
+  W2843:
+    title: An unmanaged etcd may still contain unencrypted Secrets
+    explanation: Compaction affects all clients of an etcd cluster, so it is left to you.

@@ -48,6 +48,8 @@ LONG = {
         "one control plane becomes three behind load balancers, and the virtual IP changes, under load",
         40,
     ),
+    "defrag": ("a full etcd accepts writes again after defrag.yml, and Prometheus scrapes all components", 30),
+    "defrag_external": ("a full external etcd is recovered, and Prometheus scrapes it", 30),
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),

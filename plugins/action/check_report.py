@@ -15,7 +15,7 @@ import yaml
 from ansible import constants
 from ansible.utils.display import Display
 
-from ..module_utils.conditions import diagnosis, model, report, settings
+from ..module_utils.conditions import diagnosis, model, prometheus, report, settings
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
 from ..module_utils.kubeadm.drift import CONFIG_MAP_KEYS, Configuration
@@ -33,6 +33,7 @@ class ActionModule(ControllerAction):
         "strict": {"type": "bool", "default": False},
         "json": {"type": "path", "default": ""},
         "page": {"type": "path", "default": "", "aliases": ["html"]},
+        "metrics": {"type": "path", "default": ""},
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
@@ -49,12 +50,14 @@ class ActionModule(ControllerAction):
             problems = diagnosis.diagnose(cluster, accepted)
             for state, line in report.lines(cluster, problems):
                 Display().display(line, color=COLORS.get(state))
-            result = {"report": report.document(cluster, problems, accepted), "older": cluster.objects.needs_upgrade}
+            document, name = report.document(cluster, problems, accepted), inventory.text("kube_cluster_name")
+            result = {"report": document, "older": cluster.objects.needs_upgrade}
             if self.arguments["json"]:
                 output.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
             if self.arguments["page"]:
-                name = inventory.text("kube_cluster_name")
                 output.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
+            if self.arguments["metrics"]:
+                output.write(self.arguments["metrics"], prometheus.render(document, name, cluster.now), atomic=True)
         except QuorumError as error:
             return {**result, "failed": True, "msg": str(error), "code": error.code}
         fatal = [problem for problem in problems if problem.fault.state == model.ERROR or self.arguments["strict"]]

@@ -35,6 +35,10 @@ options:
     type: path
     default: ''
     aliases: [html]
+  metrics:
+    description: File on the controller to which the conditions are written in Prometheus' text format, unless empty.
+    type: path
+    default: ''
 """
 
 EXAMPLES = r"""

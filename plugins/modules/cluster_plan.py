@@ -140,6 +140,8 @@ plan:
             client_url: {type: str, description: "Client URL."}
             peer_url: {type: str, description: "Peer URL."}
         endpoints: {type: list, elements: str, description: "Client URLs of external etcd."}
+        quota_bytes: {type: int, description: "The storage quota that the inventory specifies."}
+        expose_metrics: {type: bool, description: "Whether members serve metrics on all addresses."}
         snapshot_hosts: {type: list, elements: str, description: "Hosts that need or have a snapshot timer."}
     versions:
       type: dict

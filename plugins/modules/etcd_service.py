@@ -64,6 +64,10 @@ options:
     type: list
     elements: path
     default: []
+  ignore_nospace:
+    description: Whether members with a NOSPACE alarm count as healthy. Use it to restart them with a larger quota.
+    type: bool
+    default: false
   timeout:
     description: Seconds to wait for each step.
     type: float
@@ -111,13 +115,11 @@ from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import bootstrap as etcd_bootstrap
-from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import data_directory, data_guard
 from ..module_utils.etcd import options as etcd_options
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.etcd.members import ClusterView, disagreements
 from ..module_utils.etcd.membership import Membership
-from ..module_utils.etcd.quorum import Step, decide
 from ..module_utils.host import files as host_files
 from ..module_utils.host import services
 from ..module_utils.host.services import DesiredService
@@ -261,7 +263,7 @@ class LocalMember:
         if not self._needs_restart:
             return
         self._check_version()
-        self._wait_until_restart_is_safe()
+        self._membership.wait_until_restart_is_safe(self._peer_url)
         if len(self._params["members"]) > 1:
             self.steps += self._membership.follow(*self._identifiers).steps
         self._control_service("restart the member", "restart")
@@ -276,10 +278,13 @@ class LocalMember:
         """The status of the other members. They may still be starting, so wait for them. A timeout is not an error."""
         try:
             return wait_until(
-                self._query, lambda view: [] if view.members else [view.error], self._params["timeout"], "E2301"
+                self._membership.observe,
+                lambda view: [] if view.members else [view.error],
+                self._params["timeout"],
+                "E2301",
             )
         except QuorumError:
-            return self._query()
+            return self._membership.observe()
 
     def _write_bootstrap(self, cluster: str, state: str) -> None:
         if self._membership.dry_run:
@@ -299,20 +304,13 @@ class LocalMember:
         for version in sorted({view.version for view in self._membership.query().views}):
             etcd_release.require_upgradable(version, installed or version)
 
-    def _wait_until_restart_is_safe(self) -> None:
-        def blockers(view: ClusterView) -> list[str]:
-            decision = decide(view.for_quorum(), Step("restart", self._peer_url), self._membership.control_planes)
-            return [] if decision.allowed else [decision.reason]
-
-        wait_until(self._membership.query, blockers, self._params["timeout"], "E2307", "repair the other members first")
-
     def _wait_until_healthy(self) -> None:
         """Wait until the new process is ready and etcd is healthy. The old process may still respond briefly."""
         if self._membership.dry_run:
             return
 
         def observe() -> tuple[Service, ClusterView]:
-            return Service(self._runner, self._service.name), self._query()
+            return Service(self._runner, self._service.name), self._membership.observe()
 
         def blockers(observed: tuple[Service, ClusterView]) -> list[str]:
             service, view = observed
@@ -321,10 +319,6 @@ class LocalMember:
 
         fix = f"check journalctl -u {self._service.name}"
         wait_until(observe, blockers, self._params["timeout"], "E2305", fix)
-
-    def _query(self) -> ClusterView:
-        """The status of all members. The list may be empty while the only member is starting."""
-        return etcd_client.query_cluster(self._membership.gateway, self._membership.endpoints)
 
 
 def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:
@@ -359,12 +353,14 @@ def main() -> None:
             "bootstrap_file": {"type": "path", "default": f"{EXTERNAL_ETCD}/bootstrap.env"},
             "service": {"type": "str", "default": "etcd"},
             "restart_on": {"type": "list", "elements": "path", "default": []},
+            "ignore_nospace": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 120},
         },
         supports_check_mode=True,
     )
     endpoints = peer_endpoints(module.params["members"], module.params["name"])
     membership = etcd_options.membership_of(module.params, endpoints, module.check_mode)
+    membership.ignore_nospace = module.params["ignore_nospace"]
     finish(module, lambda: run(module, membership, SubprocessRunner()))
 
 

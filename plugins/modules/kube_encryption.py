@@ -38,6 +38,16 @@ options:
     description: The EncryptionConfiguration exported from another control plane. Used with O(step=install).
     type: str
     default: ''
+  purge:
+    description:
+      - How O(step=rewrite) removes the unencrypted old values from etcd.
+      - V(now) compacts and defragments etcd.
+      - V(defer) returns RV(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
+        server from the load balancers, and repeat the step.
+      - V(never) leaves them there, with a warning.
+    type: str
+    choices: [now, defer, never]
+    default: now
   timeout:
     description: Seconds to wait for the API server, which checks the file once a minute, and for etcd.
     type: int
@@ -62,6 +72,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+needs_purge:
+  description: Whether the step must be repeated after etcd is defragmented.
+  returned: when the purge was deferred
+  type: bool
 content:
   description: The EncryptionConfiguration, including the key.
   returned: for the steps generate and export
@@ -94,12 +108,17 @@ BACKUP_WARNING = (
     "All Secrets in etcd are now encrypted. Run backup.yml to save the key."
     " Earlier backups and snapshots still contain unencrypted Secrets."
 )
+PURGE_WARNING = (
+    "W2843 etcd was not compacted or defragmented, so its database may still contain unencrypted Secrets."
+    " Fix: do that yourself, or run defrag.yml -e defrag_force=true."
+)
 
 
 class Params(TypedDict):
     step: str
     encrypt: bool
     content: str
+    purge: str
     timeout: int
 
 
@@ -148,10 +167,13 @@ class Steps:
             return changed([])
         store = SecretStore(self.disk, self.params["timeout"])
         steps = [f"rewrite {self._rewrite_secrets(config, store)} Secrets"]
-        if config.encrypts:
+        purge = self.params["purge"] if config.encrypts else ""
+        if purge == "defer" and store.has_plaintext():
+            return {**changed(steps), "needs_purge": True}
+        if purge == "now":
             steps += store.purge_plaintext()
         secret_encryption.record_provider(self._kubectl, config.provider)
-        return {**changed(steps), "warnings": [BACKUP_WARNING] if config.encrypts else []}
+        return {**changed(steps), "warnings": [BACKUP_WARNING] * config.encrypts + [PURGE_WARNING] * (purge == "never")}
 
     def record(self) -> Result:
         provider = _parse(self.disk.read(PATH)).provider
@@ -164,12 +186,13 @@ class Steps:
     def planned(self) -> Result:
         """The change that this step reports, in check mode too."""
         form = "encrypted" if self.params["encrypt"] else "unencrypted"
+        purges = self.params["encrypt"] and self.params["purge"] != "never"
         steps = {
             "generate": [f"generate a key in {PATH}"],
             "install": [f"copy the key to {PATH}"],
             "switch": [f"write new Secrets {form}"],
             "record": [f"record that all Secrets are {form}"],
-            "rewrite": [f"store all Secrets {form}", *(["compact and defragment etcd"] * self.params["encrypt"])],
+            "rewrite": [f"store all Secrets {form}", *(["compact and defragment etcd"] * purges)],
         }
         return changed(steps.get(self.params["step"], []))
 
@@ -219,6 +242,7 @@ def main() -> None:
             "step": {"type": "str", "choices": list(STEPS), "required": True},
             "encrypt": {"type": "bool", "default": False},
             "content": {"type": "str", "default": "", "no_log": True},
+            "purge": {"type": "str", "choices": ["now", "defer", "never"], "default": "now"},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

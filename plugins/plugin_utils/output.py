@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import os
+
 from ansible import constants
 from ansible.utils.display import Display
 
@@ -11,6 +13,7 @@ from ..module_utils.checks.report import Report
 from ..module_utils.checks.scope import AFTER_RESTORE
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
+from ..module_utils.host import files
 from ..module_utils.inventory.codes import ERROR
 
 ALLOWED_STATISTIC = "quorum_allowed"
@@ -47,8 +50,12 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True) -> R
     return result
 
 
-def write(path: str, text: str) -> None:
+def write(path: str, text: str, *, atomic: bool = False) -> None:
+    """Write a report. With `atomic`, a regular file is replaced in one step and is readable by other users."""
     try:
+        if atomic and (os.path.isfile(path) or not os.path.exists(path)):
+            files.replace(os.path.realpath(path), text.encode(), lambda new: os.chmod(new, 0o644))
+            return
         with open(path, "w", encoding="utf-8") as stream:
             stream.write(text)
     except OSError as error:

@@ -12,7 +12,7 @@ from tests.support.remote import RemoteError, on_all
 from tests.support.waiting import PATIENCE
 
 # Stacked etcd as kubeadm lays it out, or external as role etcd does. Without linearizable a view is the member's own.
-_SCRIPT = """
+_CLIENT = """
 import json, os, ssl, sys, urllib.request
 pki, client = "/etc/etcd/pki/", "client"
 if not os.path.exists(pki + "client.crt"):
@@ -22,6 +22,8 @@ context.load_cert_chain(pki + client + ".crt", pki + client + ".key")
 def ask(path, body):
     request = urllib.request.Request("https://127.0.0.1:2379/v3/" + path, json.dumps(body).encode())
     return json.load(urllib.request.urlopen(request, context=context, timeout=float(sys.argv[1])))
+"""
+_VIEW = """\
 print(json.dumps({
     "members": ask("cluster/member/list", {"linearizable": False})["members"],
     "status": ask("maintenance/status", {}),
@@ -29,7 +31,14 @@ print(json.dumps({
 }))
 """
 _LIMIT = 10 * PATIENCE  # seconds for one answer
-ASK = f"python3 - {_LIMIT:g} <<'PYTHON'{_SCRIPT}PYTHON\n"
+
+
+def script(code: str) -> str:
+    """A shell command that runs Python code, in which `ask(path, body)` sends a request to the host's member."""
+    return f"python3 - {_LIMIT:g} <<'PYTHON'{_CLIENT}{code}\nPYTHON\n"
+
+
+ASK = script(_VIEW)
 
 
 @dataclass(frozen=True, order=True)

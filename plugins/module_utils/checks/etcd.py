@@ -14,6 +14,7 @@ from ..inventory.etcd_flags import FLAGS
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..kubeadm.documents import seconds
+from ..plan import etcd_settings
 from . import settings
 from .common import Rule, about, flags, nested
 from .findings import Finding
@@ -152,24 +153,23 @@ def check_snapshot_schedule(inventory: Inventory) -> Iterator[Finding]:
 
 def check_election_timeout(inventory: Inventory) -> Iterator[Finding]:
     """Check that the election timeout is at least 5 heartbeat intervals and at most 50 s (etcd's tuning guide)."""
-    for variable, configured in _flags_by_variable(inventory):
-        heartbeat = _milliseconds(configured.get("heartbeat-interval"), _DEFAULT_HEARTBEAT_MS)
-        timeout = _milliseconds(configured.get("election-timeout"), _DEFAULT_ELECTION_MS)
-        if not 0 < 5 * heartbeat <= timeout <= _MAX_ELECTION_MS:
-            problem = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_MAX_ELECTION_MS}"
-            suggested = heartbeat if 0 < 10 * heartbeat <= _MAX_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
-            fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
-            yield about(inventory, "E0607", variable, problem, fix, observed=f"etcd election-timeout {timeout}")
+    configured = settings.etcd_settings(inventory)
+    interval, election = configured.get("heartbeat-interval"), configured.get("election-timeout")
+    heartbeat, timeout = _milliseconds(interval, _DEFAULT_HEARTBEAT_MS), _milliseconds(election, _DEFAULT_ELECTION_MS)
+    if (flag := election or interval) and not 0 < 5 * heartbeat <= timeout <= _MAX_ELECTION_MS:
+        problem = f"must be at least 5 times heartbeat-interval {heartbeat}, and at most {_MAX_ELECTION_MS}"
+        suggested = heartbeat if 0 < 10 * heartbeat <= _MAX_ELECTION_MS else _DEFAULT_HEARTBEAT_MS
+        fix = f"set heartbeat-interval to {suggested} and election-timeout to {10 * suggested}"
+        yield flag.finding(inventory, "E0607", problem, fix, f"etcd election-timeout {timeout}")
 
 
 def _flags_by_variable(inventory: Inventory) -> list[tuple[str, dict[str, str]]]:
     """Each variable that configures etcd, with its values by flag name."""
-    configured = {key.replace("_", "-"): str(value) for key, value in inventory.mapping("kube_etcd_config").items()}
-    return [(_VARIABLE, extra_flags(inventory)), ("kube_etcd_config", configured)]
+    return [(_VARIABLE, extra_flags(inventory)), (etcd_settings.CONFIG, etcd_settings.config(inventory))]
 
 
-def _milliseconds(text: str | None, default: int) -> int:
-    return int(text) if text is not None and text.isdigit() else default
+def _milliseconds(flag: settings.Setting | None, default: int) -> int:
+    return int(flag.text) if flag and flag.text.isdigit() else default
 
 
 def check_managed_flags(inventory: Inventory) -> Iterator[Finding]:
@@ -187,7 +187,7 @@ def check_removed_flags(inventory: Inventory) -> Iterator[Finding]:
     parts = versions.components(desired) if desired else None
     stacked = versions.etcd_version(parts.etcd) if parts else None
     for variable, configured in _flags_by_variable(inventory):
-        deployed = stacked if variable == _VARIABLE else external_version(inventory)
+        deployed = external_version(inventory) if inventory.etcd_hosts else stacked
         for name in configured:
             line = _removed_in(name, deployed) if deployed else ""
             if line:
@@ -216,7 +216,7 @@ def check_known_flags(inventory: Inventory) -> Iterator[Finding]:
             yield flag.finding(inventory, code, f"is unknown: {effect}", fix, f"etcd flag '{name}'")
         elif (
             flag.text
-            and name != _QUOTA
+            and (name, flag.variable) != (_QUOTA, _VARIABLE)
             and not re.fullmatch((kind := VALUE_TYPES[FLAGS.get(name, "")]).form, flag.text)
         ):
             problem = f"must be {kind.name}, or etcd would not start"
@@ -225,12 +225,8 @@ def check_known_flags(inventory: Inventory) -> Iterator[Finding]:
 
 def for_stacked(inventory: Inventory, variable: str) -> str:
     """The fix that applies a variable for external etcd to stacked etcd; "" if there is no equivalent flag."""
-    flag = {
-        "kube_etcd_quota_mib": f"{_QUOTA} ({inventory.number('kube_etcd_quota_mib') << 20})",
-        "kube_etcd_compaction_retention": "auto-compaction-retention",
-        "kube_etcd_config": "these flags",
-    }.get(variable)
-    return f"remove it, and add {flag} to etcd.local.extraArgs in {_VARIABLE}" if flag else ""
+    is_retention = variable == "kube_etcd_compaction_retention"
+    return "remove it, and set auto-compaction-retention in kube_etcd_config" if is_retention else ""
 
 
 RULES = (

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from ..core import versions
 from ..core.addresses import ETCD_METRICS_PORT, ETCD_PORTS
 from ..core.quantities import mib
+from ..etcd.quota import DEFAULT as DEFAULT_QUOTA
 from ..facts import predicates
 from ..facts.model import HostFacts
 from ..host.runtime import CONTAINERD
@@ -18,8 +19,7 @@ from ..inventory.values import show
 from ..inventory.variables import default_of
 from ..kubeadm import defaults, disk_limits
 from ..kubeadm.host_state import NONE
-from ..plan import addons, endpoint
-from . import etcd
+from ..plan import addons, endpoint, etcd_settings
 from .common import Rule, about, duplicates, nested
 from .context import Context
 from .endpoints import NODE_PORTS
@@ -178,7 +178,8 @@ def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tu
 
 def check_free_disk_space(context: Context) -> Iterator[Finding]:
     """Check that there is enough free space for images, pods and etcd."""
-    quota = etcd.extra_flags(context.inventory).get("quota-backend-bytes", "0")
+    variable, quota = etcd_settings.desired_quota(context.inventory)
+    has_quota = not context.inventory.etcd_hosts and (variable, quota) != (etcd_settings.QUOTA, DEFAULT_QUOTA)
     for host, facts in context.joining():
         for path, needed_mib in _DISK_MIB.items():
             disk, is_etcd = (facts.disk or {}).get(path), path == "/var/lib/etcd"
@@ -189,8 +190,8 @@ def check_free_disk_space(context: Context) -> Iterator[Finding]:
                 yield Finding(
                     "E0821", path, "", problem, "free up space, or move the directory to a separate file system", host
                 )
-            elif is_etcd and quota.isdigit():
-                yield from _check_etcd_quota(context.inventory, host, int(quota) / 2**20, disk["free_mib"])
+            elif is_etcd and has_quota:
+                yield from _check_etcd_quota(context.inventory, variable, host, quota / 2**20, disk["free_mib"])
 
 
 def check_disk_pressure(context: Context) -> Iterator[Finding]:
@@ -210,14 +211,14 @@ def check_disk_pressure(context: Context) -> Iterator[Finding]:
                 yield Finding("E0821", path, "", problem, fix, host)
 
 
-def _check_etcd_quota(inventory: Inventory, host: str, quota: float, free: float) -> Iterator[Finding]:
+def _check_etcd_quota(inventory: Inventory, variable: str, host: str, quota: float, free: float) -> Iterator[Finding]:
     if quota > free / 2:
         problem = f"is more than half of the free disk space ({host} has {free:.0f} MiB free)"
         observed = f"etcd quota-backend-bytes {quota:.0f} MiB"
         yield about(
             inventory,
             "E0604",
-            "kube_cluster_configuration",
+            variable,
             problem,
             "lower it, or give etcd a larger disk",
             observed=observed,

@@ -83,7 +83,7 @@ _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
 _DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name"
-_CHECK_VARIABLES = "check_accept check_strict check_json check_page check_service"
+_CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service"
 
 _RESTORE = Scope(
     RESTORE,
@@ -113,6 +113,13 @@ SCOPES: dict[str, Scope] = {
         _codes(_GROUP_ERRORS, "E0603 E1007 E1031"),
         _variables("cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"),
         _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES),
+        only_servers=True,
+    ),
+    "defrag": Scope(
+        MAINTAIN,
+        _codes(_GROUP_ERRORS, "E0603 E0604 E1007 E1031"),
+        templated_variables=_variables(_FACT_VARIABLES),
+        used_prefixes=("kube_etcd_quota",),
         only_servers=True,
     ),
     RESTORE: _RESTORE,

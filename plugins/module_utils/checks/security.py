@@ -168,7 +168,16 @@ def check_unused_settings(inventory: Inventory) -> Iterator[Finding]:
             )
 
 
+def check_exposed_metrics(inventory: Inventory) -> Iterator[Finding]:
+    """Warn that kube_metrics overrides a part of the hardening profile."""
+    if inventory.flag("kube_metrics") and hardening.is_enabled(inventory, cis.LOOPBACK_METRICS):
+        problem = "opens ports that the CIS benchmark restricts to loopback (1.3.7, 1.4.2, 4.3.1)"
+        fix = f"restrict them with a firewall, and add {cis.LOOPBACK_METRICS} to kube_hardening_skip"
+        yield about(inventory, "W1123", "kube_metrics", problem, fix, observed="")
+
+
 RULES = (
+    Rule("W1123", check_exposed_metrics),
     Rule("E0751", check_issuers),
     Rule("E0752", check_audit_policy),
     Rule("E0753", check_conflicts),

@@ -18,6 +18,7 @@ from ..inventory.model import Inventory, split_list
 from ..inventory.other_tools import normalize_name
 from ..inventory.values import show
 from ..kubeadm.defaults import LIST_FLAGS
+from ..plan import etcd_settings as plan_etcd
 from .common import flags, nested
 from .findings import Finding
 from .releases import accepted_by
@@ -128,11 +129,8 @@ def _by_name(entries: Iterable[Setting]) -> dict[str, Setting]:
 
 def etcd_settings(inventory: Inventory) -> Settings:
     """The flags of stacked etcd, or of external etcd if the inventory has hosts for it."""
-    if not inventory.etcd_hosts:
-        return _by_name(_extra_args(inventory, ETCD, "etcd", "local"))
-    variable = "kube_etcd_config"
-    entries = inventory.mapping(variable).items()
-    return _by_name(Setting(ETCD, key.replace("_", "-").lower(), str(value), variable) for key, value in entries)
+    config = [Setting(ETCD, *flag, plan_etcd.CONFIG) for flag in plan_etcd.config(inventory).items()]
+    return _by_name(config if inventory.etcd_hosts else [*config, *_extra_args(inventory, ETCD, "etcd", "local")])
 
 
 def proxy_settings(inventory: Inventory) -> Settings:

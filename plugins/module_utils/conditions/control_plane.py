@@ -10,7 +10,7 @@ from itertools import chain
 
 from ..etcd import monitoring
 from ..etcd.members import MemberStatus
-from ..etcd.quorum import majority
+from ..etcd.quorum import NOSPACE_FIX, majority
 from ..facts.records import Unknown
 from ..inventory.model import Inventory
 from .machines import DAY, duration
@@ -23,9 +23,9 @@ MAX_QUOTA_PERCENT = 85
 #: Defragmentation is recommended if it frees more than this percentage of the database.
 DEFRAGMENT_PERCENT = 30
 MAX_BACKUP_AGE_DAYS = 7
-_FREE_SPACE = (
-    "find the objects that fill etcd (kubectl get --raw /metrics | grep apiserver_storage_objects), delete them,"
-    " then run etcdctl compact, defrag and alarm disarm; or raise quota-backend-bytes"
+_FREE_SPACE_FIX = (
+    "delete the objects that fill etcd (kubectl get --raw /metrics | grep apiserver_storage_objects) and run"
+    " defrag.yml, or raise kube_etcd_quota_mib and run cluster.yml"
 )
 
 
@@ -86,13 +86,13 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
             is_full = "NOSPACE" in member["alarms"]
             detail = "the database has reached its quota and rejects writes" if is_full else ""
             message = f"{subject} has an active alarm: {', '.join(member['alarms'])}"
-            yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=_FREE_SPACE if is_full else "")
+            yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=NOSPACE_FIX if is_full else "")
         elif not responds(member) or not (is_healthy(member) or is_leaderless(voters)):
             yield Fault(f"{subject} does not respond", hosts, detail=member["error"])
         elif quota and (used := 100 * size / quota) > MAX_QUOTA_PERCENT:
             unused = 100 * (1 - (member["db_size_in_use"] or 0) / size)
-            defragment = f"run etcdctl defrag on one member at a time, which frees {unused:.0f} % of the database"
-            fix = defragment if unused > DEFRAGMENT_PERCENT else _FREE_SPACE
+            defragment = f"run defrag.yml, which frees {unused:.0f} % of the database"
+            fix = defragment if unused > DEFRAGMENT_PERCENT else _FREE_SPACE_FIX
             yield Fault(f"{subject} uses {used:.0f} % of its storage quota", hosts, WARNING, fix=fix, harmless=True)
 
 

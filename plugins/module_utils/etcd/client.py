@@ -46,6 +46,8 @@ HASHKV = "/v3/maintenance/hashkv"
 RANGE = "/v3/kv/range"
 COMPACT = "/v3/kv/compaction"
 DEFRAGMENT = "/v3/maintenance/defragment"
+ALARM = "/v3/maintenance/alarm"
+LEASE_GRANT = "/v3/lease/grant"
 
 # Timeouts in seconds for slow requests.
 # SNAPSHOT first commits pending writes to disk. The others read the whole database, of up to 8 GiB.
@@ -276,6 +278,11 @@ def cluster_uid(gateway: Gateway, endpoint: str) -> str:
         match = _UID.search(base64.b64decode(entry["value"]))
         return match.group().decode() if match else ""
     return ""
+
+
+def current_revision(gateway: Gateway, endpoint: str) -> int:
+    """The cluster's latest revision, from a linearizable read."""
+    return int(gateway.call(endpoint, RANGE, {"key": _base64("health"), "count_only": True})["header"]["revision"])
 
 
 def _range(gateway: Gateway, endpoint: str, request: Mapping[str, object]) -> list[KeyValue]:

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TypedDict
 
-from .quorum import MemberView, find_member
+from .quorum import NOSPACE, MemberView, find_member
 
 # Members respond a few milliseconds apart, so their applied indexes differ by the writes in between (a few hundred
 # entries a second in a busy cluster). A member that is further behind has not caught up.
@@ -236,6 +236,16 @@ class ClusterView:
         """The leader according to the members with the latest term."""
         latest = max(self.views, key=lambda view: view.raft_term, default=None)
         return next((m for m in self.members if latest and latest.leader == m.member_id), None)
+
+    @property
+    def full_member_ids(self) -> list[str]:
+        """The IDs with a NOSPACE alarm. An alarm outlives the removal of its member, and still blocks all writes."""
+        return sorted({member_id for view in self.views for member_id, alarm in view.alarms if alarm == NOSPACE})
+
+    def ignoring_nospace(self) -> ClusterView:
+        """The view in which full members count as healthy. They still vote and replicate."""
+        members = (replace(one, alarms=tuple(name for name in one.alarms if name != NOSPACE)) for one in self.members)
+        return replace(self, members=tuple(members))
 
     def find(self, key: str) -> Member | None:
         """Return the member whose ID, name or peer URL is ``key``."""

@@ -60,11 +60,17 @@ class Membership:
     control_planes: Sequence[ControlPlane] | None = None
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
+    ignore_nospace: bool = False  # only for the steps that repair a full etcd
     _known_urls: list[str] = field(default_factory=list)
+
+    def observe(self) -> ClusterView:
+        """Like `query`, but the result has no members if none responds."""
+        view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
+        return view.ignoring_nospace() if self.ignore_nospace else view
 
     def query(self) -> ClusterView:
         """The status of every member. Tries the given endpoints first, then members that responded earlier."""
-        view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
+        view = self.observe()
         responding = [url for member in view.members if member.responds for url in member.client_urls]
         self._known_urls = responding or self._known_urls
         if not view.members:
@@ -124,6 +130,15 @@ class Membership:
             return Change((), view)
         return self._result(self._transfer_leadership(view, member), view)
 
+    def wait_until_restart_is_safe(self, key: str) -> None:
+        """Wait until etcd keeps its quorum without this member."""
+
+        def blockers(view: ClusterView) -> list[str]:
+            decision = decide(view.for_quorum(), Step("restart", key), self.control_planes)
+            return [] if decision.allowed else [decision.reason]
+
+        wait_until(self.query, blockers, self.timeout, "E2307", "repair the other members first")
+
     def _request(self, path: str, body: dict[str, object], excluded_id: str, view: ClusterView) -> None:
         """Send a membership change to a voting member other than ``excluded_id``."""
         self.gateway.call(_healthy_url(view, excluded_id), path, body)
@@ -181,7 +196,7 @@ class Membership:
 
     def _refresh(self, previous: ClusterView) -> ClusterView:
         """Query the members again. Return ``previous`` if none is reachable now."""
-        view = etcd_client.query_cluster(self.gateway, [*self.endpoints, *self._known_urls])
+        view = self.observe()
         return view if view.members else previous
 
     def _wait(self, observe: Callable[[], State], missing: Callable[[State], list[str]]) -> State:

@@ -32,6 +32,9 @@ Action = Literal["add", "promote", "remove", "restart"]
 
 ACTIONS: tuple[Action, ...] = ("add", "promote", "remove", "restart")
 
+NOSPACE = "NOSPACE"
+NOSPACE_FIX = "run defrag.yml, which frees space in etcd and clears the NOSPACE alarm"
+
 
 @dataclass(frozen=True)
 class MemberView:
@@ -195,6 +198,8 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
     unhealthy_labels = _unhealthy_labels([voter for voter in remaining if voter != subject])
     detail = f" (unhealthy: {unhealthy_labels})" if unhealthy_labels else ""
     fix = "repair or remove the unhealthy members first" if unhealthy_labels else "add another etcd member first"
+    if any(NOSPACE in voter.alarms for voter in remaining):
+        fix = NOSPACE_FIX
     return Decision(False, f"{verb} {name} would risk etcd's quorum: {counts}{detail}.", fix, target, quorum, healthy)
 
 

@@ -7,14 +7,12 @@ from __future__ import annotations
 import base64
 import re
 from collections.abc import Iterable, Iterator
-from functools import partial
 
 from ..core.errors import QuorumError
-from ..core.waiter import wait_until
-from .client import CHECK_LOGS, COMPACT, DEFRAGMENT, RANGE, Gateway, HttpGateway
+from .client import RANGE, Gateway, HttpGateway
+from .defragmentation import Defragmenter, leader_last
 from .members import Member
 from .membership import Membership
-from .quorum import Step, decide
 
 PAGE_SIZE = 50  # a Secret has up to 1 MiB
 PURGE_ATTEMPTS = 3
@@ -49,50 +47,27 @@ def has_plaintext(snapshot: Iterable[bytes], prefix: str) -> bool:
     return False
 
 
+def members_with_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -> list[Member]:
+    """The members whose snapshot has an unencrypted Secret, the leader last. Waits until etcd is healthy."""
+    members = leader_last(Defragmenter(membership).wait())
+    return [member for member in members if has_plaintext(gateway.snapshot(member.client_urls[0]), prefix)]
+
+
 def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -> list[str]:
-    """Compact etcd and defragment one member at a time, until its snapshot has no unencrypted Secret.
-
-    A member serves no requests during defragmentation, so the same quorum check applies as for a restart.
-    """
+    """Compact etcd and defragment one member at a time, until no snapshot has an unencrypted Secret."""
     steps: list[str] = []
-    for member in sorted(membership.query().members, key=lambda member: member.leads):
-        if member.healthy and not has_plaintext(gateway.snapshot(member.client_urls[0]), prefix):
-            continue
-        _purge_member(gateway, membership, member, prefix)
-        steps.append(f"compact and defragment the etcd member {member.label}")
+    defragmenter, attempts = Defragmenter(membership), 0
+    while members := members_with_plaintext(gateway, membership, prefix):
+        if attempts == PURGE_ATTEMPTS:
+            name = members[0].label
+            problem = f"a snapshot of the etcd member {name} still contains unencrypted Secrets after defragmentation"
+            fix = "check that no API server outside the inventory writes unencrypted Secrets to etcd, then run again"
+            raise QuorumError("E2593", problem, fix)
+        attempts += 1
+        defragmenter.compact()
+        for member in members:
+            steps += defragmenter.defragment(member.member_id)
     return steps
-
-
-def _purge_member(gateway: HttpGateway, membership: Membership, member: Member, prefix: str) -> None:
-    blockers = partial(_defragmentation_blockers, membership, member)
-    for _attempt in range(PURGE_ATTEMPTS):
-        wait_until(blockers, list, membership.timeout, "E2307", CHECK_LOGS, 1.0, membership.clock, membership.sleep)
-        membership.follow(member.member_id)
-        endpoint = member.client_urls[0]
-        _compact(gateway, endpoint)
-        gateway.call(endpoint, DEFRAGMENT, {})
-        if not has_plaintext(gateway.snapshot(endpoint), prefix):
-            return
-    problem = f"a snapshot of the etcd member {member.label} still contains unencrypted Secrets after defragmentation"
-    fix = "check that no API server outside the inventory writes unencrypted Secrets to this etcd, then run again"
-    raise QuorumError("E2593", problem, fix)
-
-
-def _defragmentation_blockers(membership: Membership, member: Member) -> list[str]:
-    members = membership.query().for_quorum()
-    unhealthy = [f"the etcd member {other.label} is unhealthy" for other in members if not other.healthy]
-    decision = decide(members, Step("restart", member.member_id))
-    return unhealthy or ([] if decision.allowed else [decision.reason])
-
-
-def _compact(gateway: Gateway, endpoint: str) -> None:
-    """Discard all old revisions, and wait until this member has deleted them."""
-    revision = gateway.call(endpoint, RANGE, {"key": _encode(b"health"), "count_only": True})["header"]["revision"]
-    try:
-        gateway.call(endpoint, COMPACT, {"revision": revision, "physical": True})
-    except QuorumError as error:
-        if "has been compacted" not in error.problem:
-            raise
 
 
 def _encode(key: bytes) -> str:

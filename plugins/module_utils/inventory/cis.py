@@ -29,6 +29,8 @@ class Item:
 # These items also need files. See plan/api_server_files.py, plan/encryption.py and the node role.
 ANONYMOUS, AUDIT, ENCRYPTION = "anonymous-auth", "audit", "encryption"
 EVENT_RATE_LIMIT, FILE_PERMISSIONS, POD_SECURITY = "event-rate-limit", "file-permissions", "pod-security"
+# kubeadm's default. Skipping it accepts that kube_metrics overrides it.
+LOOPBACK_METRICS = "loopback-metrics"
 
 ITEMS = {
     ANONYMOUS: Item(),  # 1.2.1
@@ -40,6 +42,7 @@ ITEMS = {
     "kubelet-certificates": Item(  # 1.2.5
         {API_SERVER: {"kubelet-certificate-authority": paths.CA_CERTIFICATE}}, {"serverTLSBootstrap": True}
     ),
+    LOOPBACK_METRICS: Item(),  # 1.3.7, 1.4.2, 4.3.1
     "pod-gc": Item({CONTROLLER_MANAGER: {"terminated-pod-gc-threshold": "1000"}}),  # 1.3.1
     "pod-pids": Item(kubelet={"podPidsLimit": 16384}),  # 4.2.13
     POD_SECURITY: Item(),  # 5.2

@@ -118,7 +118,7 @@ FEATURES: dict[str, str] = {
     "kubelet_* eviction_hard* kube_reserved system_reserved kube_*_reserved system_*_reserved": (
         "set the matching field in kube_kubelet_config"
     ),
-    "kube_proxy_strict_arp kube_proxy_scheduler kube_proxy_metrics_bind_address kube_proxy_nodeport_addresses": (
+    "kube_proxy_strict_arp kube_proxy_scheduler kube_proxy_nodeport_addresses": (
         "set the matching field in kube_proxy_config"
     ),
     "kube_proxy_remove cilium_kube_proxy_replacement": "set proxy.disabled in kube_cluster_configuration",
@@ -133,8 +133,11 @@ FEATURES: dict[str, str] = {
     "enable_nodelocaldns": "install NodeLocal DNSCache, and set clusterDNS in kube_kubelet_config",
     "upstream_dns_servers": "list the servers in a file on every node, and set resolvConf in kube_kubelet_config",
     "coredns_external_zones coredns_additional_configs": "edit the ConfigMap coredns",
-    "etcd_metrics* etcd_listen_metrics_urls etcd_quota_backend_bytes etcd_election_timeout etcd_heartbeat_interval": (
-        "set etcd.local.extraArgs in kube_cluster_configuration, or kube_etcd_config for external etcd"
+    "etcd_metrics_port etcd_listen_metrics_urls kube_proxy_metrics_bind_address": "use kube_metrics",
+    "kube_controller_manager_bind_address kube_scheduler_bind_address": "use kube_metrics",
+    "etcd_quota_backend_bytes": "set kube_etcd_quota_mib, in MiB",
+    "etcd_metrics* etcd_election_timeout etcd_heartbeat_interval etcd_snapshot_count etcd_extra_vars": (
+        "set the matching flag in kube_etcd_config"
     ),
     "cilium_version": "set kube_cilium_version",
     "cilium_*": "set the chart's value in kube_cilium_values",

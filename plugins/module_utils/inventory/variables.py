@@ -537,9 +537,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             only_with="external_etcd",
             path_on="hosts",
         ),
-        Variable(
-            "kube_etcd_quota_mib", "int", 2048, "Storage quota of external etcd in MiB.", only_with="external_etcd"
-        ),
+        Variable("kube_etcd_quota_mib", "int", 2048, "Storage quota of etcd in MiB, from 2048 to 8192."),
         Variable(
             "kube_etcd_compaction_retention",
             "str",
@@ -547,13 +545,16 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Minimum time that external etcd keeps old revisions.",
             only_with="external_etcd",
         ),
+        Variable("kube_etcd_config", "dict", {}, "Additional etcd flags, such as `{snapshot-count: 20000}`."),
+    ),
+    "Monitoring": (
         Variable(
-            "kube_etcd_config",
-            "dict",
-            {},
-            "Additional flags for external etcd, such as `{snapshot-count: 20000}`.",
-            only_with="external_etcd",
+            "kube_metrics",
+            "bool",
+            False,
+            "Let [Prometheus](monitoring.md) reach the controller manager, scheduler, etcd and kube-proxy.",
         ),
+        Variable("kube_check_metrics", "str", "", "File on the controller for the Prometheus metrics of check.yml."),
     ),
     "Drains, upgrades and removals": (
         Variable("kube_drain_timeout", "int", 300, "Timeout for draining a node, in seconds.", minimum=1),

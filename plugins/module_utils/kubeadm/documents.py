@@ -98,6 +98,7 @@ class Settings(NamedTuple):
     api_server_sans: Sequence[str] = ()
     external_etcd: ExternalEtcd | None = None
     additions: Mapping[str, Additions] | None = None  # by ClusterConfiguration section
+    etcd_flags: Mapping[str, str] | None = None  # for stacked etcd
 
 
 def _parse_settings(values: Json) -> Settings:
@@ -274,6 +275,9 @@ def _cluster_configuration(settings: Settings) -> Document:
     merged: Json = merge(document, settings.cluster_configuration)
     for name, additions in (settings.additions or {}).items():
         _apply_additions(merged[name], additions)
+    if settings.etcd_flags and "external" not in (merged.get("etcd") or {}):
+        merged["etcd"] = merge({"local": {"extraArgs": []}}, merged.get("etcd"))
+        _apply_additions(merged["etcd"]["local"], Additions(settings.etcd_flags, {}))
     for section in (merged["apiServer"], merged["controllerManager"]):
         section["extraArgs"] = defaults.with_default_items(section["extraArgs"])
     # The generated SANs stay first: `sans.endpoint_sans` relies on the order.

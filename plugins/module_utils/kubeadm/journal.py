@@ -39,7 +39,7 @@ class Journal:
     def begin(self, part: str, previous: str) -> None:
         """Save the content of a part before its change. A copy from an interrupted run is not overwritten."""
         if part not in self.unverified():
-            self._write(f"{PREVIOUS}/{part}", previous)
+            self.write(f"{PREVIOUS}/{part}", previous)
 
     def previous(self, part: str) -> str:
         """The content that `begin` saved."""
@@ -47,7 +47,7 @@ class Journal:
 
     def restore(self, part: str, path: str) -> None:
         """Write the saved content to `path` atomically, preserving its mode and any symbolic link."""
-        self._write(path, self.previous(part))
+        self.write(path, self.previous(part))
 
     def end(self, part: str) -> None:
         """Delete the backup of a part."""
@@ -64,9 +64,9 @@ class Journal:
 
     def record(self, component: str, settings: Sequence[str]) -> None:
         """Record the settings that were written into a component's manifest."""
-        self._write(APPLIED, json.dumps({**self.applied(), component: list(dict.fromkeys(settings))}))
+        self.write(APPLIED, json.dumps({**self.applied(), component: list(dict.fromkeys(settings))}))
 
-    def _write(self, path: str, text: str) -> None:
+    def write(self, path: str, text: str) -> None:
         """Write a file atomically. A new file gets mode 0600, because a kubeconfig may contain a key."""
         real_path = os.path.realpath(self._disk.path(path))
         try:

@@ -178,6 +178,12 @@ class Host:
         else:
             self._update_static_pod(part, desired, files)
 
+    def edit_manifest(self, name: str, text: str, setting: str) -> None:
+        """Restart a static pod with a manifest that has one new setting. Needs neither kubeadm nor the API."""
+        self._journal.record(name, [*self._journal.applied().get(name, []), setting])
+        with self._transaction(name, paths.manifest(name)):
+            self._replace_manifest(name, partial(self._journal.write, paths.manifest(name), text))
+
     def try_kubelet(self, desired: Configuration) -> None:
         """Try a kubelet configuration on this node only, before it is stored in the cluster for all nodes.
 

@@ -35,6 +35,9 @@ class SecretStore:
         member = max(self._membership.query().members, key=lambda member: member.healthy)
         return stored_secrets.read(self._gateway, member.client_urls[0], self._prefix)
 
+    def has_plaintext(self) -> bool:
+        return bool(stored_secrets.members_with_plaintext(self._gateway, self._membership, self._prefix))
+
     def purge_plaintext(self) -> list[str]:
         return stored_secrets.purge_plaintext(self._gateway, self._membership, self._prefix)
 

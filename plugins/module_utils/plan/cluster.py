@@ -25,6 +25,7 @@ from . import (
     control_plane,
     encryption,
     endpoint_move,
+    etcd_settings,
     flannel,
     handover,
     hardening,
@@ -211,6 +212,8 @@ def _etcd_plan(
         "version": etcd_version(inventory),
         "members": members,
         "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
+        "quota_bytes": etcd_settings.desired_quota(inventory)[1],
+        "expose_metrics": inventory.flag("kube_metrics"),
         "snapshot_hosts": snapshots.hosts(inventory, facts),
     }
 

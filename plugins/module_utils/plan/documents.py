@@ -12,13 +12,13 @@ from ..inventory import role_variables
 from ..inventory.model import Inventory
 from ..kubeadm import drift
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
-from . import addons, control_plane
+from . import addons, control_plane, etcd_settings, metrics
 
 #: The cluster-wide settings that are read directly from the variable `kube_<setting>`.
 SETTINGS = tuple(
     name
     for name in Settings._fields
-    if name not in ("kubelet_extra_args", "endpoint", "api_server_sans", "external_etcd", "additions")
+    if name not in ("kubelet_extra_args", "endpoint", "api_server_sans", "external_etcd", "additions", "etcd_flags")
 )
 
 
@@ -37,6 +37,8 @@ def settings(
             drift.COMPONENTS[name][0]: control_plane.additions(inventory, name, has_encryption_key)
             for name in paths.COMPONENTS
         },
+        "proxy_config": {**metrics.proxy_config(inventory), **inventory.mapping("kube_proxy_config")},
+        "etcd_flags": {} if inventory.etcd_hosts else etcd_settings.stacked_flags(inventory),
         "endpoint": endpoint,
         "api_server_sans": list(sans),
         "external_etcd": {"endpoints": list(etcd)} if etcd else None,

@@ -27,6 +27,8 @@ class Etcd(TypedDict):
     version: str  # Version of external etcd and of the etcd tools.
     members: list[EtcdMember]  # The hosts in the group C(etcd).
     endpoints: list[str]  # Client URLs of external etcd.
+    quota_bytes: int  # The storage quota that the inventory specifies.
+    expose_metrics: bool  # Whether members serve metrics on all addresses.
     snapshot_hosts: list[str]  # Hosts that need or have a snapshot timer.
 
 

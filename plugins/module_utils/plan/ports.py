@@ -7,8 +7,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ..core.addresses import ETCD_CLIENT_PORT, ETCD_PEER_PORT
+from ..core.addresses import ETCD_CLIENT_PORT, ETCD_METRICS_PORT, ETCD_PEER_PORT
 from ..inventory.model import Inventory
+from . import metrics
 
 CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load balancers", "etcd hosts"
 
@@ -17,7 +18,7 @@ class Flow(NamedTuple):
     """A port that must be open: `listen` is the host group that serves it, `connect` are the client groups.
 
     `port` is a number or the name of a variable; 0 for VRRP, which has no ports. If `addon` is set, the flow exists
-    only with that add-on.
+    only with that add-on. If `switch` is set, only if that variable is true.
     """
 
     port: int | str
@@ -26,6 +27,7 @@ class Flow(NamedTuple):
     listen: str
     connect: tuple[str, ...]
     addon: str = ""
+    switch: str = ""
 
 
 FLOWS = (
@@ -41,6 +43,16 @@ FLOWS = (
     Flow(4789, "udp", "Calico", NODES, (NODES,)),
     Flow(4240, "tcp", "Cilium", NODES, (NODES,)),
     Flow(4244, "tcp", "Cilium, with `kube_cilium_hubble`", NODES, (NODES,)),
+    *(
+        Flow(port, "tcp", f"{program}, with `{metrics.VARIABLE}`", hosts, (NODES,), switch=metrics.VARIABLE)
+        for port, program, hosts in (
+            (ETCD_METRICS_PORT, "etcd", ETCD),
+            (metrics.PROXY_PORT, "kube-proxy", NODES),
+            (10250, "kubelet", NODES),
+            (10257, "controller manager", CONTROL_PLANES),
+            (10259, "scheduler", CONTROL_PLANES),
+        )
+    ),
 )
 
 
@@ -61,6 +73,8 @@ def flows(inventory: Inventory) -> Iterator[Flow]:
     unused_ports |= {4240, 4244, 4789, 8472} - {"flannel": {8472}, "calico": {4789}, "cilium": cilium}.get(
         plugin, set()
     )
-    for flow in FLOWS:
+    if inventory.nested("kube_cluster_configuration", "proxy.disabled"):
+        unused_ports.add(metrics.PROXY_PORT)
+    for flow in (flow for flow in FLOWS if not flow.switch or inventory.flag(flow.switch)):
         if flow.port not in unused_ports and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
             yield flow._replace(port=flow.port if isinstance(flow.port, int) else inventory.number(flow.port))

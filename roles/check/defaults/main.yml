@@ -11,3 +11,4 @@ check_strict: "{{ kube_check_strict }}"
 check_json: "{{ kube_check_json }}"
 # The path of the HTML report.
 check_page: "{{ kube_check_page }}"
+check_metrics: "{{ kube_check_metrics }}"

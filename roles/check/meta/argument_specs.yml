@@ -32,3 +32,6 @@ argument_specs:
       check_page:
         type: str
         description: File on the controller to which the result is written as an HTML page.
+      check_metrics:
+        type: str
+        description: File on the controller to which the conditions are written in Prometheus' text format.

@@ -16,6 +16,7 @@
     strict: "{{ check_strict }}"
     json: "{{ check_json }}"
     html: "{{ check_page }}"
+    metrics: "{{ check_metrics }}"
   register: __check_report
   run_once: true
 

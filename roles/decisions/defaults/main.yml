@@ -95,6 +95,8 @@ kube_etcd_data_directory: /var/lib/etcd
 kube_etcd_quota_mib: 2048
 kube_etcd_compaction_retention: 8h
 kube_etcd_config: {}
+kube_metrics: false
+kube_check_metrics: ''
 kube_drain_timeout: 300
 kube_drain_empty_dir: true
 kube_drain_unmanaged: false

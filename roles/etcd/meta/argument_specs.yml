@@ -56,6 +56,9 @@ argument_specs:
       etcd_config:
         type: dict
         description: Additional etcd flags, named without the leading dashes.
+      etcd_expose_metrics:
+        type: bool
+        description: Whether port 2381 serves metrics on all addresses, without authentication, instead of only on loopback.
       etcd_certificate_days:
         type: int
         default: 365

@@ -6,6 +6,7 @@
     members: "{{ etcd_members }}"
     data_directory: "{{ etcd_data_directory }}"
     restart_on: "{{ __etcd_restart_on }}"
+    ignore_nospace: "{{ __etcd_is_full | default(false) }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"
     client_cert: "{{ __etcd_pki }}/client.crt"
     client_key: "{{ __etcd_pki }}/client.key"

@@ -44,7 +44,7 @@ __etcd_settings:
   advertise-client-urls: "{{ __etcd_this_member.client_url | default('') }}"
   listen-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
   initial-advertise-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
-  listen-metrics-urls: http://127.0.0.1:2381
+  listen-metrics-urls: "http://{{ '0.0.0.0' if etcd_expose_metrics | bool else '127.0.0.1' }}:2381"
   cert-file: "{{ __etcd_pki }}/server.crt"
   key-file: "{{ __etcd_pki }}/server.key"
   trusted-ca-file: "{{ __etcd_pki }}/ca.crt"

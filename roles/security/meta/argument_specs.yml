@@ -9,6 +9,9 @@ argument_specs:
       security_new_cluster: &new_cluster
         type: bool
         description: Whether this run creates the cluster. If so, Secrets are encrypted from the start.
+      security_purge_etcd:
+        type: bool
+        description: Whether to compact and defragment etcd after encrypting. Off for an external etcd that you manage yourself.
       security_timeout:
         type: int
         default: 300

@@ -18,4 +18,10 @@
     step: "{{ 'record' if security_new_cluster | bool else 'rewrite' }}"
     encrypt: "{{ security_encrypt }}"
     timeout: "{{ security_timeout }}"
+    purge: "{{ 'defer' if security_purge_etcd | bool else 'never' }}"
+  register: __security_rewrite
   run_once: true
+
+- name: Remove the unencrypted old values from etcd
+  ansible.builtin.include_tasks: purge.yml
+  when: __security_rewrite.needs_purge | default(false) and inventory_hostname == ansible_play_hosts[0]
