@@ -23,7 +23,7 @@ def check_lowered_quota(context: Context) -> Iterator[Finding]:
     if context.purpose != BUILD or first is None:
         return
     variable, desired = etcd_settings.desired_quota(inventory)
-    lowered = [one for one in first.etcd_members if (one["db_size_quota"] or 0) > desired]
+    lowered = [one for one in first.etcd_members if (one.get("db_size_quota") or 0) > desired]
     size = max((one["db_size"] or 0 for one in lowered), default=0)
     if quota.fits(size, desired):
         return
@@ -36,7 +36,7 @@ def check_lowered_quota(context: Context) -> Iterator[Finding]:
 def check_alarm(context: Context) -> Iterator[Finding]:
     """Warn that etcd is full before a playbook waits for it in vain."""
     first = context.first_control_plane()
-    is_full = first and any(NOSPACE in member["alarms"] for member in first.etcd_members)
+    is_full = first and any(NOSPACE in member.get("alarms", ()) for member in first.etcd_members)
     if is_full and context.inventory.deferred.get("operation") != "defrag":
         yield Finding("W1121", "etcd", "", "has reached its storage quota and rejects writes", NOSPACE_FIX)
 

@@ -24,7 +24,7 @@ MAX_QUOTA_PERCENT = 85
 DEFRAGMENT_PERCENT = 30
 MAX_BACKUP_AGE_DAYS = 7
 _FREE_SPACE_FIX = (
-    "delete the objects that fill etcd (kubectl get --raw /metrics | grep apiserver_storage_objects) and run"
+    "delete the objects that fill etcd (kubectl get --raw /metrics | grep apiserver_resource_objects) and run"
     " defrag.yml, or raise kube_etcd_quota_mib and run cluster.yml"
 )
 

@@ -24,7 +24,7 @@ MIN_UNUSED_BYTES, MIN_UNUSED_PERCENT = 8 * quota.MIB, 10
 
 FREE_SPACE_FIX = (
     "raise kube_etcd_quota_mib, or delete the objects that fill etcd"
-    " (kubectl get --raw /metrics | grep apiserver_storage_objects); then run defrag.yml"
+    " (kubectl get --raw /metrics | grep apiserver_resource_objects); then run defrag.yml"
 )
 
 

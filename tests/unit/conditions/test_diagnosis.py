@@ -120,7 +120,7 @@ def test_each_certificate_has_the_advice_that_renews_it(name: str, fix: str) -> 
     assert fix in report.lines(world.cluster, world.look())[-1][1]
 
 
-@pytest.mark.parametrize(("used", "fix"), [(190, "90 %"), (1800, "apiserver_storage_objects")])
+@pytest.mark.parametrize(("used", "fix"), [(190, "90 %"), (1800, "apiserver_resource_objects")])
 def test_etcd_is_defragmented_if_that_frees_much(used: int, fix: str) -> None:
     world = World()
     world.on_control_planes("etcd", {"members": [{**member("cp2"), "db_size": 1900, "db_size_in_use": used}]})

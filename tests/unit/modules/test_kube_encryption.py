@@ -31,8 +31,8 @@ class ControlPlane:
         monkeypatch.setattr(module.SecretStore, "values", lambda _self: self.etcd.items())
         monkeypatch.setattr(module.SecretStore, "purge_plaintext", lambda _self: ["purge"])
 
-    def step(self, name, encrypt=False, content=""):
-        params = {"step": name, "encrypt": encrypt, "content": content, "timeout": 0}
+    def step(self, name, encrypt=False, content="", purge="now"):
+        params = {"step": name, "encrypt": encrypt, "content": content, "purge": purge, "timeout": 0}
         return getattr(module.Steps(params, self.runner, self.disk), name)()
 
     def _apply(self, _argv, stdin):
@@ -85,3 +85,16 @@ def test_a_rejected_secret_is_named_and_the_work_is_not_recorded_as_done(server)
     with pytest.raises(QuorumError, match=r"E2592 .*default/s7: denied by webhook"):
         server.step("rewrite", True)
     assert server.record == ""
+
+
+def test_a_deferred_purge_is_not_recorded_as_done(server, monkeypatch):
+    monkeypatch.setattr(module.SecretStore, "has_plaintext", lambda _self: True)
+    server.step("generate", True)
+    assert (server.step("rewrite", True, purge="defer")["needs_purge"], server.record) == (True, "")
+
+
+def test_an_unmanaged_etcd_is_not_purged(server):
+    key_name = parse(server.step("generate", True)["content"]).key_name
+    result = server.step("rewrite", True, purge="never")
+    assert "purge" not in result["diff"]["prepared"]
+    assert (result["warnings"][-1].split()[0], server.record) == ("W2843", key_name)

@@ -61,7 +61,7 @@ def test_a_play_consists_of_roles(playbook: Path) -> None:
     assert used <= ALLOWED
 
 
-@pytest.mark.parametrize("name", ["cluster.yml", "upgrade.yml", "renew_certs.yml"])
+@pytest.mark.parametrize("name", ["cluster.yml", "upgrade.yml", "renew_certs.yml", "defrag.yml"])
 def test_what_an_interrupted_run_left_out_of_a_load_balancer_comes_back(name: str) -> None:
     imported = [task.get("ansible.builtin.import_role", {}) for task in tasks_in(plays(ROOT / "playbooks" / name))]
     assert {"name": "quorum.kubernetes.load_balancer", "tasks_from": "balance"} in imported

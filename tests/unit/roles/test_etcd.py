@@ -57,6 +57,7 @@ def test_settings_are_the_same_whatever_members_there_are_besides() -> None:
     ("given", "name", "value"),
     [
         ({"etcd_quota_mib": 8192}, "ETCD_QUOTA_BACKEND_BYTES", "8589934592"),
+        ({"kube_metrics": True}, "ETCD_LISTEN_METRICS_URLS", "http://0.0.0.0:2381"),
         ({"etcd_compaction_retention": "1h"}, "ETCD_AUTO_COMPACTION_RETENTION", "1h"),
         ({"etcd_config": {"heartbeat-interval": 200}}, "ETCD_HEARTBEAT_INTERVAL", "200"),
         ({"etcd_config": {"logger": "zap", "log-level": "warn"}}, "ETCD_LOG_LEVEL", "warn"),

@@ -122,6 +122,14 @@ WRONG = [
     Case("E0815", value(CONF, etcd_args(wal_dir="/wal")), CONF, "etcd flag 'wal-dir' is managed"),
     Case("E0816", value(CONF, etcd_args(quota_backend_size="8589934592")), CONF, "quota-backend-bytes"),
     Case("E0842", value(CONF, etcd_args(snapshot_count="10k")), CONF, "snapshot-count", fix=value(CONF, {})),
+    Case("E0816", value("kube_etcd_config", {"snapshot_cout": 5}), "kube_etcd_config", "snapshot-count"),
+    Case(
+        "E0842",
+        value("kube_etcd_config", {"quota-backend-bytes": "8G"}),
+        "kube_etcd_config",
+        "8G",
+        fix=value("kube_etcd_config", {"quota-backend-bytes": 8 << 30}),
+    ),
     Case("W0617", value("kube_etcd_config", {"snapshot_cout": 5}), "kube_etcd_config", "snapshot-count", external_etcd),
 ]
 

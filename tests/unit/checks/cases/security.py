@@ -31,6 +31,7 @@ def conflict(flag, *items):
 
 
 WRONG = [
+    Case("W1123", value("kube_metrics", True), "kube_metrics", "1.3.7", hardened, value(SKIP, ["loopback-metrics"])),
     issuer("https", url="http://id.example.com"),
     issuer("iss claim", url="https://id.example.com/.well-known/openid-configuration"),
     issuer("service account", url="https://kubernetes.default.svc.cluster.local"),

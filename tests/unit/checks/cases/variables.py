@@ -248,7 +248,7 @@ WRONG = [
             ("kube_local_load_balancer_port", 9443, "haproxy on every node", behind_a_vip),
         )
     ),
-    Case("W0940", value("kube_etcd_quota_mib", 8192), "kube_etcd_quota_mib", "quota-backend-bytes (8589934592)"),
+    Case("W0940", value("kube_etcd_compaction_retention", "1h"), "kube_etcd_compaction_retention", "kube_etcd_config"),
     Case(
         "W0943",
         lambda w: w.raw.repeated.update(kube_pod_subnet=FILE),
