@@ -1003,6 +1003,22 @@ etcd's quota, and metrics:
     title: kube_metrics overrides the hardening profile
     explanation: See [what it exposes](monitoring.md#what-it-exposes).
 
+Before a key rotation:
+  E1220:
+    title: Unknown key in kube_rotate
+    explanation: >-
+      The keys are `encryption-key`, `service-account-key`, `ca`, `etcd-ca` and `front-proxy-ca`. `all` selects those that the
+      cluster has.
+  E1221:
+    title: The confirmation names another cluster
+    explanation: >-
+      `kube_confirm_rotate` must equal `kube_cluster_name`, so that a command cannot finish the rotation of the wrong cluster.
+  E1222:
+    title: A key rotation is in progress
+    explanation: >-
+      kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
+      upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1731,3 +1747,60 @@ Defragmenting etcd:
   W2843:
     title: An unmanaged etcd may still contain unencrypted Secrets
     explanation: Compaction affects all clients of an etcd cluster, so it is left to you.
+
+Rotating keys:
+  E2910:
+    title: A host lacks the files of the current rotation
+    explanation: >-
+      Each host keeps its old and new keys in /etc/kubernetes/pki/rotation. Without them it cannot follow the other hosts. The
+      directory was damaged, or the host joined after the rotation had started.
+  E2911:
+    title: The keys cannot be written
+    explanation: >-
+      The file system is full or read-only. All files of a stage are written before any is replaced, so the host keeps its
+      previous keys.
+  E2912:
+    title: openssl failed
+    explanation: >-
+      Each host generates the private keys of its certificates with openssl.
+  E2913:
+    title: A host is unhealthy with the keys of a stage
+    explanation: >-
+      The host gets the files of the previous stage back, and the run stops before the next host. The next run starts with this
+      host.
+  E2914:
+    title: A retired key is still in use
+    explanation: >-
+      Each server must refuse the retired key and accept the current one, and etcd must store every Secret with the current key. A
+      server may trust other files than kubeadm's, or may be down.
+  E2915:
+    title: Another rotation or stage must finish first
+    explanation: >-
+      A cluster has one rotation at a time, its stages have a fixed order, and no node can join during it.
+  E2916:
+    title: It is too late to abandon the rotation
+    explanation: >-
+      The stage `distrust` has started. Finish the rotation. Only a restore of the backup from its start brings the old keys back.
+  E2917:
+    title: No rotation is in progress
+    explanation: >-
+      There is nothing to continue, confirm or abandon. `kube_rotate` starts a rotation.
+  E2918:
+    title: A rotation needs all nodes
+    explanation: >-
+      A node that misses a stage is locked out of the cluster. So all nodes and etcd hosts must be in the inventory and reachable,
+      and healthy at the start.
+  E2919:
+    title: A key cannot be rotated
+    explanation: >-
+      The key must be in kubeadm's place, be the same on all hosts, and include its private part. The message names what differs.
+  E2920:
+    title: The cluster did not publish its CAs
+    explanation: >-
+      The controller manager copies the CA into the ConfigMap kube-root-ca.crt of every namespace, and the API servers copy it
+      into extension-apiserver-authentication. The next stage would break pods that lack it.
+  E2921:
+    title: Pods could not be restarted
+    explanation: >-
+      A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
+      keys.

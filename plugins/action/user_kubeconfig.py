@@ -110,7 +110,7 @@ def _username(kubeconfig: str, user: str) -> str:
 
 def _signer(ca_data: str) -> list[str]:
     """The CA that signs, which is the first in a bundle. It changes in a rotation."""
-    return x509.pem_blocks(_decode(ca_data))[:1]
+    return x509.certificates(_decode(ca_data))[:1]
 
 
 def _decode(data: str) -> str:

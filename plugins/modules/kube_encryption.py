@@ -162,10 +162,11 @@ class Steps:
         return {**self.verify(), **self.planned()}
 
     def rewrite(self) -> Result:
-        config = Config(_parse(self.disk.read(PATH)).key, self.params["encrypt"])
+        config = _parse(self.disk.read(PATH))._replace(encrypts=self.params["encrypt"])
         if secret_encryption.recorded_provider(self._kubectl) == config.provider:
             return changed([])
-        store = SecretStore(self.disk, self.params["timeout"])
+        retired = [Config(key, True).key_name for key in config.read_only_keys]
+        store = SecretStore(self.disk, self.params["timeout"], retired)
         steps = [f"rewrite {self._rewrite_secrets(config, store)} Secrets"]
         purge = self.params["purge"] if config.encrypts else ""
         if purge == "defer" and store.has_plaintext():
@@ -173,7 +174,8 @@ class Steps:
         if purge == "now":
             steps += store.purge_plaintext()
         secret_encryption.record_provider(self._kubectl, config.provider)
-        return {**changed(steps), "warnings": [BACKUP_WARNING] * config.encrypts + [PURGE_WARNING] * (purge == "never")}
+        warnings = [BACKUP_WARNING] * (config.encrypts and not retired) + [PURGE_WARNING] * (purge == "never")
+        return {**changed(steps), "warnings": warnings}
 
     def record(self) -> Result:
         provider = _parse(self.disk.read(PATH)).provider

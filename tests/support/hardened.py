@@ -34,14 +34,14 @@ USER_FILE = {"path": "/etc/kubernetes/site/password", "content": "the-content-of
 INTERVAL = 0.25  # seconds between the requests of each client
 MAX_ROUND_TRIPS = 8
 
-_COUNT_IN_SNAPSHOT = f"""python3 - <<'PYTHON'
+_COUNT_IN_SNAPSHOT = """python3 - <<'PYTHON'
 import base64, json, ssl, urllib.request
 pki = "/etc/kubernetes/pki/etcd/"
 context = ssl.create_default_context(cafile=pki + "ca.crt")
 context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
 context.load_cert_chain(pki + "healthcheck-client.crt", pki + "healthcheck-client.key")
 lines = urllib.request.urlopen("https://127.0.0.1:2379/v3/maintenance/snapshot", b"{{}}", context=context)
-print(b"".join(base64.b64decode(json.loads(line)["result"]["blob"]) for line in lines).count(b"{CANARY}"))
+print(b"".join(base64.b64decode(json.loads(line)["result"]["blob"]) for line in lines).count(b"{text}"))
 PYTHON
 """
 _FLAGS = {
@@ -53,6 +53,12 @@ _FLAGS = {
     "kube-controller-manager": "profiling=false terminated-pod-gc-threshold=1000",
     "kube-scheduler": "profiling=false",
 }
+
+
+def count_in_snapshots(inventory: Inventory, text: str) -> dict[str, int]:
+    """How often a new snapshot of each stacked etcd member contains a text."""
+    counts = remote.on_all(inventory.etcd_hosts, _COUNT_IN_SNAPSHOT.format(text=text))
+    return {name: int(count) for name, count in counts.items()}
 
 
 class HardenedSite(Site):
@@ -77,9 +83,7 @@ class HardenedSite(Site):
 
     def members_with_plaintext(self) -> list[str]:
         """The etcd members of which a new snapshot contains the Secret's value."""
-        return [
-            name for name, count in remote.on_all(self.inventory.etcd_hosts, _COUNT_IN_SNAPSHOT).items() if int(count)
-        ]
+        return [name for name, count in count_in_snapshots(self.inventory, CANARY).items() if count]
 
     @contextlib.contextmanager
     def under_load(self, operation: str, figure: Figure) -> Iterator[None]:

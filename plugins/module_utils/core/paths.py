@@ -27,6 +27,7 @@ KUBELET_CERTIFICATE = f"{KUBELET}/pki/kubelet-client-current.pem"
 CA_CERTIFICATE = f"{PKI}/ca.crt"
 # The directory exists during a key rotation. The file has the certificates of all CAs that were replaced.
 ROTATION = f"{PKI}/rotation"
+ROTATION_JOURNAL = f"{ROTATION}/journal.json"
 RETIRED_AUTHORITIES = f"{PKI}/retired-authorities.crt"
 
 # The directory of generated API server files, and the file with the fingerprints of all managed control plane files.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import base64
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from ..core.errors import QuorumError
 from .client import RANGE, Gateway, HttpGateway
@@ -33,12 +33,17 @@ def read(gateway: Gateway, endpoint: str, prefix: str) -> Iterator[tuple[str, by
             return
 
 
-def has_plaintext(snapshot: Iterable[bytes], prefix: str) -> bool:
-    """Whether the chunks of a snapshot contain an unencrypted Secret, in any revision or free page."""
+def has_plaintext(snapshot: Iterable[bytes], prefix: str, retired_keys: Sequence[str] = ()) -> bool:
+    """Whether the chunks of a snapshot contain an unencrypted Secret, in any revision or free page.
+
+    A Secret that is encrypted with one of the `retired_keys` counts too, because such a key may have leaked.
+    """
     # A serialized KeyValue: the key, three revision fields, and a value that starts as protobuf or JSON.
     number = rb"[\x80-\xff]{0,9}[\x00-\x7f]"
     fields = rb"\x10" + number + rb"\x18" + number + rb"\x20" + number + rb"\x2a" + number
-    pattern = re.compile(re.escape(f"{prefix}/secrets/".encode()) + rb"[\w./-]{3,320}" + fields + rb"(k8s\x00|\{)")
+    starts = (b"k8s\0", b"{", *(f"k8s:enc:secretbox:v1:{name}:".encode() for name in retired_keys))
+    value = b"(" + b"|".join(map(re.escape, starts)) + b")"
+    pattern = re.compile(re.escape(f"{prefix}/secrets/".encode()) + rb"[\w./-]{3,320}" + fields + value)
     window = b""
     for chunk in snapshot:
         window = window[-_CHUNK_OVERLAP:] + chunk
@@ -47,17 +52,23 @@ def has_plaintext(snapshot: Iterable[bytes], prefix: str) -> bool:
     return False
 
 
-def members_with_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -> list[Member]:
+def members_with_plaintext(
+    gateway: HttpGateway, membership: Membership, prefix: str, retired_keys: Sequence[str] = ()
+) -> list[Member]:
     """The members whose snapshot has an unencrypted Secret, the leader last. Waits until etcd is healthy."""
     members = leader_last(Defragmenter(membership).wait())
-    return [member for member in members if has_plaintext(gateway.snapshot(member.client_urls[0]), prefix)]
+    return [
+        member for member in members if has_plaintext(gateway.snapshot(member.client_urls[0]), prefix, retired_keys)
+    ]
 
 
-def purge_plaintext(gateway: HttpGateway, membership: Membership, prefix: str) -> list[str]:
+def purge_plaintext(
+    gateway: HttpGateway, membership: Membership, prefix: str, retired_keys: Sequence[str] = ()
+) -> list[str]:
     """Compact etcd and defragment one member at a time, until no snapshot has an unencrypted Secret."""
     steps: list[str] = []
     defragmenter, attempts = Defragmenter(membership), 0
-    while members := members_with_plaintext(gateway, membership, prefix):
+    while members := members_with_plaintext(gateway, membership, prefix, retired_keys):
         if attempts == PURGE_ATTEMPTS:
             name = members[0].label
             problem = f"a snapshot of the etcd member {name} still contains unencrypted Secrets after defragmentation"

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ..api.kubectl import Kubectl
 from ..core import paths
@@ -23,7 +23,8 @@ REQUEST_SECONDS = 30
 class SecretStore:
     """Connects to etcd as the API server does. `timeout` limits each wait for healthy members, in seconds."""
 
-    def __init__(self, disk: Disk, timeout: float) -> None:
+    def __init__(self, disk: Disk, timeout: float, retired_keys: Sequence[str] = ()) -> None:
+        self._retired_keys = retired_keys
         manifest = disk.read(paths.API_SERVER_MANIFEST)
         endpoints, credentials = etcd_client.api_server_connection(manifest) or ([], etcd_client.Credentials())
         self._gateway = etcd_client.HttpGateway(credentials, REQUEST_SECONDS)
@@ -36,10 +37,12 @@ class SecretStore:
         return stored_secrets.read(self._gateway, member.client_urls[0], self._prefix)
 
     def has_plaintext(self) -> bool:
-        return bool(stored_secrets.members_with_plaintext(self._gateway, self._membership, self._prefix))
+        return bool(
+            stored_secrets.members_with_plaintext(self._gateway, self._membership, self._prefix, self._retired_keys)
+        )
 
     def purge_plaintext(self) -> list[str]:
-        return stored_secrets.purge_plaintext(self._gateway, self._membership, self._prefix)
+        return stored_secrets.purge_plaintext(self._gateway, self._membership, self._prefix, self._retired_keys)
 
 
 def require_keys_in_use(store: SecretStore, kubectl: Kubectl, old_config: str, new_config: str) -> None:

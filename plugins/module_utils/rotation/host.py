@@ -8,11 +8,10 @@ import hashlib
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..host import x509
-from ..kubeadm import secret_encryption
+from ..kubeadm import authorities, secret_encryption
 from . import layout, proof, stages
 from .components import Components
 from .layout import ISSUERS, Pair
@@ -97,12 +96,14 @@ class Host:
 
     def apply(self, stage: str) -> list[str]:
         """Write a stage's files and restart their readers. If the host does not become healthy, roll it back."""
-        journal, kept = self._store.journal, self._store.kept
+        journal, kept, dropped = self._store.journal, self._store.kept, self._store.dropped
         if not _is_due(journal, stage):
             return []
         if stage == stages.DISTRUST and stages.ENCRYPTION in kept and not journal.interrupted:
             proof.require_rewritten(self.disk, kept[stages.ENCRYPTION])
-        desired = layout.desired_files(self.disk, stage, self._with_kubelet_renewals(kept), self._store.dropped)
+        if stage == stages.DISTRUST:
+            authorities.retire(self.disk, [dropped[name].public for name in stages.AUTHORITIES if name in dropped])
+        desired = layout.desired_files(self.disk, stage, self._with_kubelet_renewals(kept), dropped)
         files = {path: text for path, text in desired.items() if text != self.disk.read(path)}
         previous = {path: self.disk.read(path) for path in reversed(list(files)) if self.disk.exists(path)}
         is_untouched = not files and not journal.interrupted and stage != stages.SERVE
@@ -121,13 +122,10 @@ class Host:
         return [*(f"write {path}" for path in files), *(f"restart {name}" for name in restarts)]
 
     def verify(self) -> list[str]:
-        """Prove that the dropped keys are refused, and keep what older backups and snapshots need."""
+        """Prove that the dropped keys are refused, and keep the encryption key, which older snapshots need."""
         _is_due(self._store.journal, stages.VERIFY)
         dropped = self._store.dropped
         proofs = proof.prove(self.disk, self.openssl, layout.read(self.disk, self._store.journal.names), dropped)
-        if retired := [dropped[name].public for name in stages.AUTHORITIES if name in dropped]:
-            known = x509.pem_blocks(self.disk.read(paths.RETIRED_AUTHORITIES))
-            self._store.write({paths.RETIRED_AUTHORITIES: "".join(dict.fromkeys([*known, *retired]))})
         if key := dropped.get(stages.ENCRYPTION):
             self._store.write(
                 {f"{secret_encryption.PATH}.{key.public}": secret_encryption.Config(key.private, True).text}

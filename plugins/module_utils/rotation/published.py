@@ -64,4 +64,4 @@ def _outdated_namespaces(kubectl: Kubectl, bundle: str) -> list[str]:
 
 
 def _certificates(bundle: str) -> dict[bytes, str]:
-    return {x509.certificate_der(block): block for block in x509.pem_blocks(bundle)}
+    return {x509.certificate_der(block): block for block in x509.certificates(bundle)}

@@ -134,6 +134,10 @@ kube_restore_backup: ''
 kube_restore_snapshot: ''
 kube_restore_keep_etcd: false
 kube_confirm_restore: ''
+kube_rotate: ''
+kube_confirm_rotate: ''
+kube_rotate_restart_workloads: false
+kube_rotate_abandon: false
 kube_user: ''
 kube_user_role: ''
 kube_user_namespace: ''
