@@ -23,7 +23,7 @@ options:
     required: true
   restart_workloads:
     description:
-      - Whether V(pause) and V(serve) restart the dependent pods in all other namespaces, within their PodDisruptionBudgets.
+      - Whether V(pause) and V(serve) restart the dependent pods in all other namespaces, by eviction.
       - Pods of Jobs and pods without a controller are never restarted.
     type: bool
     default: false

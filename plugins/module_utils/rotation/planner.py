@@ -75,9 +75,9 @@ def next_step(cluster: Cluster, order: Order) -> Plan:
     hosts = cluster.participants(names)
     _require_hosts(cluster, hosts)
     abandoned = any(journal.abandoned for journal in journals.values())
-    if order.abandon or abandoned:
-        if pending := [host for host, journal in journals.items() if not journal.abandoned]:
-            return Plan(ABANDON, names, pending, True, _resume_after(list(journals.values())))
+    unmarked = [host for host, journal in journals.items() if not journal.abandoned]
+    if unmarked and (order.abandon or abandoned):
+        return Plan(ABANDON, names, unmarked, True, _resume_after(list(journals.values())))
     if all(journal.has_finished(VERIFY) for journal in journals.values()):
         return Plan(CLEANUP, names, hosts, abandoned)
     furthest = max(journals.values(), key=lambda journal: (stages.STAGES.index(journal.finished), journal.interrupted))
@@ -195,7 +195,7 @@ def _restart_lines(cluster: Cluster, plan: Plan, stage: str, hosts: Iterable[str
         yield f"  {_listed(group)}: restart {', '.join(components)}"
         for name in {stages.API_SERVER, stages.ETCD}.intersection(components):
             if sum(name in report.components for report in cluster.hosts.values()) == 1:
-                yield "  The API is unavailable during this restart, because there is no other replica. Pods keep running."
+                yield "  The API is unavailable during this restart: there is no other replica. Pods keep running."
                 break
 
 

@@ -31,6 +31,13 @@ WITHOUT_TESTS = {
     "api/cluster_lock": "tested against a real API server in tests/control_plane",
     "kubeadm/renewal": "tested through modules/kubeadm_certs, and in tests/control_plane",
     "kubeadm/renewal_timer": "a unit file, which the tests of modules/kubeadm_certs_timer install and run",
+    "rotation/stages": "tested through rotation/planner and rotation/host",
+    **dict.fromkeys(("rotation/layout", "rotation/store", "rotation/openssl"), "tested through rotation/host"),
+    **dict.fromkeys(
+        ("rotation/components", "rotation/published", "modules/kube_rotation", "modules/kube_rotation_cluster"),
+        "tests/clusters/rotate runs it on real clusters",
+    ),
+    **dict.fromkeys(("modules/kube_rotation_plan", "modules/kube_rotation_keys"), "documentation of an action plugin"),
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/cis": "a table, which plan/test_hardening.py covers",

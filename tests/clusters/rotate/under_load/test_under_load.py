@@ -54,8 +54,8 @@ def test_the_rotation_reaches_the_pause(site: RotationSite, figure: Figure) -> N
 def test_check_reports_the_pause(site: RotationSite) -> None:
     report = site.folder / "report.json"
     assert site.run("check.yml", f"-ekube_check_json={report}")[1] == ""
-    problems = json.dumps(json.loads(report.read_text())["problems"])
-    assert ("RotationFinished" in problems, "InventoryAgrees" in problems) == (True, False)
+    conditions = json.loads(report.read_text())["conditions"]
+    assert (conditions["RotationFinished"], conditions["InventoryAgrees"]) == ("warning", conditions["ApiAnswers"])
 
 
 def test_the_confirmed_rotation_finishes(site: RotationSite, figure: Figure) -> None:

@@ -1,0 +1,21 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Cases of checks/rotation.py."""
+
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, fact, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, living, world
+
+JOURNAL = {"rotation_id": "1", "names": ["ca"], "finished": "trust"}
+
+
+def running():
+    return living(behind_a_vip())
+
+
+WRONG = [
+    Case("E1220", value("kube_rotate", "ca,etcd"), "kube_rotate", "etcd-ca"),
+    Case("E1221", value("kube_confirm_rotate", "staging"), "kube_confirm_rotate", "=kubernetes"),
+    Case("E1222", fact("cp2", "rotation", JOURNAL), "cluster", "switch", running, fact("cp2", "rotation", None)),
+]
+
+RIGHT = {"several keys to rotate": lambda: world().set("kube_rotate", "ca, etcd-ca")}

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which pods depend on a key, and how they are restarted."""
+
+import json
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api.eviction import Policy
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.dependents import Dependents
+
+SWITCH = 1_000_000_000  # in 2001
+TOKEN = {"projected": {"sources": [{"serviceAccountToken": {}}]}}
+ROOT_CA = {"configMap": {"name": "kube-root-ca.crt"}}
+
+
+def pod(name, kind="StatefulSet", year=2000, volumes=(TOKEN,)):
+    owners = [{"kind": kind, "name": name.partition("-")[0], "controller": True}] if kind else []
+    metadata = {"name": name, "namespace": "shop", "ownerReferences": owners}
+    return {
+        "metadata": {**metadata, "creationTimestamp": f"{year}-01-01T00:00:00Z"},
+        "spec": {"volumes": volumes},
+        "status": {"conditions": [{"type": "Ready", "status": "True"}]},
+    }
+
+
+class Api:
+    """An evicted pod is replaced after `delay` seconds. A budget blocks the eviction of the workload db."""
+
+    def __init__(self, *pods, delay=5):
+        self.running, self.delay, self.now, self.evicted = pods, delay, 0, {}
+
+    def pods(self, fields):
+        assert fields
+        replacements = [pod(name, year=2002) for name, at in self.evicted.items() if self.now >= at + self.delay]
+        return [one for one in self.running if one["metadata"]["name"] not in self.evicted] + replacements
+
+    def run_once(self, _arguments, stdin):
+        name = json.loads(stdin)["metadata"]["name"]
+        if name.startswith("db"):
+            return Result(1, stderr="disruption budget")
+        self.evicted[name] = self.now
+        return Result(0)
+
+    def sleep(self, seconds):
+        self.now += seconds
+
+    def dependents(self, key="service-account-key"):
+        return Dependents(self, [key], SWITCH, Policy(empty_dir=False), lambda: self.now, self.sleep)
+
+
+@pytest.mark.parametrize(("key", "expected"), [("service-account-key", "shop/token: 2 pods"), ("ca", "shop/ca: 1 pod")])
+def test_only_older_pods_that_mount_the_key_are_listed(key, expected):
+    api = Api(
+        pod("token-0"), pod("token-1"), pod("new", year=2002), pod("ca", volumes=[ROOT_CA]), pod("no", volumes=[])
+    )
+    assert api.dependents(key).lines() == [expected]
+
+
+def test_a_workload_loses_one_pod_at_a_time():
+    api = Api(pod("web-0"), pod("web-1"), pod("web-2"), pod("api-0"))
+    api.dependents().restart(bool, timeout=10)
+    assert (api.evicted, api.now) == ({"web-0": 0, "api-0": 0, "web-1": 6, "web-2": 12}, 18)
+
+
+def test_pods_that_would_lose_work_or_data_stay():
+    api = Api(pod("bare", kind=""), pod("job", kind="Job"), pod("cache", volumes=[TOKEN, {"emptyDir": {}}]))
+    assert (api.dependents().restart(bool, timeout=10), len(api.dependents().lines())) == ([], 3)
+
+
+def test_a_budget_or_a_failing_replacement_stops_the_restart():
+    api = Api(pod("db-0"), pod("web-0"), pod("web-1"), delay=1000)
+    with pytest.raises(QuorumError, match=r"E2921.*shop/db: disruption budget; shop/web: 1 of 2"):
+        api.dependents().restart(bool, timeout=10)
+    assert list(api.evicted) == ["web-0"]

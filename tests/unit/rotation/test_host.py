@@ -1,0 +1,168 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A control plane's files through all stages, with real keys and openssl."""
+
+import base64
+import os
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs, secret_encryption
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation import layout, proof, stages
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.host import Host, inspect
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.openssl import OpenSsl
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils import new_keys
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec, utils
+
+from tests.support.registry_pki import issue
+
+NAMES = ["encryption-key", "ca"]
+MANIFEST = paths.manifest("kube-controller-manager")
+ROLLOUT = ("trust", "switch", "serve", "distrust")
+
+
+class FakeComponents:
+    failures = 0
+
+    def restart(self, _names):
+        if self.failures:
+            self.failures -= 1
+            raise QuorumError("E2913", "unhealthy")
+
+    def wait_until_reloaded(self, _keys):
+        pass
+
+
+def pems(identity):
+    return identity.certificate_pem, identity.key_pem
+
+
+@pytest.fixture
+def host(tmp_path, monkeypatch):
+    monkeypatch.setattr(proof, "require_rewritten", lambda *_arguments: None)
+    ca, disk = issue("kubernetes"), Disk(str(tmp_path))
+    fields = ("certificate-authority-data", "client-certificate-data", "client-key-data")
+    embedded = zip(fields, (pems(ca)[0], *pems(issue("admin", ca))), strict=True)
+    files = {
+        paths.ADMIN_CONF: "".join(f"  {name}: {base64.b64encode(text.encode()).decode()}\n" for name, text in embedded),
+        f"{paths.KUBELET}/pki/kubelet-client-1.pem": "".join(pems(issue("forged-admin", ca))),
+        MANIFEST: f"- --cluster-signing-cert-file={paths.CA_CERTIFICATE}\n",
+        secret_encryption.PATH: secret_encryption.Config(secret_encryption.new_key(), True).text,
+    }
+    for name, identity in {"ca": ca, "apiserver": issue("api", ca), "apiserver-kubelet-client": issue("other")}.items():
+        files[f"{paths.PKI}/{name}.crt"], files[f"{paths.PKI}/{name}.key"] = pems(identity)
+    for path, text in files.items():
+        file = Path(disk.path(path))
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+        file.chmod(0o640)
+    os.symlink("kubelet-client-1.pem", disk.path(paths.KUBELET_CERTIFICATE))
+    return Host(disk, OpenSsl(SubprocessRunner(), disk.path(paths.ROTATION)), FakeComponents())
+
+
+def advance(host, *steps):
+    applicant = new_keys.Applicant(host.request(NAMES), True, node_name="cp1")
+    host.prepare(stages.Journal("1", NAMES), new_keys.issue({"cp1": applicant}, {}, datetime.now(UTC))["cp1"])
+    for stage in steps:
+        host.apply(stage)
+    return applicant
+
+
+def contents(host):
+    files = [MANIFEST, *(path for location in layout.locations(host.disk).values() for path in location)]
+    return {path: host.disk.read(path) for path in files}
+
+
+def test_each_stage_changes_its_own_files(host):
+    advance(host)
+    written = [{step.rpartition("/")[2] for step in host.apply(stage) if "/" in step} for stage in ROLLOUT]
+    trust = {"encryption.yaml", "ca.crt", "admin.conf"}
+    assert written == [
+        {*trust, "signer.crt", "kube-controller-manager.yaml"},
+        {*trust, "signer.crt", "ca.key", "kubelet-client-current.pem"},
+        {"apiserver.crt", "apiserver.key"},
+        {*trust, "kube-controller-manager.yaml"},
+    ]
+    assert host.apply("distrust") == []
+
+
+def test_certificates_get_new_keys_and_kubelets_their_real_name(host):
+    old = layout.read(host.disk, NAMES)
+    advance(host, *ROLLOUT)
+    new = layout.read(host.disk, NAMES)
+    subjects = {"admin.conf": "CN=admin", "apiserver": "CN=api", "kubelet-client": "CN=system:node:cp1,O=system:nodes"}
+    for name, subject in subjects.items():
+        certificate = x509.load_pem_x509_certificate(new[name].public.encode())
+        certificate.verify_directly_issued_by(x509.load_pem_x509_certificate(new["ca"].public.encode()))
+        key = serialization.load_pem_private_key(new[name].private.encode(), None)
+        assert (certificate.subject.rfc4514_string(), certificate.public_key()) == (subject, key.public_key())
+    assert [name for name in old if old[name].private == new[name].private] == ["apiserver-kubelet-client"]
+    assert base64.b64decode(kubeconfigs.ca_data(host.disk.read(paths.ADMIN_CONF))).decode() == new["ca"].public
+    assert host.disk.read(paths.RETIRED_AUTHORITIES) == old["ca"].public
+    assert os.path.islink(host.disk.path(paths.KUBELET_CERTIFICATE))
+    assert {os.stat(host.disk.path(path)).st_mode & 0o777 for path in contents(host)} == {0o640}
+
+
+@pytest.mark.parametrize(("done", "resume_after"), [(1, "serve"), (2, "trust"), (3, "trust")])
+def test_abandoning_restores_every_file(host, done, resume_after):
+    before = contents(host)
+    advance(host, *ROLLOUT[:done])
+    host.abandon(resume_after)
+    for stage in ROLLOUT:
+        host.apply(stage)
+    assert contents(host) == before
+
+
+def test_an_unhealthy_host_is_rolled_back(host):
+    advance(host, "trust")
+    before, host.components.failures = contents(host), 1
+    with pytest.raises(QuorumError, match="E2913"):
+        host.apply("switch")
+    assert (contents(host), inspect(host.disk).journal.finished) == (before, "trust")
+
+
+def test_no_file_changes_if_one_cannot_be_written(host):
+    advance(host, "trust")
+    before = contents(host)
+    os.mkdir(host.disk.path(f"{paths.KUBERNETES}/.admin.conf.rotation"))
+    with pytest.raises(QuorumError, match="E2911"):
+        host.apply("switch")
+    assert contents(host) == before
+
+
+def test_no_stage_is_skipped_and_no_key_in_use_is_discarded(host):
+    advance(host, "trust")
+    for step in (lambda: host.apply("distrust"), lambda: host.request(NAMES), host.verify, host.clean_up):
+        with pytest.raises(QuorumError, match="E2915"):
+            step()
+
+
+def test_a_worker_gets_no_key_of_a_control_plane(host):
+    server = advance(host)
+    with pytest.raises(QuorumError, match="E2919"):
+        new_keys.issue({"cp1": server, "w1": replace(server, is_control_plane=False)}, {}, datetime.now(UTC))
+
+
+@pytest.mark.parametrize("path", [MANIFEST, paths.CA_CERTIFICATE])
+def test_a_custom_flag_or_bundle_is_an_obstacle(host, path):
+    assert inspect(host.disk).obstacles == {}
+    with open(host.disk.path(path), "a") as file:
+        file.write("- --root-ca-file=/etc/site.crt\n" + pems(issue("site"))[0])
+    assert list(inspect(host.disk).obstacles) == ["ca"]
+
+
+def test_a_token_is_signed_with_an_ecdsa_key(host):
+    signer = issue("signer")
+    signed, _dot, encoded = host.openssl.signed_token("a.claims.b", pems(signer)[1]).rpartition(".")
+    raw = base64.urlsafe_b64decode(encoded + "==")
+    signature = utils.encode_dss_signature(int.from_bytes(raw[:32]), int.from_bytes(raw[32:]))
+    signer.key.public_key().verify(signature, signed.encode(), ec.ECDSA(hashes.SHA256()))
+    assert signed.endswith(".claims")

@@ -1,0 +1,136 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The order of stages under interruptions, and the reasons to refuse a rotation."""
+
+import random
+from dataclasses import replace
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation import stages
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.host import Inspection
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.planner import (
+    Cluster,
+    Order,
+    describe,
+    next_step,
+)
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.stages import KEYS, Journal
+
+COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
+SERVER = Inspection(None, COMPONENTS, dict.fromkeys(KEYS, "old"), KEYS)
+WORKER = Inspection(None, ["kubelet"], {"ca": "old"})
+ALL = Order(["all"])
+
+
+def cluster(servers=3, server=SERVER, **others):
+    hosts = {f"cp{number + 1}": server for number in range(servers)}
+    reports = {**hosts, "w1": WORKER, "w2": WORKER, **others}
+    return Cluster(list(hosts), [], ["w1", "w2"], {host: report for host, report in reports.items() if report})
+
+
+def after(stage, **journals):
+    site = cluster()
+    for host, report in site.hosts.items():
+        site.hosts[host] = replace(report, journal=journals.get(host, Journal("1", KEYS, stage)))
+    return site
+
+
+@pytest.mark.parametrize("seed", range(150))
+def test_hosts_accept_each_other_whenever_a_run_is_killed_or_abandoned(seed):
+    chance, site = random.Random(seed), cluster()
+    names = chance.choice([["all"], ["ca"], ["etcd-ca"]])
+    hosts = site.participants(KEYS if names == ["all"] else names)
+    state = {host: {"trusts": {"old"}, "client": "old", "server": "old"} for host in hosts}
+    for run in range(500):
+        try:
+            plan = next_step(site, Order(names, confirmed=chance.random() < 0.5, abandon=chance.random() < 0.06))
+        except QuorumError as error:
+            if error.code not in ("E2916", "E2917"):
+                raise
+            continue
+        kept = "old" if plan.abandoned else "new"
+        effect = {
+            "trust": {"trusts": {"old", "new"}},
+            "switch": {"trusts": {"old", "new"}, "client": kept} | ({"server": kept} if names == ["etcd-ca"] else {}),
+            "serve": {"server": kept},
+            "distrust": {"trusts": {kept}},
+        }.get(plan.stage)
+        for host in plan.hosts:
+            journal, is_killed = site.hosts[host].journal, chance.random() < 0.3
+            if plan.stage in ("prepare", "cleanup"):
+                journal = Journal(str(run), plan.names) if plan.stage == "prepare" else None
+            elif plan.stage == "abandon":
+                journal = replace(journal, abandoned=True, finished=plan.resume_after)
+            elif effect and is_killed:
+                journal = replace(journal, interrupted=True)
+            else:
+                journal = replace(journal, finished=plan.stage, interrupted=False)
+            if effect and not (is_killed and chance.random() < 0.5):
+                state[host].update(effect)
+            site.hosts[host] = replace(site.hosts[host], journal=journal)
+            in_use = {one[role] for one in state.values() for role in ("client", "server")}
+            assert all(in_use <= one["trusts"] for one in state.values())
+            if is_killed:
+                break
+        if plan.stage == "cleanup" and not any(report.journal for report in site.hosts.values()):
+            break
+    assert plan.stage == "cleanup"
+    assert list(state.values()) == [{"trusts": {kept}, "client": kept, "server": kept}] * len(hosts)
+
+
+@pytest.mark.parametrize(
+    ("code", "site", "order"),
+    [
+        ("E2917", cluster(), Order()),
+        ("E2917", cluster(), Order(["ca"], abandon=True)),
+        ("E2918", cluster(w2=None), Order(["encryption-key"])),
+        ("E2918", replace(cluster(), unlisted_nodes=["w9"]), ALL),
+        ("E2918", replace(cluster(), unhealthy={"w1": "is NotReady"}), ALL),
+        ("E2919", cluster(2), ALL),
+        ("E2919", cluster(server=replace(SERVER, has_private=[])), Order(["ca"])),
+        ("E2919", cluster(server=replace(SERVER, components=COMPONENTS[1:])), Order(["etcd-ca"])),
+        ("E2919", cluster(w1=replace(WORKER, fingerprints={"ca": "other"})), ALL),
+        ("E2919", cluster(cp2=replace(SERVER, obstacles={"ca": "a flag"})), ALL),
+        ("E2919", cluster(), Order(["ca"], authorities={"ca": "old"})),
+        ("E2915", after("trust"), Order(["ca"])),
+        ("E2910", after("trust", w2=None), ALL),
+        ("E2916", after("serve", cp1=Journal("1", KEYS, "serve", True)), Order(abandon=True)),
+    ],
+)
+def test_refusal(code, site, order):
+    with pytest.raises(QuorumError, match=code):
+        next_step(site, order)
+
+
+def test_all_skips_keys_that_the_cluster_lacks():
+    server = replace(SERVER, components=COMPONENTS[1:], fingerprints=dict.fromkeys(KEYS[1:], "old"))
+    assert next_step(cluster(server=server), ALL).names == ["service-account-key", "ca", "front-proxy-ca"]
+
+
+def test_a_host_that_has_not_joined_is_left_out():
+    assert next_step(cluster(w2=Inspection()), ALL).hosts == ["cp1", "cp2", "cp3", "w1"]
+
+
+def test_the_pause_lasts_until_a_confirmation():
+    assert next_step(after("switch"), ALL).stage == "pause"
+    assert next_step(after("switch"), Order(confirmed=True)).stage == "serve"
+    assert next_step(after("switch", cp1=Journal("1", KEYS, "switch", True)), Order()).stage == "serve"
+
+
+def test_an_interrupted_host_goes_first():
+    plan = next_step(after("prepare", cp3=Journal("1", KEYS, "prepare", True)), ALL)
+    assert (plan.hosts, plan.one_by_one, plan.started) == (["cp3", "cp1", "cp2", "w1", "w2"], 4, True)
+
+
+@pytest.mark.parametrize(("servers", "key", "outages"), [(1, "ca", 3), (1, "encryption-key", 0), (3, "all", 0)])
+def test_outages_are_announced(servers, key, outages):
+    site, order = cluster(servers), Order([key])
+    assert "".join(describe(site, order, next_step(site, order))).count("unavailable") == outages
+
+
+def test_etcd_restarts_only_when_its_trust_changes():
+    assert [stage for stage in stages.STAGES if "etcd" in stages.restarts(KEYS, stage, COMPONENTS)] == [
+        "trust",
+        "distrust",
+    ]
