@@ -1,4 +1,4 @@
-# A cluster is hardened from its installation on. Cilium and all add-ons work under the profile.
+# A cluster is hardened from its installation on. Cilium and all add-ons work under the profile, after a key rotation.
 ---
 ansible:
   env:
@@ -14,6 +14,7 @@ scenario:
     - converge
     - side_effect
     - idempotence
+    - verify ../../tests/clusters/rotate/intermediate
     - verify
     - verify ../../tests/clusters/addons
     - destroy

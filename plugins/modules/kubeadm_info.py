@@ -215,6 +215,9 @@ host:
     encryption:
       description: The C(key_name) for encryption at rest, and whether the host C(encrypts) with it. Null without a key.
       type: dict
+    rotation:
+      description: The host's progress in a key rotation. Null if there is none.
+      type: dict
     load_balancer:
       description: >-
         The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's

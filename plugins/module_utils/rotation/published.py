@@ -31,7 +31,7 @@ def publish(kubectl: Kubectl, bundles: Mapping[str, str], retired: Mapping[str, 
             field = _AGGREGATION_FIELDS[name]
             present = _certificates(data.get(field, ""))
             # API servers only ever add CAs here. Others, such as the scheduler, would keep accepting a retired one.
-            if name in retired and present.pop(x509.certificate_der(retired[name]), None):
+            if name in retired and present.pop(x509.certificate_der(retired[name]), None) is not None:
                 kubectl.patch("configmap", _AGGREGATION, {"data": {field: "".join(present.values())}}, "kube-system")
                 steps.append(f"remove the retired {name} from {_AGGREGATION}")
                 problems.append(f"{_AGGREGATION} still has the retired {name}")

@@ -38,6 +38,13 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/disk.py Disk.remove: os.remove",
         "module_utils/core/disk.py Disk.remove_if_empty: os.rmdir",
     ),
+    "The directory of a rotation, and the key files that it replaces after a backup, keeping owner and mode.": (
+        "module_utils/rotation/host.py Host.clean_up: remove",
+        "module_utils/rotation/store.py Store.create: remove",
+        "module_utils/rotation/store.py Store.remove: clear",
+        "module_utils/rotation/store.py Store.write: os.remove, os.replace",
+        "module_utils/rotation/store.py _write_like: open, os.fchmod",
+    ),
     "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open",),
     "The setting of the kubelet that this collection has written.": (
         "module_utils/host/configuration.py HostConfig.allow_swap: remove_files",
