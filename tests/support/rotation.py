@@ -58,10 +58,11 @@ class RotationSite(Life):
         token = {"name": "token", "annotations": {"kubernetes.io/service-account.name": "default"}}
         self.api.apply(NAMESPACE, baseline_namespace("rotation"))
         spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
-        self.api.apply(DEPLOYMENT, {"apiVersion": "apps/v1", "kind": "Deployment", "spec": spec})
+        deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "client"}, "spec": spec}
+        self.api.apply(DEPLOYMENT, deployment)
         wait_until(lambda: "" if self.ready_clients() == 2 else "not ready", timeout=180, what="the client pods")
         secret = {"apiVersion": "v1", "kind": "Secret"}
-        self.api.apply(SECRET, {**secret, "stringData": {"value": CANARY}})
+        self.api.apply(SECRET, {**secret, "metadata": {"name": "canary"}, "stringData": {"value": CANARY}})
         kind = "kubernetes.io/service-account-token"
         self.api.apply(f"{NAMESPACE}/secrets/token", {**secret, "metadata": token, "type": kind})
         wait_until(lambda: "" if self.token() else "not issued", timeout=60, what="the token")
