@@ -97,6 +97,8 @@ class Dependents:
                     waiting[name] = f"{_ready(group)} of {required[name]} pods are ready, or an old one is terminating"
                 elif not due:
                     del required[name]
+                elif pods.is_ready(due[0]) and any(pods.node_name(pod) and not pods.is_ready(pod) for pod in group):
+                    blocked[name] = "a new pod is not ready"  # it may replace one that an earlier run evicted
                 elif len(waiting) < MAX_WORKLOADS_AT_ONCE:
                     errors = [drainer.evict(self.kubectl, pod) for pod in due[: math.ceil(len(group) * BATCH_FRACTION)]]
                     if all(errors):

@@ -74,3 +74,10 @@ def test_a_budget_or_a_failing_replacement_stops_the_restart():
     with pytest.raises(QuorumError, match=r"E2921.*shop/db: disruption budget; shop/web: 1 of 2"):
         api.dependents().restart(bool, timeout=10)
     assert list(api.evicted) == ["web-0"]
+
+
+def test_a_second_run_waits_for_the_failing_replacement_too():
+    api = Api({**pod("web-0", year=2002), "spec": {"nodeName": "w1"}, "status": {}}, pod("web-1"))
+    with pytest.raises(QuorumError, match="E2921"):
+        api.dependents().restart(bool, timeout=10)
+    assert api.evicted == {}
