@@ -69,12 +69,13 @@ def next_step(cluster: Cluster, order: Order) -> Plan:
     if not journals:
         return _start(cluster, order, order.names)
     names = next(iter(journals.values())).names
-    if order.names and stages.ALL not in order.names and set(order.names) != set(names):
-        fix = "first finish it (run rotate.yml without kube_rotate), or abandon it (-e kube_rotate_abandon=true)"
-        raise QuorumError("E2915", stages.status(journals.values()), fix)
     hosts = cluster.participants(names)
     _require_hosts(cluster, hosts)
     abandoned = any(journal.abandoned for journal in journals.values())
+    asked = _present(cluster).union(names) if stages.ALL in order.names else set(order.names)
+    if asked and (asked != set(names) or (abandoned and not order.abandon)):
+        fix = "first finish it (run rotate.yml without kube_rotate), or abandon it (-e kube_rotate_abandon=true)"
+        raise QuorumError("E2915", stages.status(journals.values()), fix)
     unmarked = [host for host, journal in journals.items() if not journal.abandoned]
     if unmarked and (order.abandon or abandoned):
         return Plan(ABANDON, names, unmarked, True, _resume_after(list(journals.values())))
@@ -123,16 +124,20 @@ def _start(cluster: Cluster, order: Order, asked: Sequence[str]) -> Plan:
     for host, reason in cluster.unhealthy.items():
         fix = "run check.yml and repair the cluster first, or remove the node with remove_node.yml"
         raise QuorumError("E2918", f"a rotation needs a healthy cluster, but {host} {reason}", fix)
-    servers = [cluster.hosts[host] for host in cluster.participants([stages.ETCD_CA])]
-    present = {name for server in servers for name in server.fingerprints}
-    if not any(stages.ETCD in server.components for server in servers):
-        present.discard(stages.ETCD_CA)
+    present = _present(cluster)
     names = [name for name in stages.KEYS if name in asked or (stages.ALL in asked and name in present)]
     for name in names or [stages.CA]:
         absent = "" if name in present else _ABSENT.get(name, "no control plane has it")
         if reason := absent or _obstacle(cluster, order, name):
             raise QuorumError("E2919", f"{name} cannot be rotated: {reason}", "correct this, or rotate only other keys")
     return Plan(PREPARE, names, cluster.participants(names))
+
+
+def _present(cluster: Cluster) -> set[str]:
+    """The keys that `all` stands for."""
+    servers = [cluster.hosts[host] for host in cluster.participants([stages.ETCD_CA]) if host in cluster.hosts]
+    present = {name for server in servers for name in server.fingerprints}
+    return present if any(stages.ETCD in server.components for server in servers) else present - {stages.ETCD_CA}
 
 
 def _obstacle(cluster: Cluster, order: Order, name: str) -> str:

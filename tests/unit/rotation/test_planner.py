@@ -43,8 +43,9 @@ def test_hosts_accept_each_other_whenever_a_run_is_killed_or_abandoned(seed):
     hosts = site.participants(KEYS if names == ["all"] else names)
     state = {host: {"trusts": {"old"}, "client": "old", "server": "old"} for host in hosts}
     for run in range(500):
+        asked = [] if any(one.journal and one.journal.abandoned for one in site.hosts.values()) else names
         try:
-            plan = next_step(site, Order(names, confirmed=chance.random() < 0.5, abandon=chance.random() < 0.06))
+            plan = next_step(site, Order(asked, confirmed=chance.random() < 0.5, abandon=chance.random() < 0.06))
         except QuorumError as error:
             if error.code not in ("E2916", "E2917"):
                 raise
@@ -134,3 +135,11 @@ def test_etcd_restarts_only_when_its_trust_changes():
         "trust",
         "distrust",
     ]
+
+
+@pytest.mark.parametrize("journal", [Journal("1", ["ca"], "switch"), Journal("1", KEYS, "switch", abandoned=True)])
+def test_all_does_not_finish_a_rotation_that_keeps_old_keys(journal):
+    site = after("switch", **dict.fromkeys(cluster().hosts, journal))
+    with pytest.raises(QuorumError, match="E2915"):
+        next_step(site, Order(["all"], confirmed=True))
+    assert next_step(site, Order(confirmed=True)).stage == "serve"
