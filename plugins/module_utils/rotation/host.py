@@ -103,7 +103,9 @@ class Host:
             proof.require_rewritten(self.disk, kept[stages.ENCRYPTION])
         if stage == stages.DISTRUST:
             authorities.retire(self.disk, [dropped[name].public for name in stages.AUTHORITIES if name in dropped])
-        desired = layout.desired_files(self.disk, stage, self._with_kubelet_renewals(kept), dropped)
+        # All clients trust the old CA, and some may trust no other. So its serving certificates return at once.
+        target = stages.SERVE if journal.abandoned and stage == stages.SWITCH else stage
+        desired = layout.desired_files(self.disk, target, self._with_kubelet_renewals(kept), dropped)
         files = {path: text for path, text in desired.items() if text != self.disk.read(path)}
         previous = {path: self.disk.read(path) for path in reversed(list(files)) if self.disk.exists(path)}
         is_untouched = not files and not journal.interrupted and stage != stages.SERVE
@@ -116,7 +118,7 @@ class Host:
             if not previous:
                 raise
             raise QuorumError(
-                error.code, f"{error.problem}; {self._roll_back(previous, restarts)}", error.fix
+                error.code, f"{error.problem}; {self._roll_back(journal, previous, restarts)}", error.fix
             ) from error
         self._store.finish(stage)
         return [*(f"write {path}" for path in files), *(f"restart {name}" for name in restarts)]
@@ -142,12 +144,13 @@ class Host:
         self.components.restart(restarts)
         self.components.wait_until_reloaded(self._store.journal.names)
 
-    def _roll_back(self, previous: Mapping[str, str], restarts: Sequence[str]) -> str:
+    def _roll_back(self, journal: stages.Journal, previous: Mapping[str, str], restarts: Sequence[str]) -> str:
         try:
             self._store.write(previous)
             self._activate(restarts)
         except QuorumError as error:
             return f"rolling back to the previous stage did not help ({error.problem})"
+        self._store.record(journal)  # if no other host has started the stage, the rotation can still be abandoned
         return "the host was rolled back to the previous stage and is healthy"
 
     def _with_kubelet_renewals(self, kept: Mapping[str, Pair]) -> dict[str, Pair]:

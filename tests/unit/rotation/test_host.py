@@ -166,3 +166,20 @@ def test_a_token_is_signed_with_an_ecdsa_key(host):
     signature = utils.encode_dss_signature(int.from_bytes(raw[:32]), int.from_bytes(raw[32:]))
     signer.key.public_key().verify(signature, signed.encode(), ec.ECDSA(hashes.SHA256()))
     assert signed.endswith(".claims")
+
+
+@pytest.mark.parametrize(("failures", "has_started"), [(1, False), (2, True)])
+def test_a_stage_that_was_rolled_back_has_not_started(host, failures, has_started):
+    advance(host, "trust", "switch", "serve")
+    host.components.failures = failures
+    with pytest.raises(QuorumError, match="E2913"):
+        host.apply("distrust")
+    assert inspect(host.disk).journal.has_started("distrust") == has_started
+
+
+def test_abandoning_restores_the_serving_certificate_before_the_pause(host):
+    before = layout.read(host.disk, NAMES)["apiserver"]
+    advance(host, "trust", "switch", "serve")
+    host.abandon("trust")
+    host.apply("switch")
+    assert layout.read(host.disk, NAMES)["apiserver"] == before
