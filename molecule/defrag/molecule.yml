@@ -1,4 +1,5 @@
 # Prometheus scrapes three hardened control planes. Their etcd is defragmented, filled up and recovered.
+# The first test builds the cluster, with its own variables.
 ---
 ansible:
   env:
@@ -7,5 +8,5 @@ scenario:
   test_sequence:
     - destroy
     - create
-    - verify ../../tests/clusters/defrag  # builds the cluster with its own variables
+    - verify ../../tests/clusters/defrag
     - destroy

@@ -1,4 +1,5 @@
 # The same as the scenario defrag, with external etcd.
+# The first test builds the cluster, with its own variables.
 ---
 ansible:
   env:
@@ -7,5 +8,5 @@ scenario:
   test_sequence:
     - destroy
     - create
-    - verify ../../tests/clusters/defrag  # builds the cluster with its own variables
+    - verify ../../tests/clusters/defrag
     - destroy

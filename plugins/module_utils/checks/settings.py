@@ -18,7 +18,7 @@ from ..inventory.model import Inventory, split_list
 from ..inventory.other_tools import normalize_name
 from ..inventory.values import show
 from ..kubeadm.defaults import LIST_FLAGS
-from ..plan import etcd_settings as plan_etcd
+from ..plan import etcd_settings as plan_etcd_settings
 from .common import flags, nested
 from .findings import Finding
 from .releases import accepted_by
@@ -129,7 +129,7 @@ def _by_name(entries: Iterable[Setting]) -> dict[str, Setting]:
 
 def etcd_settings(inventory: Inventory) -> Settings:
     """The flags of stacked etcd, or of external etcd if the inventory has hosts for it."""
-    config = [Setting(ETCD, *flag, plan_etcd.CONFIG) for flag in plan_etcd.config(inventory).items()]
+    config = [Setting(ETCD, *flag, plan_etcd_settings.CONFIG) for flag in plan_etcd_settings.config(inventory).items()]
     return _by_name(config if inventory.etcd_hosts else [*config, *_extra_args(inventory, ETCD, "etcd", "local")])
 
 

@@ -111,8 +111,7 @@ class Defragmenter:
         if self._dry_run or not steps:
             return steps
         members = leader_last(view)
-        for member in members:
-            _require_space(member)
+        _require_space(view)
         for member_id in view.full_member_ids:
             request = {"action": "DEACTIVATE", "memberID": decimal_id(member_id), "alarm": NOSPACE}
             self._gateway.call(members[0].client_urls[0], ALARM, request)
@@ -123,6 +122,7 @@ class Defragmenter:
                 if "database space exceeded" not in error.problem:
                     raise
                 raise QuorumError("E2840", f"the etcd member {member.label} is still full", FREE_SPACE_FIX) from error
+        _require_space(self._membership.observe())  # the writes that clients retry may fill it at once
         if skipped := [member.label for member in view.members if member not in members]:
             problem = f"etcd accepts writes again, but unavailable members were not defragmented: {', '.join(skipped)}"
             raise QuorumError("E2841", problem, "start or replace them, then run defrag.yml again")
@@ -141,10 +141,9 @@ class Defragmenter:
         self._gateway.call(endpoint, LEASE_GRANT, {"TTL": 5})
 
 
-def _require_space(member: Member) -> None:
-    if member.view and not quota.fits(member.view.db_size, member.view.db_size_quota):
-        size, limit = member.view.db_size // quota.MIB, member.view.db_size_quota // quota.MIB
-        problem = (
-            f"the etcd member {member.label} still uses {size} MiB of its {limit} MiB quota, so the alarm stays on"
-        )
-        raise QuorumError("E2840", problem, FREE_SPACE_FIX)
+def _require_space(view: ClusterView) -> None:
+    for member in leader_last(view):
+        if member.view and not quota.fits(member.view.db_size, member.view.db_size_quota):
+            size, limit = member.view.db_size // quota.MIB, member.view.db_size_quota // quota.MIB
+            problem = f"the etcd member {member.label} still uses {size} MiB of its {limit} MiB quota"
+            raise QuorumError("E2840", problem, FREE_SPACE_FIX)

@@ -137,7 +137,8 @@ class Membership:
             decision = decide(view.for_quorum(), Step("restart", key), self.control_planes)
             return [] if decision.allowed else [decision.reason]
 
-        wait_until(self.query, blockers, self.timeout, "E2307", "repair the other members first")
+        fix = "repair the other members first"
+        wait_until(self.query, blockers, self.timeout, "E2307", fix, clock=self.clock, sleep=self.sleep)
 
     def _request(self, path: str, body: dict[str, object], excluded_id: str, view: ClusterView) -> None:
         """Send a membership change to a voting member other than ``excluded_id``."""

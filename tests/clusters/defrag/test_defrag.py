@@ -35,9 +35,20 @@ def put(key, value):
         assert b"database space exceeded" in error.read()
 """
 FILL_WITH_HISTORY = "while put('history', 'x' * 2**20): pass"
+# Unused space raises the alarm early, so this repeats until the defragmented database is full too.
 FILL_WITH_DATA = """
-import concurrent.futures
-list(concurrent.futures.ThreadPoolExecutor(8).map(lambda number: put(f"data-{number}", "x" * 2**17), range(300)))
+import contextlib, uuid
+for attempt in range(30):
+    while put(f"data-{uuid.uuid4()}", "x" * 2**19): pass
+    revision = ask("maintenance/status", {})["header"]["revision"]
+    with contextlib.suppress(urllib.error.HTTPError):  # already compacted
+        ask("kv/compaction", {"revision": revision, "physical": True})
+    ask("maintenance/defragment", {})
+    status = ask("maintenance/status", {})
+    if int(status["dbSize"]) > 0.98 * int(status["dbSizeQuota"]):
+        break
+    for alarm in ask("maintenance/alarm", {"action": "GET"}).get("alarms", []):
+        ask("maintenance/alarm", {**alarm, "action": "DEACTIVATE"})
 """
 DELETE_PLAIN_SECRET = """
 put("/registry/secrets/default/old", json.dumps({
@@ -151,6 +162,7 @@ def test_current_data_that_fills_the_quota_is_reported(site: Site) -> None:
 
 
 def test_the_quota_of_a_full_etcd_is_raised(site: Site, figure: Figure) -> None:
+    write(site, FILL_WITH_DATA)
     configure(site, kube_etcd_config=CONFIG, kube_etcd_quota_mib=3072)
     outcome = site.succeed("defrag.yml", "--diff")
     assert status(site, "dbSizeQuota") == {3072 * MIB}

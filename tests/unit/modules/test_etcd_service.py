@@ -95,6 +95,7 @@ class Host:
         }
         others = peer_endpoints(params["members"], params["name"])
         membership = Membership(self.etcd, others, 5, dry_run, clock=clock, sleep=clock.sleep)
+        membership.ignore_nospace = params.get("ignore_nospace", False)
         return run(FakeModule(params), membership, self.runner)
 
     def systemctl(self) -> list[str]:
@@ -262,9 +263,22 @@ def test_a_restart_that_endangers_quorum_is_refused(host: Host) -> None:
     host.give_data()
     host.running = True
     host.etcd.member("etcd1").up = False
-    with pytest.raises(QuorumError, match="E2307 timed out after 0 s: restarting etcd3 would risk etcd's quorum"):
+    with pytest.raises(QuorumError, match="E2307 timed out after 5 s: restarting etcd3 would risk etcd's quorum"):
         host.apply("restarted")
     assert host.systemctl() == []
+
+
+def test_a_full_member_restarts_only_on_request_and_with_quorum(host: Host) -> None:
+    host.give_data()
+    host.running, host.etcd.leader = True, 3
+    for member in host.etcd.members:
+        member.alarm = "NOSPACE"
+    for ignore_nospace in (True, False):
+        host.etcd.member("etcd1").up = not ignore_nospace
+        with pytest.raises(QuorumError, match="E2307"):
+            host.apply("restarted", ignore_nospace=ignore_nospace)
+    assert len(host.apply("restarted", ignore_nospace=True)["steps"]) == 2
+    assert host.systemctl() == ["restart"]
 
 
 def test_unsupported_version_change_is_refused(host: Host) -> None:

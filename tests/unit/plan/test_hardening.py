@@ -19,7 +19,7 @@ def test_without_any_item_the_plan_is_the_default_one():
     assert hardened().set("kube_hardening_skip", list(cis.ITEMS)).plan() == world().plan()
 
 
-@pytest.mark.parametrize("item", cis.ITEMS)
+@pytest.mark.parametrize("item", sorted(cis.ITEMS.keys() - {cis.LOOPBACK_METRICS}))  # that one only controls W1123
 def test_each_item_can_be_skipped(item):
     assert hardened().set("kube_hardening_skip", [item]).plan() != hardened().plan()
 

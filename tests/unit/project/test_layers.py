@@ -41,6 +41,8 @@ WITHOUT_TESTS = {
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/cis": "a table, which plan/test_hardening.py covers",
+    "etcd/defragmentation": "tests/etcd runs it with real etcd",
+    "modules/etcd_defrag": "tests/etcd runs it with real etcd",
     "etcd/backup_file": "modules/test_cluster_backup.py writes and reads both formats",
     "kubeadm/backup_secrets": "modules/test_cluster_backup.py backs up and restores these files",
     "kubeadm/scheduled_snapshot": "tests/etcd runs it with real etcd and restic",

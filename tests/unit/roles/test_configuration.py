@@ -71,7 +71,7 @@ def test_a_manual_join_ignores_the_preflight_errors_of_the_inventory() -> None:
 
 def test_the_role_passes_every_setting_of_the_builder() -> None:
     passed = load(ROOT / "roles/control_plane/vars/main.yml")["__control_plane_settings"]
-    assert set(passed) == {*Settings._fields, "node"} - {"additions"}  # only the plan can compute these
+    assert set(passed) == {*Settings._fields, "node"} - {"additions", "etcd_flags"}  # only the plan computes these
 
 
 def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
