@@ -989,6 +989,49 @@ The existing cluster:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
+Certificate authorities:
+  E1200:
+    title: A certificate authority in the inventory is malformed
+    explanation: >-
+      The entries are `ca`, `etcd-ca` and `front-proxy-ca`. Each has `certificate` and `key` as PEM text, not as a path.
+  E1201:
+    title: The certificate cannot sign the cluster's certificates
+    explanation: >-
+      It must be a CA that may issue both server and client certificates.
+  E1202:
+    title: The CA certificate has expired or is not valid yet
+    explanation: >-
+      The validity period is compared with the controller's clock.
+  E1203:
+    title: The CA key does not match the certificate
+    explanation: >-
+      `openssl pkey -pubout -in KEY` and `openssl x509 -pubkey -noout -in CERTIFICATE` must print the same public key.
+  E1204:
+    title: The CA key is encrypted or has an unsupported type
+    explanation: >-
+      kubeadm reads unencrypted RSA and ECDSA keys.
+  E1205:
+    title: The CA certificate is a chain
+    explanation: >-
+      Every certificate in `ca.crt` is a trust anchor. With the root CA in it, any client certificate of the company could
+      authenticate.
+  E1206:
+    title: Two certificate authorities have the same key
+    explanation: >-
+      A kubelet's certificate could then read etcd, for example. Omit an entry to have that CA generated.
+  W1207:
+    title: The inventory's CA differs from the cluster's
+    explanation: >-
+      Only rotate.yml replaces the CA of an existing cluster.
+  E1208:
+    title: A certificate must be signed, but the CA has no key
+    explanation: >-
+      The cluster uses kubeadm's external CA mode, or the key was deleted. Nothing was changed.
+  W1209:
+    title: The CA has no key
+    explanation: >-
+      The playbook continues, but the work that needs the key is left to your PKI.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1289,7 +1332,7 @@ Snapshots, backups and restores:
       it.
   E2354:
     title: The backup belongs to another cluster
-    explanation: Its cluster name or CA differs. Use a backup of this cluster that was taken after its CA was created.
+    explanation: Its cluster name differs, or no host knows its CA as a current or retired one. Use a backup of this cluster.
   E2355:
     title: The file is not a backup, or is truncated
     explanation: A plain etcd snapshot is not a backup. Pass it as the snapshot, together with an earlier backup of the cluster.
@@ -1701,3 +1744,17 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+
+Restores across a key rotation:
+  W2900:
+    title: The restore brings back old keys
+    explanation: >-
+      The data in the backup depends on them. If they were rotated because they had leaked, rotate them again at once.
+  E2901:
+    title: The backup lacks keys that the restore needs
+    explanation: >-
+      A snapshot, or the data of a running etcd, needs a backup with the same CA and encryption key. Nothing was changed.
+  E2902:
+    title: A certificate could not be reissued by the restored CA
+    explanation: >-
+      Resolve the reported cause, then run restore.yml again.

@@ -191,6 +191,11 @@ host:
         data of a formerly complete control plane is unusable), C(ca_sha256), C(node_name), C(server),
         C(cri_socket) of the kubelet's container runtime, C(manifests) and C(unknown_manifests).
       type: dict
+    authorities:
+      description: >-
+        The C(hashes) of the CAs by name, the names of those C(without_key), and the C(related) hashes of the cluster CA
+        and of retired CAs.
+      type: dict
     kubelet_extra_args:
       description: The arguments in C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
       type: list

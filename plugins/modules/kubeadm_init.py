@@ -22,6 +22,13 @@ options:
     type: list
     elements: dict
     required: true
+  certificate_authorities:
+    description:
+      - CAs to use instead of generated ones. The keys are C(ca), C(etcd-ca) and C(front-proxy-ca), and each value has
+        C(certificate) and C(key) as PEM.
+      - A CA that the host already has is never replaced.
+    type: dict
+    default: {}
   clean:
     description: Whether to resume an interrupted init on this host.
     type: bool
@@ -77,8 +84,8 @@ from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
 from ..module_utils.etcd import data_guard
 from ..module_utils.facts import gather
-from ..module_utils.host import network
-from ..module_utils.kubeadm import disk_facts, documents, host_state
+from ..module_utils.host import authority, network
+from ..module_utils.kubeadm import authorities, disk_facts, documents, host_state
 from ..module_utils.kubeadm import init as kubeadm_init
 from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
 
@@ -87,6 +94,7 @@ TITLE = "kubeadm init"
 
 class Params(CommonParams):
     documents: list[documents.Document]
+    certificate_authorities: dict[str, object]
     clean: bool
 
 
@@ -122,6 +130,10 @@ def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: L
     """Remove the files that kubeadm regenerates, then run kubeadm. Raises QuorumError if it fails."""
     for path in plan.remove:
         disk.remove(path)
+    for name, base in authorities.BASES.items():
+        entry = params["certificate_authorities"].get(name)
+        if entry and (local_etcd or name != "etcd-ca") and not disk.has_content(f"{base}.crt"):
+            authority.install(authority.normalize(entry), disk.path(base))
     if local_etcd:
         data_guard.prepare(disk)
     config = data_guard.with_existing_patches(disk, params["documents"])
@@ -138,6 +150,7 @@ def run(params: Params, plan: kubeadm_init.InitPlan, disk: Disk, long_command: L
 def main() -> None:
     options = {
         "documents": {"type": "list", "elements": "dict", "required": True},
+        "certificate_authorities": {"type": "dict", "default": {}, "no_log": True},
         "clean": {"type": "bool", "default": False},
     }
     module = AnsibleModule(argument_spec={**options, **common_options(timeout=900)}, supports_check_mode=True)

@@ -18,10 +18,10 @@ from ..inventory.values import show
 from ..kubeadm.documents import CRI_SOCKET, DUAL_STACK_MASKS, find
 from ..kubeadm.drift import flag_value
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, WORKER
-from ..plan import changes, cluster, documents
+from ..plan import authorities, changes, cluster, documents
 from ..plan import images as plan_images
 from .common import Rule, about, flags, nested, socket_path
-from .context import BUILD, MAINTAIN, UPGRADE, Context
+from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from .findings import Finding
 from .releases import target
 
@@ -109,8 +109,13 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
     reference = _reference_control_plane(context)
     if reference is None and context.maintains:
         return
+    # restore.yml gives all hosts one CA again, after an interrupted rotation or restore.
+    is_restore = context.purpose == RESTORE
+    restorable = authorities.related(context.facts, reference.ca_sha256) if reference and is_restore else []
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):
+            continue
+        if facts.ca_sha256 in restorable:
             continue
         if reference is None:
             problem = (

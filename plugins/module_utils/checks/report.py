@@ -16,6 +16,7 @@ from ..plan import control_plane
 from . import (
     addons,
     addresses,
+    authorities,
     backup_repository,
     components,
     constraints,
@@ -76,6 +77,7 @@ RULES: tuple[Rule[Inventory], ...] = (
     *etcd.RULES,
     *backup_repository.RULES,
     *secrets.RULES,
+    *authorities.RULES,
     *components.RULES,
     *documents.RULES,
     *flags.RULES,
@@ -101,6 +103,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *constraints.HOST_RULES,
     *lists.HOST_RULES,
     *secrets.HOST_RULES,
+    *authorities.HOST_RULES,
     *firewalls.RULES,
     *reachability.RULES,
     *existing_cluster.RULES,

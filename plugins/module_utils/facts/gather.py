@@ -24,6 +24,7 @@ from ..etcd import data_directory, data_guard
 from ..host import balancer_files, haproxy, images, network, packet_filter, system, timers
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
+    authorities,
     cluster_facts,
     cluster_objects,
     config_facts,
@@ -131,6 +132,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
             files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),
+            authorities=probe("authorities", lambda: authorities.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),

@@ -21,6 +21,7 @@ from ..host.network import Listener
 from ..host.packet_filter import Chain
 from ..host.system import DiskSpace, Machine, OperatingSystem, PackageState
 from ..kubeadm import secret_encryption
+from ..kubeadm.authorities import State as Authorities
 from ..kubeadm.control_plane_files import FileState
 from ..kubeadm.drift import KUBEADM_MAP, Configuration, Running
 from ..kubeadm.host_state import NONE
@@ -209,6 +210,7 @@ class HostFacts(KubeadmState):
     kubelet_certificates: bool | Unknown = NOT_REPORTED
     files: Mapping[str, FileState] | Unknown = NOT_REPORTED
     encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key
+    authorities: Authorities | Unknown = NOT_REPORTED
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
     cluster: ClusterFacts | None = None  # None except on control planes

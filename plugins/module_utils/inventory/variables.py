@@ -261,6 +261,14 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by=None,
         ),
         Variable(
+            "kube_certificate_authorities",
+            "dict",
+            {},
+            "Your own `ca`, `etcd-ca` and `front-proxy-ca`, such as `{ca: {certificate: PEM, key: PEM}}`.",
+            secret=True,
+            needed_by="control_planes",
+        ),
+        Variable(
             "kube_cert_extra_sans",
             "list",
             [],

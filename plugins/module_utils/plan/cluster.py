@@ -21,6 +21,7 @@ from ..kubeadm.sans import api_server_sans
 from . import (
     addons,
     api_server_files,
+    authorities,
     calico,
     control_plane,
     encryption,
@@ -320,6 +321,7 @@ class _Planner:
             "api_server_sans": self.sans,
             "configuration": self.configuration,
             "ca_cert_hash": (first.ca_sha256 or None) if first and self.initialized else None,
+            "related_ca_hashes": authorities.of_cluster(facts, self.first_host),
             "images": self.images,
             "load_balancer": self.load_balancer,
             "flannel_interface": flannel.interface(inventory, self.addresses, first),

@@ -221,6 +221,7 @@ class Plan(TypedDict):
     api_server_sans: list[str]  # Additional SANs of the API server certificates.
     configuration: list[dict[str, object]]  # kubeadm configuration that all nodes share.
     ca_cert_hash: str | None  # SHA-256 of the cluster CA's public key, null without a cluster.
+    related_ca_hashes: list[str]  # Hashes of the cluster CA and of all CAs that rotations have replaced.
     images: Images  # Images that are pulled before kubeadm runs.
     load_balancer: LoadBalancer  # haproxy and keepalived settings.
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.

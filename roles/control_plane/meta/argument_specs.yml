@@ -67,6 +67,10 @@ argument_specs:
         description: >-
           The cluster's kubeadm configuration. C(tasks_from=change) applies it to a running control plane. An init or join uses
           it if it contains an InitConfiguration or JoinConfiguration, and otherwise builds one from the role's variables.
+      control_plane_certificate_authorities:
+        type: dict
+        no_log: true
+        description: CAs that a new cluster uses instead of generated ones.
       control_plane_load_balancers: &load_balancers
         type: list
         elements: str

@@ -16,6 +16,7 @@ etcd_data_directory: "{{ kube_etcd_data_directory }}"
 etcd_quota_mib: "{{ kube_etcd_quota_mib }}"
 etcd_compaction_retention: "{{ kube_etcd_compaction_retention }}"
 etcd_config: "{{ kube_etcd_config }}"
+etcd_certificate_authority: "{{ kube_certificate_authorities['etcd-ca'] | default({}) }}"
 etcd_certificate_days: 365
 etcd_renew_days: 90
 # If set, the role fails when etcd stores Kubernetes nodes other than these.

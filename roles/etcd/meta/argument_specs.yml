@@ -56,6 +56,10 @@ argument_specs:
       etcd_config:
         type: dict
         description: Additional etcd flags, named without the leading dashes.
+      etcd_certificate_authority:
+        type: dict
+        no_log: true
+        description: The C(certificate) and C(key) of a CA that a new etcd cluster uses instead of a generated one.
       etcd_certificate_days:
         type: int
         default: 365

@@ -13,6 +13,8 @@
     state: signed
     directory: "{{ __etcd_pki }}"
     plan: "{{ __etcd_signing }}"
+    ca_certificate: "{{ etcd_certificate_authority.certificate | default('') if not __etcd_signing.ca else '' }}"
+    ca_key: "{{ etcd_certificate_authority.key | default('') if not __etcd_signing.ca else '' }}"
     days: "{{ etcd_certificate_days }}"
   delegate_to: "{{ __etcd_signing.host }}"
   run_once: true
