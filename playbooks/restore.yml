@@ -89,6 +89,11 @@
   vars:
     __needs_pki: "{{ not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane }}"
   tasks:
+    - name: Undo key rotations since the backup
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: keys
+      when: quorum_plan.hosts[inventory_hostname].state != 'none'
     - name: Restore the PKI, the EncryptionConfiguration and missing managed files
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
@@ -98,6 +103,11 @@
       when: >-
         __needs_pki or __restore_unpacked_backup.encryption_config | default([]) | length > 0
         or __restore_unpacked_backup.managed_files | default([]) | length > 0
+    - name: End a rotation that was in progress when the backup was taken
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: keys
+      when: __needs_pki
 
 # If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd
@@ -132,6 +142,7 @@
     etcd_members: "{{ quorum_plan.etcd.members }}"
     etcd_version: "{{ quorum_plan.etcd.version }}"
     etcd_in_use: false  # the existing etcd data is either lost or replaced by this play
+    etcd_certificate_authority: {}  # the CA comes from the backup
   tasks:
     - name: Stop the etcd members
       ansible.builtin.import_role:
@@ -141,6 +152,10 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: ca
+    - name: Undo a rotation of the etcd CA
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: keys
     - name: Prepare the hosts
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
@@ -176,6 +191,20 @@
       when: >-
         quorum_plan.hosts[inventory_hostname].state == 'complete'
         or (__has_lost_data and not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane)
+
+# The play includes the control planes, because Ansible ends the playbook if all hosts of a play fail.
+- name: Return the workers to the restored keys
+  hosts: ~^(kube_control_plane|kube_node)$
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Reconnect the kubelet if keys were rotated since the backup
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: worker
+      vars:
+        restore_name: "{{ quorum_host.node_name }}"
+      when: not ansible_check_mode and 'kube_control_plane' not in group_names and quorum_host.state in ['partial', 'complete']
 
 - name: Remove the extracted backup
   hosts: ~^(kube_control_plane|etcd)$

@@ -38,6 +38,11 @@ options:
       - Leave it empty if no cluster is running.
     type: str
     default: ""
+  related_ca_hashes:
+    description: Hashes of the CAs that this cluster has used before. A backup with one of them is accepted.
+    type: list
+    elements: str
+    default: []
   etcd_ca:
     description:
       - CA certificate of an external etcd whose data is not restored. A backup with another CA is refused.
@@ -151,12 +156,13 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
+from ..module_utils.core.paths import RETIRED_AUTHORITIES
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import backup_file, backups, encryption, snapshots
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
 from ..module_utils.host import sealed, x509
-from ..module_utils.kubeadm import backup_secrets
+from ..module_utils.kubeadm import backup_keys, backup_secrets
 
 # The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
 NEWER_SNAPSHOT = "later.db"
@@ -167,7 +173,7 @@ def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[
     params = module.params
     backup = backup_file.read(runner, params["backup"], directory, params["cluster"], params["passphrase"])
     manifest, archive = backup.manifest, backup.secrets
-    backups.require_same_ca(sealed.read_text(archive, backups.CA_CERTIFICATE), params["ca_cert_hash"])
+    backups.require_same_cluster(archive, params["ca_cert_hash"], params["related_ca_hashes"])
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
         backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_ca_certificates(archive))
@@ -181,8 +187,11 @@ def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner:
         backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
         text = backup_file.read_part(scratch, backups.MANIFEST)
         manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
-        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), etcd_ca_certificates(archive))
+        related = module.params["related_ca_hashes"]
+        known = [*etcd_ca_certificates(archive), *backups.related_cas(archive)]
+        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), known)
         verify_snapshot(module, os.path.join(scratch, backups.SNAPSHOT), manifest["snapshot"], runner)
+        backup_keys.require_keys_of_snapshot(os.path.join(scratch, backups.SNAPSHOT), archive, related)
         os.replace(os.path.join(scratch, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
     return manifest
 
@@ -243,9 +252,8 @@ def restore_files(
 ) -> tuple[list[str], list[str]]:
     """Restore the requested files. Return their paths, and warnings. `mode` is the option encryption_config."""
     restored_separately = encryption_paths if mode else ()
-    written = [
-        file for path in paths for file in sealed.unpack(archive, path, without=[*restored_separately, *managed])
-    ]
+    skipped = [*restored_separately, *managed, RETIRED_AUTHORITIES]  # restore_keys merges the retired CAs
+    written = [file for path in paths for file in sealed.unpack(archive, path, without=skipped)]
     if managed:
         written += backup_secrets.restore_missing(
             archive, [path for path in managed if path not in restored_separately]
@@ -312,6 +320,7 @@ def main() -> None:
             "snapshot": {"type": "path", "default": ""},
             "cluster": {"type": "str", "required": True},
             "ca_cert_hash": {"type": "str", "default": ""},
+            "related_ca_hashes": {"type": "list", "elements": "str", "default": []},
             "etcd_ca": {"type": "path", "default": ""},
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "directory": {"type": "path", "required": True},

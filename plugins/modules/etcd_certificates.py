@@ -68,6 +68,14 @@ options:
     description: Common name of a new CA.
     type: str
     default: etcd-ca
+  ca_certificate:
+    description: For V(signed), the PEM certificate of a CA to install instead of generating one. An existing CA stays.
+    type: str
+    default: ""
+  ca_key:
+    description: The private key of O(ca_certificate), as PEM.
+    type: str
+    default: ""
   days:
     description: Validity of new certificates in days.
     type: int
@@ -128,6 +136,7 @@ from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.paths import EXTERNAL_ETCD_PKI
 from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.etcd.certificates import CertificateSpec, Pki, Request, SigningPlan
+from ..module_utils.host import authority
 from ..module_utils.host import files as host_files
 
 KEY_MODE = 0o600
@@ -196,7 +205,12 @@ def sign_requests(module: AnsibleModule, pki: Pki) -> Result:
         fix = "see the section on certificates in docs/etcd.md"
         raise QuorumError("E2321", f"the etcd certificates cannot be issued: {plan['problem']}", fix)
     changes, certificates = [], dict[str, dict[str, str]]()
-    if not pki.read("ca.crt"):
+    if not pki.read("ca.crt") and params["ca_certificate"]:
+        provided = authority.normalize({"certificate": params["ca_certificate"], "key": params["ca_key"]})
+        changes.append("install the provided CA")
+        if not check_mode:
+            authority.install(provided, pki.path("ca"))
+    elif not pki.read("ca.crt"):
         changes.append(f"create the CA {params['common_name']}")
         if not check_mode:
             create_ca(pki, params["common_name"])
@@ -229,6 +243,8 @@ def main() -> None:
             "renew_days": {"type": "int", "default": 90},
             "plan": {"type": "dict"},
             "common_name": {"type": "str", "default": "etcd-ca"},
+            "ca_certificate": {"type": "str", "default": ""},
+            "ca_key": {"type": "str", "default": "", "no_log": True},
             "days": {"type": "int", "default": 365},
         },
         supports_check_mode=True,

@@ -71,7 +71,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD
+from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD, KUBERNETES, PKI, RETIRED_AUTHORITIES, ROTATION
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.etcd import client as etcd_client
 from ..module_utils.etcd import data_directory
@@ -92,6 +92,7 @@ def managed_paths(disk: Disk, config_dir: str, data_dir: str, bin_dir: str) -> l
         os.path.join(data_dir, name)
         for name in data_directory.managed_entries(disk.names(data_dir) if data_dir else [])
     ]
+    candidates += [disk.path(path) for path in (ROTATION, RETIRED_AUTHORITIES) if data_dir]
     return [path for path in candidates if os.path.lexists(path)]
 
 
@@ -127,6 +128,8 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
         refuse_active_member(gateway)
     paths = managed_paths(disk, config_dir, data_dir, bin_dir)
     directories = emptied_directories(disk, (config_dir, data_dir), paths)
+    for parent in (PKI, KUBERNETES) if data_dir else ():  # a key rotation creates them on etcd hosts
+        directories += emptied_directories(disk, [disk.path(parent)], [*paths, *directories])
     removed = [*([f"the service {params['service']}", unit] if installed else []), *paths, *directories]
     if not module.check_mode:
         if installed:

@@ -112,7 +112,7 @@ from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import restic, sealed, timers
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import snapshot_timer
+from ..module_utils.kubeadm import authorities, snapshot_timer
 from ..module_utils.kubeadm.snapshot_timer import ETCD_CA, PATHS
 
 
@@ -123,6 +123,7 @@ def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk)
     common = {
         name: params[name] for name in ("schedule", "cluster", "directory", "keep", "etcd_version", "external_etcd")
     }
+    common["etcd_ca_hash"] = authorities.state(disk).hashes.get("etcd-ca", "")
     has_etcd_ca = bool(repository and params["etcd_ca"])
     timer = snapshot_timer.desired(snapshot_timer.Options(**common, repository=repository, has_etcd_ca=has_etcd_ca))
     timer = replace(timer, service=params["service"] or timer.service, timer=params["timer"] or timer.timer)

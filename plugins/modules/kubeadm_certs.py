@@ -105,6 +105,8 @@ def run(params: Params, check_mode: bool, certs: Certs) -> Result:
     before = after = certs.status(params["days"])
     steps = [*(f"renew {name}" for name in before.renew), *(f"restart {name}" for name in before.restart)]
     needs_changes = bool(steps) and params["state"] == "renewed"
+    if needs_changes:
+        certs.require_ca_key(before)
     if needs_changes and not check_mode:
         if before.renew:
             certs.renew(documents.find(params["documents"], "ClusterConfiguration"))

@@ -116,7 +116,7 @@ from ..module_utils.core.module import Result, changed, finish, require
 from ..module_utils.core.run_lock import format_time
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import x509
-from ..module_utils.kubeadm import kubeconfigs, pod_manifest
+from ..module_utils.kubeadm import authorities, kubeconfigs, pod_manifest
 
 RETRY_SECONDS = 5  # short, because the playbook tries the next control plane
 
@@ -201,7 +201,14 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         )
     local, public = servers(admin_conf, disk.read(paths.API_SERVER_MANIFEST))
     kubectl = Kubectl(runner, params["kubeconfig"], local, retry_seconds=RETRY_SECONDS)
-    result, certificate = reconcile(params, check_mode, kubectl, time.time())
+    try:
+        result, certificate = reconcile(params, check_mode, kubectl, time.time())
+    except QuorumError as error:
+        # A missing key is not refused in advance, because another control plane or an external signer may sign.
+        if error.code != "E2653" or "ca" not in authorities.without_key(disk):
+            raise
+        problem = f"{authorities.no_key(['ca'])}, and no other signer issued the user's certificate"
+        raise QuorumError(error.code, problem, "issue it with your PKI, or use OIDC") from error
     return {**result, "parts": {"server": public, "ca": kubeconfigs.ca_data(admin_conf), "certificate": certificate}}
 
 

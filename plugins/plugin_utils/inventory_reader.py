@@ -15,6 +15,7 @@ from ansible.parsing.vault import EncryptedString
 from ansible.template import Templar
 from ansible.utils.vars import load_extra_vars
 
+from ..module_utils.host import authority
 from ..module_utils.inventory import credentials, other_tools, own_variables, reading, role_variables
 from ..module_utils.inventory.model import Deferred, RawInventory
 from ..module_utils.inventory.values import Misread, as_numbers, show
@@ -185,6 +186,9 @@ def _exposed_secrets(variables: Mapping[str, object], origins: Origins, files: d
         for name in ("kube_containerd_config", "kube_registries")
         for secret in credentials.find(variables.get(name))
     ]
+    entries = variables.get(authority.VARIABLE)
+    if isinstance(entries, Mapping):
+        embedded += [(authority.VARIABLE, one.get("key")) for one in entries.values() if isinstance(one, Mapping)]
     for name, value in [*((name, variables.get(name)) for name in SECRET_VARIABLES), *embedded]:
         mode = "" if has_template(value) else origins.exposed_mode(value)
         if mode:

@@ -48,7 +48,8 @@ class KubeConfig:
 
     def trust(self) -> ssl.SSLContext:
         """A TLS context that trusts this cluster's CA alone and shows no client certificate."""
-        context = ssl.create_default_context(cadata=self.ca.decode())
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.load_verify_locations(cadata=self.ca.decode())
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # the CA may be an intermediate
         return context
 

@@ -8,10 +8,11 @@ import re
 from collections.abc import Iterable
 from dataclasses import replace
 
+from ..host import authority
 from ..inventory import codes, credentials
 from ..inventory.model import Inventory
 from ..inventory.variables import VARIABLES
-from . import registries
+from . import authorities, registries
 from .findings import Finding
 
 _MIN_SECRET_LENGTH = 4
@@ -32,6 +33,7 @@ def redact(findings: Iterable[Finding], inventory: Inventory) -> list[Finding]:
     by_variable[registries.VARIABLE] = words(
         [registries.secret_parts(value) for value in inventory.secrets.get(registries.VARIABLE, ())]
     )
+    by_variable[authority.VARIABLE] = words(authorities.secret_parts(inventory.secrets.get(authority.VARIABLE, ())))
     # Hosts share the values of their groups.
     values = {id(value): value for host_vars in inventory.values.values() for value in host_vars.values()}
     embedded = words(list(credentials.find(list(values.values()))))

@@ -22,7 +22,7 @@ from typing import TypedDict
 from ..core import paths
 from ..core.disk import private_opener
 from ..core.errors import QuorumError
-from ..host import x509
+from ..host import sealed, x509
 from .snapshots import SnapshotInfo
 
 FORMAT_1 = "quorum.kubernetes backup 1"
@@ -126,16 +126,36 @@ def parse_manifest(text: str, cluster: str, expected_format: str) -> Manifest:
     return manifest
 
 
-def require_same_ca(pem: str, ca_cert_hash: str) -> None:
-    """Raise QuorumError if the running cluster has another CA. Cluster names are often not unique."""
-    if ca_cert_hash and x509.ca_cert_hash(pem) != ca_cert_hash:
+def was_rotating(secrets: bytes) -> bool:
+    """Whether the backup with these secrets was taken during a key rotation."""
+    return paths.ROTATION.lstrip("/") in sealed.names(secrets)
+
+
+def related_cas(secrets: bytes) -> list[str]:
+    """The certificates that identify a backup's cluster: its CA, the counterpart in a rotation, and retired CAs."""
+    current = x509.certificates(sealed.read_text(secrets, CA_CERTIFICATE))[: None if was_rotating(secrets) else 1]
+    return [*current, *x509.certificates(sealed.read_text(secrets, paths.RETIRED_AUTHORITIES.lstrip("/")))]
+
+
+def related_hashes(secrets: bytes) -> list[str]:
+    return x509.ca_cert_hashes("".join(related_cas(secrets)))
+
+
+def require_same_cluster(secrets: bytes, ca_cert_hash: str, related: Collection[str]) -> None:
+    """Raise QuorumError unless one of backup and cluster has used the other's CA. Cluster names are often not unique.
+
+    `related` are the hashes of the cluster's retired CAs.
+    """
+    if not ca_cert_hash or ca_cert_hash in related_hashes(secrets):
+        return
+    if x509.ca_cert_hash(sealed.read_text(secrets, CA_CERTIFICATE)) not in related:
         problem = "the backup belongs to another cluster with the same name: its CA differs from this cluster's CA"
         raise QuorumError("E2354", problem, "use a backup of this cluster that was taken after its CA was created")
 
 
 def require_same_etcd_ca(source: str, etcd_ca: str | None, pems: Sequence[str]) -> None:
     """Raise QuorumError unless ``etcd_ca`` is the hash of one of the backup's CAs (``pems``)."""
-    if etcd_ca not in [x509.ca_cert_hash(pem) for pem in pems]:
+    if etcd_ca not in x509.ca_cert_hashes("".join(pems)):
         problem = f"the backup and {source} belong to different etcd clusters: their etcd CAs differ"
         raise QuorumError("E2354", problem, "use a backup of this cluster that was taken after its etcd CA was created")
 

@@ -14,7 +14,7 @@ import re
 import tempfile
 import time
 from collections.abc import Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from ..core.errors import QuorumError
 from ..host import restic, sealed, x509
@@ -25,6 +25,13 @@ MANUAL, SCHEDULED = "backup", "scheduled"
 LATEST = "latest"
 
 _CREATED = re.compile(r"-(\d{8}T\d{6}Z)\.tar$")
+
+
+class _Snapshot(TypedDict):
+    id: str
+    hostname: str
+    paths: list[str]
+    tags: list[str]
 
 
 class Entry(NamedTuple):
@@ -46,10 +53,7 @@ def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
     cluster, created = backup.manifest["cluster"], backup.manifest["created"]
     path = os.path.join(os.path.dirname(backup.snapshot), f"{cluster}-{created}.tar")
     backup_file.write(client.runner, backup, path, client.repository.password, backups.FORMAT_1)
-    # Retention is applied per set of tags. The CA tag prevents a new cluster with the same name from pruning the old
-    # cluster's backups.
-    ca = x509.ca_cert_hash(sealed.read_text(backup.secrets, backups.CA_CERTIFICATE))[-12:]
-    client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},ca={ca}", path], "E2368")
+    client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},{_ca_tag(client, backup)}", path], "E2368")
 
 
 def apply_retention(client: Restic, cluster: str) -> None:
@@ -63,7 +67,7 @@ def apply_retention(client: Restic, cluster: str) -> None:
 def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS) -> list[Entry]:
     """The cluster's backups, oldest first."""
     found = []
-    for one in json.loads(client.read(["snapshots", "--json", f"--tag={_tags(cluster)}"], timeout)) or ():
+    for one in _snapshots(client, cluster, timeout):
         if match := _CREATED.search(one["paths"][0]):
             created = calendar.timegm(time.strptime(match[1], "%Y%m%dT%H%M%SZ"))
             kind = SCHEDULED if SCHEDULED in one["tags"] else MANUAL
@@ -88,6 +92,21 @@ def download(client: Restic, entry: Entry, path: str) -> None:
     with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=os.path.dirname(path)) as scratch:
         client.read(["restore", entry.id, f"--target={scratch}"], restic.TRANSFER_SECONDS)
         os.replace(scratch + os.path.normpath(f"/{entry.path}"), path)
+
+
+def _ca_tag(client: Restic, backup: backup_file.Backup) -> str:
+    """The tag that separates clusters of the same name, because retention is applied per set of tags.
+
+    A cluster keeps its tag after a CA rotation. Otherwise the backups with its old keys would never expire.
+    """
+    current = x509.ca_cert_hash(sealed.read_text(backup.secrets, backups.CA_CERTIFICATE))
+    own = {f"ca={one[-12:]}" for one in backups.related_hashes(backup.secrets)}
+    existing = _snapshots(client, backup.manifest["cluster"], restic.TRANSFER_SECONDS) if len(own) > 1 else []
+    return next((tag for one in existing for tag in one["tags"] if tag in own), f"ca={current[-12:]}")
+
+
+def _snapshots(client: Restic, cluster: str, timeout: float) -> list[_Snapshot]:
+    return json.loads(client.read(["snapshots", "--json", f"--tag={_tags(cluster)}"], timeout)) or []
 
 
 def _tags(cluster: str) -> str:

@@ -49,16 +49,17 @@ def validate_passphrase(passphrase: str) -> None:
         )
 
 
-def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None) -> bytes:
+def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None, emptied: Sequence[str] = ()) -> bytes:
     """A tar archive of the paths that exist, plus `texts` as files with these names.
 
-    Symlinks are followed, because they would dangle on a new host.
+    Symlinks are followed, because they would dangle on a new host. The directories in `emptied` lose their content.
     """
+    skipped = tuple(f"{directory.strip('/')}/" for directory in emptied)
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", dereference=True) as archive:
         for path in paths:
             if os.path.exists(path):
-                archive.add(path, arcname=path.lstrip("/"))
+                archive.add(path, path.lstrip("/"), filter=lambda one: None if one.name.startswith(skipped) else one)
     return with_texts(buffer.getvalue(), texts or {})
 
 

@@ -40,7 +40,9 @@ def state(disk: Disk) -> State:
 
 def without_key(disk: Disk) -> list[str]:
     """The CAs that kubeadm treats as external: the host has the certificate, but not the key."""
-    return [name for name, base in BASES.items() if disk.exists(f"{base}.crt") and not disk.exists(f"{base}.key")]
+    names = [name for name, base in BASES.items() if disk.exists(f"{base}.crt") and not disk.exists(f"{base}.key")]
+    # With external etcd, a copy of its CA certificate may be in kubeadm's place.
+    return [name for name in names if name != "etcd-ca" or disk.exists(paths.manifest("etcd"))]
 
 
 def no_key(names: Sequence[str]) -> str:

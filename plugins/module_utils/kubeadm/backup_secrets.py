@@ -41,7 +41,8 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
     elsewhere = [path for path in files if not any(is_inside(path, directory) for directory in directories)]
     archives = {backups.OTHER_HOSTS + host: archive for host, archive in other_hosts.items()}
     warnings = [f"the backup lacks managed files: {one}. Run cluster.yml, then back up again" for one in problems]
-    return sealed.pack([*directories, *elsewhere], archives), warnings
+    # A rotation's directory has keys that are not in use. Its name alone tells a restore that the CAs are bundles.
+    return sealed.pack([*directories, *elsewhere], archives, emptied=[paths.ROTATION]), warnings
 
 
 def managed_files(secrets: bytes) -> list[str]:

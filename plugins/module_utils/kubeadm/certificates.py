@@ -104,6 +104,11 @@ def to_renew(certificates: Iterable[Certificate], days: int, now: float) -> list
     return [one.name for one in certificates if one.renewable and one.not_after - now < days * DAY]
 
 
+def issuer(name: str) -> str:
+    """The name of the CA that signs a renewable certificate."""
+    return "etcd-ca" if "etcd" in name else "front-proxy-ca" if name.startswith("front-proxy") else "ca"
+
+
 def expired(certificates: Iterable[Certificate], now: float) -> list[str]:
     return [one.name for one in certificates if one.not_after <= now]
 

@@ -19,7 +19,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.waiter import wait_until
 from ..host import x509
-from . import certificates, cluster_facts, disk_facts, documents, kubelet, pod_manifest, static_pods
+from . import authorities, certificates, cluster_facts, disk_facts, documents, kubelet, pod_manifest, static_pods
 
 STOP_TIMEOUT_SECONDS = 30  # etcd can take this long to transfer leadership when it stops
 RENEW_TIMEOUT_SECONDS = 300
@@ -63,6 +63,13 @@ class Certs:
             if self._disk.exists(paths.RENEWAL_TIMER):  # the timer relies on etcd and the API server reloading
                 restart = [name for name in restart if not (name in certificates.RELOADING and self.has_reloaded(name))]
         return Status(host_certs, now, renew, restart)
+
+    def require_ca_key(self, status: Status) -> None:
+        """Raise QuorumError if none of the due certificates can be signed, so that nothing restarts in vain."""
+        issuers = set(map(certificates.issuer, status.renew))
+        if issuers and issuers <= set(authorities.without_key(self._disk)):
+            problem = f"{authorities.no_key(sorted(issuers))}, so {', '.join(status.renew)} cannot be renewed"
+            raise QuorumError("E2542", problem, "renew them with your PKI, then run renew_certs.yml to load them")
 
     def renew(self, configuration: documents.Document | None) -> None:
         """Renew all certificates with kubeadm. They keep their SANs.

@@ -65,6 +65,7 @@ class Job:
         status = self._certs.status(days)
         if not (status.renew or status.restart):
             return "No certificate is due for renewal."
+        self._certs.require_ca_key(status)
         is_urgent = bool(certificates.to_renew(status.certificates, URGENT_DAYS, status.now))
         try:
             # After an interruption, the API may be down until the renewal is finished.

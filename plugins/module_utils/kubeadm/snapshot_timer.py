@@ -20,7 +20,7 @@ ETCDUTL = "/usr/local/bin/etcdutl"
 ETCD_CA = f"{timers.SETTINGS}/etcd-ca.sealed"
 
 _SERVICE = """\
-# Ansible managed, for etcdutl {version}
+# Ansible managed, for etcdutl {version}{etcd_ca}
 
 [Unit]
 Description=Take and verify an etcd snapshot
@@ -80,6 +80,7 @@ class Options(NamedTuple):
     external_etcd: bool
     repository: restic.Repository | None = None
     has_etcd_ca: bool = False
+    etcd_ca_hash: str = ""  # changes the unit after a rotation, so that the plan notices an outdated ETCD_CA
 
 
 @lru_cache(maxsize=1)
@@ -109,6 +110,7 @@ def _service(options: Options) -> str:
         required.append(ETCD_CA)
     return _SERVICE.format(
         version=options.etcd_version,
+        etcd_ca=f" and the etcd CA {options.etcd_ca_hash}" if options.has_etcd_ca else "",
         directory=directory,
         required="\n".join(f"{timers.REQUIRES}{path}" for path in required),
         command=" \\\n  ".join(command),

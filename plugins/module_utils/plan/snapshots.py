@@ -12,7 +12,7 @@ from ..facts.model import HostFacts
 from ..host import restic
 from ..inventory import role_variables
 from ..inventory.model import Inventory
-from ..kubeadm import snapshot_timer
+from ..kubeadm import authorities, snapshot_timer
 from . import timers
 from .model import Etcd
 
@@ -46,6 +46,7 @@ def timer_differs(inventory: Inventory, facts: Mapping[str, HostFacts], host: st
         external_etcd=etcd["external"],
         repository=target,
         has_etcd_ca=only_uploads,
+        etcd_ca_hash=(facts[host].authorities or authorities.State()).hashes.get("etcd-ca", ""),
     )
     return timers.differs(facts[host], snapshot_timer.NAME, snapshot_timer.desired(options))
 

@@ -10,6 +10,8 @@ restore_cluster: "{{ kube_cluster_name }}"
 restore_passphrase: "{{ kube_backup_passphrase | default(lookup('ansible.builtin.env', 'KUBE_BACKUP_PASSPHRASE'), true) }}"
 restore_directory: "{{ kube_backup_directory }}"
 restore_ca_cert_hash: ""
+restore_related_ca_hashes: "{{ quorum_plan.related_ca_hashes | default([]) }}"
+restore_signer: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 # Control planes and etcd hosts that are unreachable or excluded by --limit.
 restore_silent_hosts: []
 restore_secrets: []

@@ -38,6 +38,13 @@ argument_specs:
         type: str
         default: ""
         description: Hash of the running cluster's CA. A backup with a different CA is rejected. If empty, the CA is not compared.
+      restore_related_ca_hashes:
+        type: list
+        elements: str
+        description: Hashes of the CAs that the cluster has used before. A backup with one of them is accepted.
+      restore_signer:
+        type: str
+        description: Control plane that signs the workers' certificates if the backup has an earlier CA.
       restore_silent_hosts:
         type: list
         elements: str
@@ -55,7 +62,7 @@ argument_specs:
         description: All members of the restored etcd, each with C(name) and C(peer_url).
       restore_name:
         type: str
-        description: Name of this host's member.
+        description: Name of this host's member, or of a worker's node.
       restore_data_directory:
         type: str
         default: /var/lib/etcd

@@ -38,7 +38,11 @@
   run_once: true
   when: restore_keep_etcd | bool
 
-# Check mode cannot copy the backup to the host, so it stops here.
+# Check mode cannot copy the backup to the host, so it only compares the keys.
 - name: Unpack and verify the backup
   ansible.builtin.include_tasks: open.yml
   when: not ansible_check_mode
+
+- name: Compare the keys in check mode
+  ansible.builtin.include_tasks: compare.yml
+  when: ansible_check_mode

@@ -41,11 +41,15 @@
         snapshot: "{{ __restore_snapshot_file }}"
         cluster: "{{ restore_cluster }}"
         ca_cert_hash: "{{ restore_ca_cert_hash }}"
+        related_ca_hashes: "{{ restore_related_ca_hashes }}"
         etcd_ca: "{{ '/etc/etcd/pki/ca.crt' if restore_keep_etcd | bool else '' }}"
         passphrase: "{{ __restore_passphrase }}"
         directory: "{{ __restore_unpack_directory }}"
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
       register: __restore_unpacked_backup
+
+    - name: Unpack | Compare the keys
+      ansible.builtin.import_tasks: compare.yml
   rescue:
     - name: Unpack | Remove the rejected backup
       ansible.builtin.include_tasks: clean.yml

@@ -8,5 +8,5 @@
     paths: "{{ restore_secrets }}"
     managed_files: true
     # Keep an existing EncryptionConfiguration if the etcd data may be newer than the backup, because it may need newer keys.
-    encryption_config: "{{ 'if_missing' if restore_snapshot or restore_keep_etcd | bool else 'replace' }}"
+    encryption_config: "{{ 'if_missing' if __restore_data_may_be_newer else 'replace' }}"
   when: not ansible_check_mode

@@ -13,3 +13,10 @@ __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | sel
 __restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_unpacked_backup.bump_revision }}"
 # A new cluster token prevents members with pre-restore data from joining.
 __restore_token: "{{ restore_cluster }}-{{ __restore_unpacked_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"
+# A snapshot was verified against the backup's generated encryption key. If the host has another one, the data is older.
+__restore_data_may_be_newer: >-
+  {{ restore_keep_etcd | bool or (restore_snapshot | length > 0 and 'encryption-key' not in __restore_keys.rotated | default([])) }}
+# The module reports a file that tar cannot read as corrupt.
+__restore_encrypted_part: "{{ lookup('ansible.builtin.pipe', __restore_extract, errors='ignore') or 'unreadable' }}"
+__restore_extract: "tar -xOf {{ restore_backup | expanduser | realpath | quote }} secrets.sealed"
+__restore_signer_keys: "{{ hostvars[restore_signer].__restore_keys }}"

@@ -89,6 +89,7 @@ class Backup:
             "snapshot": "",
             "etcd_ca": "",
             "ca_cert_hash": "",
+            "related_ca_hashes": [],
             "data_directory": "",
             "etcdutl": "etcdutl",
             **overrides,
@@ -168,6 +169,11 @@ def test_a_backup_of_another_cluster_of_the_same_name_is_refused(tmp_path: Path,
         backup.restore(ca_cert_hash=x509.ca_cert_hash(other))
     assert os.listdir(backup.pki) == []
     assert backup.restore(ca_cert_hash=x509.ca_cert_hash(cluster_ca))["written"]
+
+
+def test_backup_with_a_retired_ca_is_accepted(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+    backup = Backup(tmp_path, runner, ca=ca)
+    assert backup.restore(ca_cert_hash="sha256:new", related_ca_hashes=[x509.ca_cert_hash(ca)])["written"]
 
 
 def test_a_changed_manifest_is_refused(backup: Backup) -> None:

@@ -19,6 +19,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.certificate
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_certificates import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
+from tests.support.company_pki import intermediate
+
 HOSTS = ("etcd1", "etcd2", "cp1")
 CURRENT_USER = pwd.getpwuid(os.getuid()).pw_name
 
@@ -51,8 +53,9 @@ class Site:
     def plan(self, **overrides: Any) -> dict[str, Any]:
         return etcd_certificates.signing_plan({host: self.ask(host, **overrides) for host in HOSTS}, ["etcd1", "etcd2"])
 
-    def sign(self, plan: dict[str, Any], check_mode: bool = False, days: int = 365) -> dict[str, Any]:
+    def sign(self, plan: dict[str, Any], check_mode: bool = False, days: int = 365, **ca: str) -> dict[str, Any]:
         params = {"state": "signed", "plan": plan, "common_name": "etcd-ca", "days": days}
+        params |= {"ca_certificate": ca.get("certificate", ""), "ca_key": ca.get("key", "")}
         return run(FakeModule(params, check_mode), self.pki[plan["host"]])
 
     def install(self, signed: dict[str, Any]) -> None:
@@ -89,6 +92,14 @@ def test_signed_certificates_are_not_requested_again(site: Site) -> None:
     for host in HOSTS:
         assert site.ask(host)["changed"] is False
     assert site.plan()["requests"] == []
+
+
+def test_provided_intermediate_ca_signs_and_is_never_replaced(site: Site) -> None:
+    ca = intermediate()
+    site.install(site.sign(site.plan(), **ca))
+    plan = site.plan()
+    assert (plan["ca"], plan["requests"]) == (ca["certificate"], [])
+    assert site.sign(plan, **intermediate())["ca"] == ca["certificate"]
 
 
 def test_private_keys_never_leave_the_host_or_appear_in_arguments(site: Site, tmp_path: Path) -> None:

@@ -169,6 +169,17 @@ def test_certificate_with_an_external_ca_is_not_reported_as_renewed(
         host.run()
 
 
+def test_nothing_is_renewed_or_restarted_without_the_ca_keys(tmp_path: Path) -> None:
+    host = FakeHost(tmp_path)
+    for name in ("pki/ca.crt", "pki/etcd/ca.crt", "manifests/etcd.yaml"):
+        Host(tmp_path).write(f"/etc/kubernetes/{name}", RSA)
+    with pytest.raises(QuorumError, match=r"E2542 .*pki/ca.key, .*etcd/ca.key"):
+        host.run()
+    assert host.runner.lines() == []
+    assert not host.run(days=1)["changed"]
+    assert host.run(state="reported")["renew"]
+
+
 def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
     host.runner._rules = [rule for rule in host.runner._rules if rule[0][0] != "kubeadm"]

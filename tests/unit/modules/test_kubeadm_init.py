@@ -20,6 +20,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import 
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC, PINS
 
+from tests.support.company_pki import intermediate
+
 SETTINGS: dict[str, Any] = {
     "version": "1.37.1",
     "endpoint": "10.0.0.100:6443",
@@ -28,6 +30,7 @@ SETTINGS: dict[str, Any] = {
 INIT = {
     "documents": documents.kubeadm_documents(SETTINGS, "init"),
     "ignore_preflight_errors": ["Swap"],
+    "certificate_authorities": {},
     "clean": True,
     "timeout": 60,
 }
@@ -52,6 +55,18 @@ def test_a_fresh_host(tmp_path: Path) -> None:
         "KubeletConfiguration",
         "KubeProxyConfiguration",
     ]
+
+
+def test_provided_cas_are_installed_but_replace_none(tmp_path: Path) -> None:
+    host, provided = Host(tmp_path), {"ca": intermediate(), "etcd-ca": intermediate()}
+    init(host, check=True, certificate_authorities=provided)
+    assert host.files() == set()
+    host.write(f"{paths.PKI}/ca.key", "left by an interrupted run")
+    for entries in (provided, {"ca": intermediate()}):
+        init(host, certificate_authorities=entries)
+        found = [host.disk.read(f"{paths.PKI}/{name}") for name in ("ca.crt", "ca.key", "etcd/ca.crt", "etcd/ca.key")]
+        assert found == [*provided["ca"].values(), *provided["etcd-ca"].values()]
+    assert Path(host.disk.path(f"{paths.PKI}/ca.key")).stat().st_mode & 0o777 == 0o600
 
 
 def test_only_the_first_start_may_bootstrap_etcd(tmp_path: Path) -> None:

@@ -144,6 +144,14 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The keys of a cluster that is lost, to where the backup found them.": (
         "module_utils/host/sealed.py _write: open, os.chmod, os.chown",
     ),
+    "The cluster's own PKI. A CA is installed only where there is none, and a restore saves the keys it replaces.": (
+        "module_utils/host/authority.py install: os.chmod",
+        "module_utils/kubeadm/authorities.py retire: os.chmod",
+        "module_utils/kubeadm/backup_keys.py end_rotation: clear",
+        "module_utils/kubeadm/reissue.py write: os.chmod, os.chown",
+        "modules/restore_kubelet.py replace_ca: remove",
+        "modules/restore_kubelet.py restore: remove",
+    ),
     "Keys and other files of the administrator are moved and moved back, or saved in a copy.": (
         "module_utils/etcd/encryption.py restore: os.chmod",
         "module_utils/kubeadm/cleanup.py _move_unmanaged: shutil.move",

@@ -65,6 +65,12 @@ def test_the_ca_of_external_etcd_is_lost_when_no_host_has_its_key(holders: tuple
     assert render("restore", "__restore_ca_is_lost", hostvars=found, ansible_play_hosts_all=hosts) is lost
 
 
+@pytest.mark.parametrize(("rotated", "is_kept"), [(["ca"], True), (["encryption-key"], False)])
+def test_snapshot_from_before_a_rotation_gets_the_backups_encryption_key(rotated: list[str], is_kept: bool) -> None:
+    given = {"restore_snapshot": "a.snapshot.tar", "__restore_keys": {"rotated": rotated}}
+    assert render("restore", "__restore_data_may_be_newer", **given) is is_kept
+
+
 def test_a_file_that_is_not_there_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "a.tar").write_text("")

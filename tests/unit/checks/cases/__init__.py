@@ -8,6 +8,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     addons,
     addresses,
+    authorities,
     backup_repository,
     components,
     constraints,
@@ -70,6 +71,7 @@ FILES = (
     machines,
     packages,
     secrets,
+    authorities,
     registries,
     components,
     containerd_edits,

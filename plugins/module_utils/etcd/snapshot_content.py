@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read values from a snapshot without etcd.
+
+A snapshot is a bbolt database. Its bucket "key" maps each revision, in ascending order, to a KeyValue message of
+etcd's mvccpb. The message of a deletion has no value.
+"""
+
+from __future__ import annotations
+
+import mmap
+import struct
+from collections.abc import Iterator
+
+_PAGE = struct.Struct("<8xHH4x")  # flags, number of elements
+_META = struct.Struct("<I4xI4xQ24xQ")  # magic, page size, root page, transaction
+_BRANCH = struct.Struct("<8xQ")  # child page
+_LEAF = struct.Struct("<4xIII")  # offset of the key, key size, value size
+_BUCKET = struct.Struct("<Q8x")  # root page, or 0 if the page follows inline
+_MAGIC, _IS_BRANCH = 0xED0CDAED, 0x01
+_KEY_FIELD, _VALUE_FIELD, _LENGTH_DELIMITED = 1, 5, 2
+
+
+def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, bytes]:
+    """The first `length` bytes of the current value of each key with this prefix, in a verified snapshot."""
+    found = {}
+    with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        for start, end in _revisions(data):
+            fields = _fields(data, start, end)
+            if (key := data[fields[_KEY_FIELD]]).startswith(prefix):
+                found[key] = data[fields.get(_VALUE_FIELD, slice(0))][:length]
+    return {key: value for key, value in found.items() if value}
+
+
+def _revisions(data: mmap.mmap) -> Iterator[tuple[int, int]]:
+    magic, page_size, _root, _transaction = _META.unpack_from(data, _PAGE.size)
+    if magic != _MAGIC:
+        return
+    newest = max((_META.unpack_from(data, page + _PAGE.size) for page in (0, page_size)), key=lambda meta: meta[3])
+    for name, bucket, _end in _entries(data, newest[2] * page_size, page_size):
+        if name == b"key":
+            page = _BUCKET.unpack_from(data, bucket)[0] * page_size or bucket + _BUCKET.size
+            yield from (entry[1:] for entry in _entries(data, page, page_size))
+
+
+def _entries(data: mmap.mmap, page: int, page_size: int) -> Iterator[tuple[bytes, int, int]]:
+    """Each key in the B+ tree at this offset, with the start and end of its value."""
+    flags, count = _PAGE.unpack_from(data, page)
+    for index in range(count):
+        element = page + _PAGE.size + index * _LEAF.size
+        if flags & _IS_BRANCH:
+            yield from _entries(data, _BRANCH.unpack_from(data, element)[0] * page_size, page_size)
+        else:
+            offset, key_size, value_size = _LEAF.unpack_from(data, element)
+            value = element + offset + key_size
+            yield data[element + offset : value], value, value + value_size
+
+
+def _fields(data: mmap.mmap, position: int, end: int) -> dict[int, slice]:
+    """Where the byte strings of a protobuf message are, by field number. Its other fields are varints."""
+    fields = {}
+    while position < end:
+        tag, position = _varint(data, position)
+        number, position = _varint(data, position)
+        if tag & 7 == _LENGTH_DELIMITED:
+            fields[tag >> 3] = slice(position, position + number)
+            position += number
+    return fields
+
+
+def _varint(data: mmap.mmap, position: int) -> tuple[int, int]:
+    number = shift = 0
+    while data[position] & 0x80:
+        number |= (data[position] & 0x7F) << shift
+        position, shift = position + 1, shift + 7
+    return number | data[position] << shift, position + 1
