@@ -80,6 +80,8 @@ plan:
     api_server_sans: {type: list, elements: str, description: "Additional SANs of the API server certificates."}
     configuration: {type: list, elements: dict, description: "kubeadm configuration that all nodes share."}
     ca_cert_hash: {type: str, description: "SHA-256 of the cluster CA's public key, null without a cluster."}
+    related_ca_hashes: {type: list, elements: str, description: "Hashes of the cluster CA and of all CAs that rotations
+      have replaced."}
     images:
       type: dict
       description: "Images that are pulled before kubeadm runs."

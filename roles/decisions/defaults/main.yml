@@ -42,6 +42,7 @@ kube_load_balancer_port: 6443
 kube_local_load_balancer_port: 8443
 kube_confirm_endpoint: ''
 kube_confirm_rejoin: ''
+kube_certificate_authorities: {}
 kube_cert_extra_sans: []
 kube_image_repository: registry.k8s.io
 kube_sandbox_image: ''
