@@ -93,7 +93,6 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: keys
-      when: quorum_plan.hosts[inventory_hostname].state != 'none'
     - name: Restore the PKI, the EncryptionConfiguration and missing managed files
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
