@@ -59,6 +59,10 @@ argument_specs:
       etcd_expose_metrics:
         type: bool
         description: Whether port 2381 serves metrics on all addresses, without authentication, instead of only on loopback.
+      etcd_certificate_authority:
+        type: dict
+        no_log: true
+        description: The C(certificate) and C(key) of a CA that a new etcd cluster uses instead of a generated one.
       etcd_certificate_days:
         type: int
         default: 365
