@@ -156,7 +156,7 @@ def etcd(release: Release) -> Component:
 
 
 def coredns(release: Release) -> Component:
-    """Return CoreDNS with the plugins of kubeadm's Corefile."""
+    """Return CoreDNS with the plugins of kubeadm's Corefile, and hosts."""
     return Component("coredns", release.coredns, (".",))
 
 

@@ -1,4 +1,4 @@
-// Command coredns is CoreDNS with the plugins of kubeadm's Corefile and no others.
+// Command coredns is CoreDNS with the plugins of kubeadm's Corefile, and hosts for kube_dns_hosts.
 //
 // The stock program carries the SDKs of several clouds and takes minutes to build; a lab needs none of them.
 package main
@@ -11,6 +11,7 @@ import (
 	_ "github.com/coredns/coredns/plugin/errors"
 	_ "github.com/coredns/coredns/plugin/forward"
 	_ "github.com/coredns/coredns/plugin/health"
+	_ "github.com/coredns/coredns/plugin/hosts"
 	_ "github.com/coredns/coredns/plugin/kubernetes"
 	_ "github.com/coredns/coredns/plugin/loadbalance"
 	_ "github.com/coredns/coredns/plugin/log"
@@ -30,8 +31,9 @@ var directives = []string{
 	"log",
 	"loadbalance",
 	"cache",
-	"loop",
+	"hosts",
 	"kubernetes",
+	"loop",
 	"forward",
 }
 
