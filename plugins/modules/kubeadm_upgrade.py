@@ -16,8 +16,8 @@ description:
   - The new version of C(kubeadm) must be installed. Upgrade the kubelet afterwards.
   - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these
     backups, including those of earlier upgrades, but only while the etcd member is healthy.
-  - On a control plane, kubeadm applies the patches in C(/etc/kubernetes/patches). The module fails if the new manifest
-    would start etcd on a different data directory.
+  - kubeadm applies the patches in C(/etc/kubernetes/patches). The resources of CoreDNS are preserved. The module fails
+    if the new manifest would start etcd on a different data directory.
 extends_documentation_fragment:
   - quorum.kubernetes.kubeadm
 options:
@@ -85,6 +85,7 @@ from ..module_utils.kubeadm import (
     cluster_facts,
     config_facts,
     disk_facts,
+    dns_patch,
     documents,
     drift,
     host_state,
@@ -180,7 +181,10 @@ def upgrade(
             kubeadm_copies.require_space_for_copy(disk)
         if not check_mode:
             require_kubeadm_version(runner, version)
+            if versions.control_plane:
+                dns_patch.write(Kubectl(runner), disk)
             run(params, runner, disk, command, versions, connect)
+            disk.remove(dns_patch.PATH)
     return result
 
 
@@ -201,7 +205,7 @@ def run(
         data_guard.protect(disk)
         if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
             Containers(runner).drain_api_server()
-    text = documents.to_text(data_guard.with_existing_patches(disk, config) if versions.control_plane else config)
+    text = documents.to_text(data_guard.with_existing_patches(disk, config))
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version

@@ -80,6 +80,7 @@ class FakeHost:
             .on("kubeadm version", Result(0, "v1.37.1\n"))
             .on("kubectl get configmap kubeadm-config", self._configmap)
             .on("kubectl get nodes", self._nodes)
+            .on("get deployment", Result(1, "", "(NotFound)"))
             .on("kubectl get configmap kubeadm-config kubelet-config", self._configmaps)
             .on("kubectl get configmap cluster-info", Result(0, "{}"))
             .on("patch --local", self._read_yaml)
@@ -279,9 +280,26 @@ def test_manually_moved_etcd_data_blocks_the_upgrade(tmp_path: Path, check_mode:
     assert command.ran == []
 
 
-def test_patches_apply_with_external_etcd_too(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    host = FakeHost(tmp_path)
-    (tmp_path / "etc/kubernetes/patches").mkdir()
+@pytest.mark.parametrize(("own_patch", "count"), [("replicas: 3", 1), ("resources: {}", 0)])
+def test_coredns_keeps_its_resources_unless_a_patch_sets_them(tmp_path: Path, own_patch: str, count: int) -> None:
+    host, patches = FakeHost(tmp_path), tmp_path / "etc/kubernetes/patches"
+    patches.mkdir()
+    (patches / "corednsdeployment.yaml").write_text(own_patch)
+    spec = {"containers": [{"name": "coredns", "resources": {"limits": {"memory": "1Gi"}}}]}
+    host.runner.on("get deployment coredns", Result(0, json.dumps({"spec": {"template": {"spec": spec}}})))
+    command, seen = FakeCommand(host), []
+    command.before = lambda: seen.extend(path.read_text() for path in patches.iterdir())
+    host.run(command)
+    assert sum("1Gi" in text for text in seen) == count
+    assert os.listdir(patches) == ["corednsdeployment.yaml"]
+
+
+@pytest.mark.parametrize("control_plane", [True, False])
+def test_patches_apply_without_stacked_etcd(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, control_plane: bool
+) -> None:
+    host = FakeHost(tmp_path, control_plane)
+    (tmp_path / "etc/kubernetes/patches").mkdir(parents=True)
     command, given = FakeCommand(host), []
     monkeypatch.setattr(command, "run", lambda *_unused, config, **_more: given.append(config) or Outcome("success"))
     host.run(command)
