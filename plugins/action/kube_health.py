@@ -21,7 +21,9 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         super().run(tmp, task_vars)
         result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
-        cause = self._cause(task_vars or {}) if result.get("failed") and result.get("code") else ""
+        # E2870 already names the cause. The diagnosis would only find the Pending pods that result from it.
+        needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2870")
+        cause = self._cause(task_vars or {}) if needs_diagnosis else ""
         if cause:
             # The diagnosis has a more specific fix than the module.
             result["msg"] = f"{str(result['msg']).partition(' Fix: ')[0]} {cause}"

@@ -53,6 +53,12 @@ options:
         deletes one pod, and never the last one that is ready. With O(coredns) it waits for the new pod.
     type: bool
     default: false
+  cloud_timeout:
+    description:
+      - Seconds in which a cloud-controller-manager must remove the C(uninitialized) taint from O(nodes_ready). With
+        V(0) the taint may stay.
+    type: int
+    default: 0
   daemon_set:
     description:
       - The CNI DaemonSet as C(namespace/name). Its rollout must be complete, and it must have pods if the cluster has
@@ -173,6 +179,7 @@ def requirements_from_params(module: AnsibleModule, disk: Disk) -> Requirements:
         spread=params["spread_coredns"],
         daemon_sets=tuple(filter(None, (params["daemon_set"], params["kube_proxy"] and health.KUBE_PROXY))),
         pod_network=params["daemon_set"],
+        cloud_timeout=params["cloud_timeout"],
         etcd=params["etcd"],
         static_pods=params["static_pods"],
     )
@@ -274,6 +281,7 @@ class Poller:
         self._required = required
         self._observe = observe
         self._probed: set[str] = set()
+        self._started = time.monotonic()
         self.moved: str | None = None
 
     def poll(self) -> Observation:
@@ -282,6 +290,7 @@ class Poller:
         if self._required.coredns and state.objects is not None and not health.coredns(state.workloads("Deployment")):
             fix = "run cluster.yml, which restores it, or set dns.disabled in kube_cluster_configuration"
             raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
+        self._require_cloud_controller(state)
         unready_pods = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
         name = health.pod_to_move(state) if self._required.spread and not self.moved else None
         if name:
@@ -292,6 +301,17 @@ class Poller:
             if pods.node_name(pod) not in state.down:
                 self._request_probe(pod)
         return state
+
+    def _require_cloud_controller(self, state: Observation) -> None:
+        names, timeout = health.uninitialized(self._required, state), self._required.cloud_timeout
+        if names and time.monotonic() - self._started >= timeout:
+            raise QuorumError(
+                "E2870",
+                f"no cloud-controller-manager removed the taint {health.UNINITIALIZED} from {', '.join(names)} "
+                f"within {timeout} s",
+                "add your cloud's controller and its credentials to kube_manifests; if it is installed, read its log "
+                "and check that it tolerates this taint",
+            )
 
     def _request_probe(self, pod: Pod) -> None:
         """Annotate a responding pod: the kubelet runs the readiness probe immediately when an unready pod is updated.
@@ -348,6 +368,7 @@ def main() -> None:
             "node_versions": {"type": "dict", "default": {}},
             "coredns": {"type": "bool", "default": False},
             "spread_coredns": {"type": "bool", "default": False},
+            "cloud_timeout": {"type": "int", "default": 0},
             "daemon_set": {"type": "str", "default": ""},
             "kube_proxy": {"type": "bool", "default": False},
             "etcd": {"type": "bool", "default": False},

@@ -49,7 +49,7 @@ def difference(kubectl: Kubectl, manifest: str) -> str:
         return result.stdout
     if result.ok:
         return ""
-    if is_not_found(result) or _is_not_served_yet(result):
+    if is_not_found(result) or is_not_served_yet(result):
         return "+ new objects (no diff is available, because their namespace or CRD does not exist yet)\n"
     raise QuorumError(
         "E2201",
@@ -85,11 +85,11 @@ def apply(
         result = kubectl.run(["apply", *SERVER_SIDE], stdin=manifest)
         if result.ok:
             return result.stdout.splitlines()
-        if not _is_not_served_yet(result) or clock() + PAUSE_SECONDS > deadline:
+        if not is_not_served_yet(result) or clock() + PAUSE_SECONDS > deadline:
             raise QuorumError("E2202", f"kubectl apply failed: {result.reason()}", "correct the manifest and run again")
         sleep(PAUSE_SECONDS)
 
 
-def _is_not_served_yet(result: Result) -> bool:
+def is_not_served_yet(result: Result) -> bool:
     text = result.stderr.lower()
     return any(error in text for error in NOT_SERVED_YET)

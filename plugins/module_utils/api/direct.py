@@ -37,6 +37,7 @@ PATHS = {
     "daemonset": "/apis/apps/v1/namespaces/{}/daemonsets",
     "deployments.apps": "/apis/apps/v1/namespaces/{}/deployments",
     "leases": "/apis/coordination.k8s.io/v1/namespaces/{}/leases",
+    "poddisruptionbudgets": "/apis/policy/v1/namespaces/{}/poddisruptionbudgets",
 }
 #: Kinds whose resource name is the kind in lower case plus "s".
 _KINDS = "Pod Service ServiceAccount ConfigMap Deployment DaemonSet Role RoleBinding ClusterRole ClusterRoleBinding"

@@ -22,7 +22,7 @@ from typing import TypeVar
 from urllib.parse import quote
 
 from ..core.errors import QuorumError
-from . import eviction, nodes
+from . import dns_budget, eviction, nodes
 from .eviction import Blocker, Cordon, Policy, full_name
 from .kubectl import Kubectl, is_not_found, kubectl_error
 from .pods import is_terminating
@@ -102,10 +102,12 @@ class Drainer:
         """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
         pods = eviction.to_evict(self._pods())
         violations = eviction.policy_violations(pods, self.policy)
-        return [full_name(pod) for pod in pods], violations, eviction.blocked_by_budgets(pods, self._budgets())
+        blocked = eviction.blocked_by_budgets(pods, dns_budget.others(self._budgets()))
+        return [full_name(pod) for pod in pods], violations, blocked
 
     def _evict_all(self) -> list[str]:
         deadline, pause = self.clock() + self.timeout, FIRST_PAUSE
+        dns_deadline = self.clock() + min(dns_budget.WAIT_SECONDS, self.timeout / 4)
         evicted: dict[str, str] = {}
         initial_uids: frozenset[str] | None = None
         while True:
@@ -119,6 +121,9 @@ class Drainer:
             self._enforce_policy(pods)
             evicted.update({eviction.uid(pod): full_name(pod) for pod in pods})
             refused = self._evict([pod for pod in pods if not is_terminating(pod)])
+            for pod in filter(dns_budget.selects, pods):
+                if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower() and not is_terminating(pod):
+                    dns_budget.unblock(self.kubectl, pod, self._budgets(), self.clock() >= dns_deadline)
             if self.clock() + pause > deadline:
                 raise self._timeout_error(pods)
             self.sleep(pause)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from . import nodes
+from . import nodes, rollout
 from .pods import is_finished, is_ready, is_terminating, node_name
 from .schema import Node, Pod, Workload, WorkloadStatus, of_kind
 
@@ -32,6 +32,7 @@ class Requirements:
     pod_network: str = ""  # the CNI DaemonSet among `daemon_sets`, which must have pods
     etcd: bool = False
     static_pods: bool = False
+    cloud_timeout: int = 0  # seconds in which a cloud provider must initialize `nodes_ready`; 0 if there is none
 
     @property
     def needs_objects(self) -> bool:
@@ -78,6 +79,7 @@ def missing(required: Requirements, state: Observation) -> list[str]:
         return [*problems, f"the API query failed: {state.reason}"]
     problems += _unready_nodes(required.nodes_ready, state.nodes)
     problems += _missing_heartbeats(required, state)
+    problems += [f"{name} still has the taint {UNINITIALIZED}" for name in uninitialized(required, state)]
     problems += _version_mismatches(required.versions, state.nodes)
     if required.coredns and not _awaits_cloud_provider(state):
         problems += _dns_problems(state, ignored_nodes(required, state))
@@ -137,10 +139,20 @@ def _version_mismatches(versions: Sequence[tuple[str, str]], registered: Mapping
     ]
 
 
+def uninitialized(required: Requirements, state: Observation) -> list[str]:
+    """The nodes that a required cloud-controller-manager has not initialized yet."""
+    names = required.nodes_ready if required.cloud_timeout else ()
+    return [name for name, node in state.nodes.items() if name in names and _is_uninitialized(node)]
+
+
+def _is_uninitialized(node: Node) -> bool:
+    return any(taint.get("key") == UNINITIALIZED for taint in nodes.summary(node)["taints"])
+
+
 def _awaits_cloud_provider(state: Observation) -> bool:
     """Whether all nodes that are up still wait for a cloud-controller-manager to initialize them."""
-    up = [nodes.summary(node) for name, node in state.nodes.items() if name not in state.down]
-    return bool(up) and all(any(taint.get("key") == UNINITIALIZED for taint in node["taints"]) for node in up)
+    up = [node for name, node in state.nodes.items() if name not in state.down]
+    return bool(up) and all(map(_is_uninitialized, up))
 
 
 def _dns_problems(state: Observation, ignored: set[str]) -> list[str]:
@@ -247,16 +259,22 @@ def dns_pods(state: Observation) -> list[Pod]:
     return [pod for pod in _all_dns_pods(state) if not is_terminating(pod) and not is_finished(pod)]
 
 
+def _can_run(pod: Pod, node: Node) -> bool:
+    """Whether a CoreDNS pod can be scheduled on the node. kubeadm lets it tolerate the control plane taint."""
+    tolerated = {one.get("key", "") for one in pod["spec"].get("tolerations") or []} & {nodes.CONTROL_PLANE_LABEL}
+    return nodes.is_schedulable(node, tolerated) and rollout.selects(pod["spec"], node)
+
+
 def pod_to_move(state: Observation) -> str | None:
     """The CoreDNS pod to delete so that its replacement can start on another node, or None.
 
-    A pod is moved if two or more replicas all run on one node and another node is schedulable. An unready pod is
+    A pod is moved if two or more replicas all run on one node and another node can run them. An unready pod is
     preferred, otherwise the newest. The scheduler prefers another node but does not guarantee it. No pod is moved
     while a Ready node has a stale heartbeat, because the replacement could be scheduled on that failed node.
     """
     pods = dns_pods(state)
     current_nodes = {node_name(pod) for pod in pods}
-    other_nodes = {name for name, node in state.nodes.items() if nodes.is_schedulable(node)} - current_nodes
+    other_nodes = {name for name, node in state.nodes.items() if pods and _can_run(pods[0], node)} - current_nodes
     if len(pods) < 2 or len(current_nodes) != 1 or "" in current_nodes or not other_nodes or other_nodes & state.stale:
         return None
     unready = [pod for pod in pods if not is_ready(pod)]

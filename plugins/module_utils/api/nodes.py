@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from typing import TypedDict
 
 from ..core.errors import one_line
@@ -78,8 +79,9 @@ def has_lifecycle_taint(node: Node) -> bool:
     return any(taint.get("key") in LIFECYCLE_TAINTS for taint in summary(node)["taints"])
 
 
-def is_schedulable(node: Node) -> bool:
-    """Whether a pod without tolerations can be scheduled on the node: it is Ready, not cordoned and not tainted."""
+def is_schedulable(node: Node, tolerated: Container[str] = ()) -> bool:
+    """Whether the node is Ready, not cordoned, and has no taints except those with a `tolerated` key."""
     fields = summary(node)
-    tainted = any(taint.get("effect") in ("NoSchedule", "NoExecute") for taint in fields["taints"])
+    taints = [taint for taint in fields["taints"] if taint.get("key") not in tolerated]
+    tainted = any(taint.get("effect") in ("NoSchedule", "NoExecute") for taint in taints)
     return fields["ready"] and not fields["unschedulable"] and not tainted

@@ -16,6 +16,7 @@ from typing import TypedDict, TypeVar, Union, cast
 
 IntOrString = Union[int, str]
 Labels = dict[str, str]
+Resources = dict[str, dict[str, str]]
 
 OwnerReference = TypedDict("OwnerReference", {"kind": str, "name": str, "uid": str, "controller": bool}, total=False)
 ManagedFields = TypedDict("ManagedFields", {"manager": str}, total=False)
@@ -77,9 +78,10 @@ class Node(Object, total=False):
 ContainerPort = TypedDict("ContainerPort", {"name": str, "containerPort": int}, total=False)
 EnvVar = TypedDict("EnvVar", {"name": str, "value": str}, total=False)
 HttpGet = TypedDict("HttpGet", {"scheme": str, "host": str, "port": IntOrString, "path": str}, total=False)
-Probe = TypedDict("Probe", {"httpGet": HttpGet}, total=False)
+Probe = TypedDict("Probe", {"httpGet": HttpGet, "periodSeconds": int}, total=False)
 VolumeMount = TypedDict("VolumeMount", {"name": str, "mountPath": str, "subPath": str, "readOnly": bool}, total=False)
 HostPath = TypedDict("HostPath", {"path": str}, total=False)
+ConfigMapVolume = TypedDict("ConfigMapVolume", {"name": str}, total=False)
 Claim = TypedDict("Claim", {"claimName": str}, total=False)
 Toleration = TypedDict("Toleration", {"key": str, "operator": str}, total=False)
 Term = TypedDict("Term", {"matchExpressions": list[Requirement], "matchFields": list[Requirement]}, total=False)
@@ -94,6 +96,7 @@ class Volume(TypedDict, total=False):
     name: str
     hostPath: HostPath
     emptyDir: object
+    configMap: ConfigMapVolume
     persistentVolumeClaim: Claim
 
 
@@ -105,6 +108,7 @@ class Container(TypedDict, total=False):
     env: list[EnvVar]
     ports: list[ContainerPort]
     volumeMounts: list[VolumeMount]
+    resources: Resources
     readinessProbe: Probe
     livenessProbe: Probe
 

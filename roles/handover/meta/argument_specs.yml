@@ -31,6 +31,10 @@ argument_specs:
         type: int
         default: 600
         description: Seconds to wait until all nodes are Ready and CoreDNS is available.
+      handover_cloud_timeout:
+        type: int
+        default: 300
+        description: Seconds to wait until an external cloud provider has initialized all nodes. V(0) skips the wait.
       handover_version:
         type: str
         description: Kubernetes version as C(MAJOR.MINOR.PATCH).

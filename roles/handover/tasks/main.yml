@@ -23,6 +23,7 @@
     spread_coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
     kube_proxy: "{{ __handover_has_network }}"
     daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
+    cloud_timeout: "{{ handover_cloud_timeout | int if quorum_plan.cloud_provider | default(false) else 0 }}"
     timeout: "{{ handover_timeout }}"
   register: __handover_health
 

@@ -221,3 +221,12 @@ def test_coredns_is_not_waited_for_until_a_cloud_provider_has_initialized_a_node
     objects = node("w1", taints=[{"key": UNINITIALIZED, "effect": "NoSchedule"}]), coredns(0)
     assert (missing(wanted, seen(*objects)), len(next_steps(wanted, seen(*objects)))) == ([], 1)
     assert len(missing(wanted, seen(*objects, node("w2")))) == 1
+
+
+@pytest.mark.parametrize(("selector", "moved"), [({}, "q"), ({"pool": "dns"}, None)])
+def test_coredns_spreads_to_a_control_plane_unless_it_is_pinned(selector: dict[str, str], moved: str | None) -> None:
+    taint = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
+    replicas = [pod("p", "w1"), pod("q", "w1")]
+    for one in replicas:
+        one["spec"].update(tolerations=[taint], nodeSelector=selector)
+    assert pod_to_move(Observation({}, [node("cp1", taints=[taint]), node("w1"), *replicas])) == moved

@@ -38,6 +38,7 @@ PARAMS: dict[str, Any] = {
     "node_versions": {},
     "coredns": True,
     "spread_coredns": True,
+    "cloud_timeout": 0,
     "daemon_set": "",
     "etcd": False,
     "static_pods": False,

@@ -1,0 +1,11 @@
+---
+# Runs before the final health check, which then waits for the new pods and spreads them over the nodes.
+
+- name: Configure cluster DNS
+  hosts: "{{ groups['quorum_dns'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: quorum.kubernetes.cluster_dns
+      when: not ansible_check_mode or __has_cluster | default(quorum_plan.can_check_cluster)

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Renders and inspects the Corefile, the configuration of CoreDNS. No I/O."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterator, Mapping, Sequence
+
+NODE_RESOLVERS = "/etc/resolv.conf"
+ROOT_ZONE = "."
+_REVERSE_ZONES = "in-addr.arpa ip6.arpa"
+
+
+def _block(head: str, *lines: str) -> list[str]:
+    return [f"{head} {{", *(f"    {line}" for line in lines), "}"]
+
+
+def _forward(servers: Sequence[str]) -> list[str]:
+    return _block(f"forward . {' '.join(servers)}", "max_concurrent 1000")
+
+
+def render(
+    domain: str,
+    upstreams: Sequence[str] = (),
+    zones: Mapping[str, Sequence[str]] | None = None,
+    hosts: Mapping[str, Sequence[str]] | None = None,
+) -> str:
+    """kubeadm's Corefile with these settings. It uses only plugins and options that `kubeadm upgrade` can migrate."""
+    # The migration does not recognize IPv6 addresses that begin or end with "::".
+    entries = [
+        f"{ipaddress.ip_address(ip).exploded} {name}" for name, ips in sorted((hosts or {}).items()) for ip in ips
+    ]
+    # Without a file, the plugin would also serve the pod's /etc/hosts.
+    static = _block("hosts /dev/null", *entries, "ttl 30", "fallthrough") if entries else []
+    lines = _block(
+        ".:53",
+        "errors",
+        *_block("health", "lameduck 5s"),
+        "ready",
+        *static,
+        *_block(f"kubernetes {domain} {_REVERSE_ZONES}", "pods insecure", f"fallthrough {_REVERSE_ZONES}", "ttl 30"),
+        "prometheus :9153",
+        *_forward(upstreams or [NODE_RESOLVERS]),
+        *_block("cache 30", f"disable success {domain}", f"disable denial {domain}"),
+        "loop",
+        "reload",
+        "loadbalance",
+    )
+    # A query reaches only one server block, so each needs the static hosts.
+    for zone, servers in sorted((zones or {}).items()):
+        lines += _block(f"{zone}:53", "errors", *static, "prometheus :9153", *_forward(servers), "cache 30", "loop")
+    return "".join(f"{line}\n" for line in lines)
+
+
+def normalized(text: str) -> str:
+    """The text without indentation and empty lines."""
+    return "\n".join(" ".join(line.split()) for line in text.splitlines() if line.strip())
+
+
+def _kubeadm_defaults(text: str) -> tuple[str, str]:
+    """kubeadm's current Corefile for the cluster domain in `text`, and the older one without cache options."""
+    domain = re.search(r"\bkubernetes\s+(\S+)", text)
+    current = normalized(render(domain[1] if domain else ""))
+    return current, re.sub(r"cache 30 \{[^}]*\}", "cache 30", current)
+
+
+def is_default(text: str) -> bool:
+    return normalized(text) in _kubeadm_defaults(text)
+
+
+def is_reset_by_upgrade(text: str) -> bool:
+    """Whether kubeadm mistakes an edited Corefile for its older default, in which it accepts any single upstream."""
+    without_upstream = re.sub(r"forward \. \S+", f"forward . {NODE_RESOLVERS}", normalized(text))
+    return without_upstream == _kubeadm_defaults(text)[1] and not is_default(text)
+
+
+def forwarders(text: str) -> Iterator[tuple[str, str]]:
+    """The zone and the servers of each `forward` directive in the server blocks on port 53."""
+    depth, zone = 0, ""
+    for line in normalized(re.sub(r"#.*", "", text)).splitlines():
+        words = line.split()
+        if depth == 0:
+            block = re.fullmatch(r"([\w.-]+)(:53)?", words[0])
+            zone = block[1] if block else ""
+        elif zone and words[0] == "forward" and words[2:]:
+            yield zone if words[1] == ROOT_ZONE else words[1], " ".join(word for word in words[2:] if word != "{")
+        depth += words.count("{") - words.count("}")

@@ -1,0 +1,41 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Checks of kube_manifests and kube_cloud_provider."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..inventory.model import Inventory, Source
+from ..kubeadm import drift
+from ..kubeadm.host_state import COMPLETE
+from ..plan import bootstrap
+from .common import Rule, about
+from .context import BUILD, Context
+from .findings import Finding
+
+
+def check_manifests(inventory: Inventory) -> Iterator[Finding]:
+    """Check that each file is a readable manifest. E0910 reports relative paths."""
+    for path in inventory.strings("kube_manifests"):
+        problem = inventory.sources.get(path, Source()).problem
+        if problem and path.startswith("/"):
+            fix = "list files with Kubernetes objects in YAML or JSON"
+            yield about(inventory, "E1150", "kube_manifests", problem, fix, observed=path)
+
+
+def check_registered_nodes(context: Context) -> Iterator[Finding]:
+    """Warn of nodes that joined without a cloud provider, because the kubelet sets the taint only at registration."""
+    if context.purpose != BUILD or not bootstrap.cloud_flags(context.inventory):
+        return
+    for host, facts in context.found(context.inventory.nodes):
+        flags = [*facts.running_config.kubelet_flags, *(facts.kubelet_extra_args or ())]
+        if facts.state == COMPLETE and not drift.flag_value(flags, bootstrap.CLOUD_FLAG):
+            problem = "joined without a cloud provider, so the cloud-controller-manager will not initialize it"
+            fix = "set the Node's spec.providerID before the controller starts, or remove the node and join it again"
+            yield Finding("W1151", "node", "", problem, fix, host)
+
+
+RULES = (Rule("E1150", check_manifests),)
+HOST_RULES = (Rule("W1151", check_registered_nodes),)

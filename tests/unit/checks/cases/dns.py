@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Cases of checks/dns.py."""
+
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    CONF,
+    Case,
+    both,
+    changed,
+    repaired,
+    unset,
+    value,
+)
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, living, world
+
+UPSTREAMS, ZONES, HOSTS = "kube_dns_upstreams", "kube_dns_zones", "kube_dns_hosts"
+RESOURCES, REPLICAS = "kube_dns_resources", "kube_dns_replicas"
+
+
+def wrong(code, name, given, text):
+    return Case(code, value(name, given), name, text, fix=unset(name))
+
+
+def coredns(**state):
+    return lambda site: [cluster.update(dns=state) for cluster in clusters(site)]
+
+
+SCALED = coredns(running={"replicas": "edited"})
+UPSTREAM = value(UPSTREAMS, ["10.0.0.53"])
+WRONG = [
+    wrong("E1140", UPSTREAMS, ["ns.example.com"], "ns.example.com"),
+    wrong("E1140", UPSTREAMS, ["127.0.0.53"], "127.0.0.53"),
+    wrong("E1140", UPSTREAMS, ["10.96.0.10:53"], "10.96.0.10"),
+    wrong("E1140", ZONES, {"corp": "10.0.0.53:70000"}, "70000"),
+    wrong("E1140", ZONES, {"corp": []}, "0 servers"),
+    wrong("E1141", ZONES, {"*.corp": "10.0.0.53"}, "*.corp"),
+    wrong("E1141", ZONES, {"local": "10.0.0.53"}, "svc.cluster.local"),
+    wrong("E1141", HOSTS, {"10.0.0.7": "git"}, "10.0.0.7"),
+    wrong("E1141", HOSTS, {"git": "10.0.0"}, "10.0.0"),
+    wrong("E1142", RESOURCES, {"requests": {"memory": "1Gi"}}, "170Mi"),
+    wrong("E1142", RESOURCES, {"limits": {"memory": "300m"}}, "300m"),
+    wrong("E1142", RESOURCES, {"limits": {"ram": "1Gi"}}, "ram"),
+    wrong("E1142", RESOURCES, {"memory": "1Gi"}, "memory"),
+    Case("E1143", both(UPSTREAM, value("kube_dns_corefile", ". {}")), UPSTREAMS, "corefile", fix=unset(UPSTREAMS)),
+    Case("E1143", both(UPSTREAM, value(CONF, {"dns": {"disabled": True}})), UPSTREAMS, CONF, fix=unset(UPSTREAMS)),
+    Case("W1144", both(SCALED, value(REPLICAS, 3)), "CoreDNS replicas", REPLICAS, living, repaired),
+    Case("W1145", both(coredns(running={}), UPSTREAM), "CoreDNS", "kube_dns_", living, unset(UPSTREAMS)),
+    Case("W1146", coredns(reset_by_upgrade=True), "CoreDNS Corefile", UPSTREAMS, upgrading, repaired),
+]
+
+RIGHT = {
+    "name servers with ports": lambda: changed(world, value(UPSTREAMS, ["10.0.0.5:54", "[fd00::5]:54", "fd00::6"])),
+    "a zone served by a Service": lambda: changed(world, value(ZONES, {"Consul.": "10.96.0.53"})),
+    "replicas that the inventory does not manage": lambda: changed(living, SCALED),
+}
