@@ -989,6 +989,45 @@ The existing cluster:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
+DNS settings, manifests and cloud provider:
+  E1140:
+    title: A name server for CoreDNS is invalid
+    explanation: >-
+      CoreDNS needs IP addresses that pods can reach. Write an IPv6 address with a port as `[fd00::53]:5353`.
+  E1141:
+    title: A stub zone or a static host is invalid
+    explanation: >-
+      The keys are DNS names without wildcards. A stub zone must not contain the cluster domain.
+  E1142:
+    title: The resources of CoreDNS are invalid
+    explanation: >-
+      They are merged into kubeadm's, which request 100m CPU and 70Mi of memory, and limit memory to 170Mi.
+  E1143:
+    title: DNS settings exclude each other
+    explanation: >-
+      `kube_dns_corefile` replaces the generated Corefile, and `dns.disabled` leaves CoreDNS to you.
+  W1144:
+    title: A CoreDNS setting was changed manually
+    explanation: >-
+      The value in the cluster is neither kubeadm's default nor what the collection last applied. It is kept.
+  W1145:
+    title: Another tool manages CoreDNS
+    explanation: >-
+      Its Deployment has the label `app.kubernetes.io/managed-by`, or does not have kubeadm's layout.
+  W1146:
+    title: The upgrade resets the upstream server of CoreDNS
+    explanation: >-
+      kubeadm replaces a Corefile that differs from an older default only in its upstream server.
+  E1150:
+    title: A file in kube_manifests cannot be used
+    explanation: >-
+      Each object needs `apiVersion`, `kind` and `metadata.name`. Render Helm charts and kustomizations to a file first.
+  W1151:
+    title: A node joined without the cloud provider
+    explanation: >-
+      The node gets the kubelet flag, but no provider ID. A cloud-controller-manager may delete a NotReady Node whose instance
+      it cannot find.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1701,3 +1740,34 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+
+Applying DNS settings and manifests:
+  E2860:
+    title: The new DNS settings failed in a canary pod
+    explanation: >-
+      CoreDNS was not changed. The pod did not start, did not resolve a Service name, or got no answer from a new name server.
+  E2861:
+    title: The rollout of CoreDNS failed and was rolled back
+    explanation: >-
+      The previous settings are in effect. Correct the variable and run again.
+  E2862:
+    title: The rollback of CoreDNS failed
+    explanation: >-
+      The next run restores the previous settings first. Run check.yml to find out why the pods do not start.
+  E2865:
+    title: A file in kube_manifests could not be applied
+    explanation: >-
+      Objects that were applied stay, and the next run applies the file again. To see a hidden error, pass the file to
+      `kubectl apply --server-side --dry-run=server`.
+  E2866:
+    title: A manifest conflicts with a change in the cluster
+    explanation: >-
+      Another field manager has set a different value. That object was not changed.
+  W2867:
+    title: Objects that Argo CD or Flux manages were skipped
+    explanation: >-
+      The controller would revert the change, so make it in the Git repository.
+  E2870:
+    title: No cloud-controller-manager has initialized the nodes
+    explanation: >-
+      Ordinary pods, including CoreDNS, cannot run on these nodes. The admin kubeconfig has already been saved.

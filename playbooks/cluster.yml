@@ -102,6 +102,12 @@
 - name: Schedule certificate renewal
   ansible.builtin.import_playbook: steps/renewal.yml
 
+- name: Apply your own manifests
+  ansible.builtin.import_playbook: steps/manifests.yml
+
+- name: Configure cluster DNS
+  ansible.builtin.import_playbook: steps/dns.yml
+
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 

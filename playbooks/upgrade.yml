@@ -98,6 +98,11 @@
 - name: Schedule etcd snapshots
   ansible.builtin.import_playbook: steps/snapshots.yml
 
+- name: Configure cluster DNS
+  ansible.builtin.import_playbook: steps/dns.yml
+  vars:
+    __has_cluster: true
+
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 

@@ -15,7 +15,7 @@ from ..module_utils.core.module import Result
 from ..module_utils.host import registry_access, registry_mirrors
 from ..module_utils.host.images import Image
 from ..module_utils.inventory.model import Inventory
-from ..module_utils.plan import downloads, images
+from ..module_utils.plan import bootstrap, downloads, images
 from ..plugin_utils import download_lists, output, packages, registries
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
@@ -50,10 +50,10 @@ class ActionModule(ControllerAction):
 
 
 def manifests(inventory: Inventory) -> list[str]:
-    """The contents of kube_network_manifests. Inventory validation reports a missing file."""
+    """The contents of kube_manifests and kube_network_manifests. Inventory validation reports a missing file."""
+    contents = bootstrap.manifest_texts(inventory)
     if inventory.text("kube_network_plugin") != "manifests":
-        return []
-    contents = []
+        return contents
     for path in inventory.strings("kube_network_manifests"):
         with open(path, encoding="utf-8") as stream:
             contents.append(stream.read())

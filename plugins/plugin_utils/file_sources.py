@@ -18,14 +18,14 @@ def read(values: Iterable[object], loader: DataLoader) -> dict[str, Source]:
     """Read every `src` file, keyed by path. Malformed entries are skipped, because a preflight check reports them."""
     entries = (entry for value in values if isinstance(value, list) for entry in value)
     sources = {str(entry["src"]) for entry in entries if isinstance(entry, Mapping) and "src" in entry}
-    return {path: _read(path, loader) for path in sources}
+    return {path: read_file(path, loader) for path in sources}
 
 
-def _read(path: str, loader: DataLoader) -> Source:
+def read_file(path: str, loader: DataLoader, max_bytes: int = MAX_BYTES) -> Source:
     if not (os.path.isabs(path) and os.path.isfile(path)):
         return Source(problem="is not the absolute path of a file on the controller")
-    if os.path.getsize(path) > MAX_BYTES:
-        return Source(problem="is larger than 1 MiB")
+    if os.path.getsize(path) > max_bytes:
+        return Source(problem=f"is larger than {max_bytes >> 20} MiB")
     try:
         return Source(loader.get_text_file_contents(path).encode().decode())
     except UnicodeError:

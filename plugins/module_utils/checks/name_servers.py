@@ -44,6 +44,8 @@ def check_reachable_from_pods(context: Context) -> Iterator[Finding]:
         servers = facts.resolver_files.get(path)
         if servers is None:
             yield Finding("E0848", path, "", "does not exist, but the kubelet is configured to read it", _FIX, host)
+        elif context.inventory.strings("kube_dns_upstreams"):
+            continue  # CoreDNS does not use the file
         elif not servers:
             yield Finding("E0848", path, "", "lists no name server, so CoreDNS would not start", _FIX, host)
         for server in servers or ():

@@ -16,7 +16,7 @@ from ..kubeadm import drift, manual_changes, unmanaged_settings
 from ..kubeadm.control_plane_files import RESTART
 from ..kubeadm.documents import seconds
 from ..kubeadm.host_state import COMPLETE
-from ..plan import cluster, load_balancer
+from ..plan import bootstrap, cluster, load_balancer
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
@@ -51,7 +51,7 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
     common = unmanaged_settings.settings(drift.Running(), stored, documents, ())
     found = {"": common}
     for host, facts in unmanaged:
-        flags = context.inventory.records("kube_kubelet_extra_args", host)
+        flags = bootstrap.kubelet_args(context.inventory, host)
         found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), documents, flags)
         found[host]["kube_containerd_config"] = _missing_containerd_settings(context.inventory, host, facts)
     for host, variables in found.items():

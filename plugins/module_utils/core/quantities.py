@@ -6,9 +6,19 @@
 from __future__ import annotations
 
 import re
+from decimal import Decimal
 
 _UNITS = {"": 1, "k": 10**3, "M": 10**6, "G": 10**9, "T": 10**12, "Ki": 2**10, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
 _QUANTITY = re.compile(r"([0-9]+(?:\.[0-9]+)?)([kMGT]|[KMGT]i)?")
+
+
+def value(quantity: object) -> Decimal | None:
+    """The exact value of a CPU or memory quantity, None if it is invalid."""
+    text = str(quantity)
+    if re.fullmatch(r"[0-9]+m", text):
+        return Decimal(text[:-1]) / 1000
+    match = _QUANTITY.fullmatch(text)
+    return (Decimal(match[1]) * _UNITS[match[2] or ""]) if match else None
 
 
 def mib(quantity: object) -> float:

@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import TypedDict, TypeVar, cast
 
-from ..api import nodes
+from ..api import coredns, nodes, user_manifests
 from ..api.direct import DirectKubectl
 from ..api.kubectl import Kubectl
 from ..core import long_command, paths
@@ -240,6 +240,8 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             running_configuration=derived_config.read(disk),
             missing=probe("objects", lambda: cluster_objects.missing_objects(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
+            dns=probe("dns", lambda: coredns.read(kubectl).state),
+            manifests=probe("manifests", lambda: user_manifests.applied(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
             encryption=probe("encryption", lambda: secret_encryption.recorded_provider(kubectl) if has_key else ""),
             tokens=probe("tokens", lambda: tokens.managed_ids(kubectl)),

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from functools import cached_property
 
+from ..api import coredns
 from ..api.nodes import NodeSummary
 from ..core.module import Json
 from ..core.paths import API_SERVER
@@ -142,6 +143,9 @@ class ClusterFacts:
     )
     network: PodNetwork | Unknown = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
     flannel: Flannel | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
+    dns: coredns.State | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
+    #: Fingerprints of the applied files of kube_manifests.
+    manifests: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: IDs of this collection's bootstrap tokens.
     tokens: list[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))

@@ -19,7 +19,8 @@ OVERWRITE = "kube_overwrite_manual_changes"
 OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     OVERWRITE: (
         ("E1061", "E1070", "E1090", "E1091"),
-        "Discard manual changes to static pods, their files, containerd or the CNI plugin. Pass it with `-e`.",
+        "Discard manual changes to static pods, their files, containerd, the CNI plugin, CoreDNS or the objects of "
+        "`kube_manifests`. Pass it with `-e`.",
     ),
     "kube_allow_many_control_planes": (("E0103", "E0601"), "Allow more than 7 control plane nodes or etcd members."),
     "kube_allow_single_endpoint": (("W0125", "E0407"), "Allow one control plane node's address as the API endpoint."),

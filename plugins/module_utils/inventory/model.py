@@ -130,7 +130,7 @@ class RawInventory:
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that are referenced by a variable but do not exist."""
     sources: dict[str, Source] = field(default_factory=dict)
-    """The files on the controller referenced by `src` in kube_control_plane_files."""
+    """The files on the controller referenced by kube_manifests, and by `src` in kube_control_plane_files."""
     occupied: dict[str, str] = field(default_factory=dict)
     """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
     orphans: tuple[Orphan, ...] = ()

@@ -109,10 +109,10 @@ FEATURES: dict[str, str] = {
     "apiserver_extra_volumes controller_manager_extra_volumes scheduler_extra_volumes": (
         "set the component's extraVolumes in kube_cluster_configuration"
     ),
-    "kubeadm_patches": "copy the patches to /etc/kubernetes/patches on the control planes",
+    "kubeadm_patches": "copy the patches to /etc/kubernetes/patches on the nodes",
     "auto_renew_certificates": "run renew_certs.yml on a schedule",
     "cloud_provider external_cloud_provider": (
-        "set cloud-provider to external in kube_kubelet_extra_args, and install the cloud-controller-manager"
+        "set kube_cloud_provider to external, and list the cloud-controller-manager in kube_manifests"
     ),
     "kubelet_rotate_server_certificates": "set serverTLSBootstrap in kube_kubelet_config",
     "kubelet_* eviction_hard* kube_reserved system_reserved kube_*_reserved system_*_reserved": (
@@ -131,8 +131,16 @@ FEATURES: dict[str, str] = {
     "containerd_*registries* docker_registry_mirrors": "set kube_registry_mirrors",
     "containerd_*": f"set the matching key {_IN_CONTAINERD_CONFIG}",
     "enable_nodelocaldns": "install NodeLocal DNSCache, and set clusterDNS in kube_kubelet_config",
-    "upstream_dns_servers": "list the servers in a file on every node, and set resolvConf in kube_kubelet_config",
-    "coredns_external_zones coredns_additional_configs": "edit the ConfigMap coredns",
+    "upstream_dns_servers": "set kube_dns_upstreams",
+    "coredns_external_zones": "set kube_dns_zones",
+    "dns_etchosts": "set kube_dns_hosts",
+    "coredns_additional_configs coredns_rewrite_block dns_upstream_forward_extra_opts": "set kube_dns_corefile",
+    "dns_min_replicas coredns_replicas enable_dns_autoscaler": (
+        "set kube_dns_replicas, or list an autoscaler in kube_manifests"
+    ),
+    "dns_memory_limit dns_memory_requests dns_cpu_limit dns_cpu_requests": "set kube_dns_resources",
+    "coredns_pod_disruption_budget*": "use kube_dns_disruption_budget, which is on by default",
+    "argocd_enabled": "list Argo CD's manifests in kube_manifests",
     "etcd_metrics* etcd_listen_metrics_urls etcd_quota_backend_bytes etcd_election_timeout etcd_heartbeat_interval": (
         "set etcd.local.extraArgs in kube_cluster_configuration, or kube_etcd_config for external etcd"
     ),

@@ -181,6 +181,15 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             in_role=True,
         ),
     ),
+    "Cluster DNS": (
+        Variable("kube_dns_upstreams", "list", [], "[Name servers](dns.md) for external names. If empty, the node's."),
+        Variable("kube_dns_zones", "dict", {}, "Stub zones and their name servers: `{corp.example: [10.0.0.53]}`."),
+        Variable("kube_dns_hosts", "dict", {}, "Static names and their addresses: `{git.example.com: 10.0.0.7}`."),
+        Variable("kube_dns_corefile", "str", "", "A complete Corefile, instead of upstreams, zones and hosts."),
+        Variable("kube_dns_replicas", "int", 0, "Number of CoreDNS pods. If 0, it is not managed.", minimum=0),
+        Variable("kube_dns_resources", "dict", {}, "`requests` and `limits` of CoreDNS, merged into kubeadm's."),
+        Variable("kube_dns_disruption_budget", "bool", True, "Whether CoreDNS gets a PodDisruptionBudget."),
+    ),
     "Add-ons": (
         Variable(
             "kube_addons",
@@ -190,6 +199,21 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         ),
         Variable("kube_load_balancer_addresses", "list", [], "Free IPs in the node network for LoadBalancer Services."),
         Variable("kube_addons_mirror", "str", "", "Mirror of the [add-on manifests](offline.md#what-to-set)."),
+        Variable(
+            "kube_manifests",
+            "list",
+            [],
+            "[Your own manifests](manifests.md), as absolute paths on the controller. They are applied after the CNI.",
+            needed_by="control_planes",
+            path_on="controller",
+        ),
+        Variable(
+            "kube_cloud_provider",
+            "str",
+            "none",
+            "With `external`, a [cloud-controller-manager](manifests.md#external-cloud-provider) initializes nodes.",
+            choices=("none", "external"),
+        ),
         Variable("kube_tools", "list", [], "Command line tools to install on control planes.", choices=("helm",)),
     ),
     "API endpoint": (

@@ -29,7 +29,7 @@ from ..etcd import data_directory, data_guard
 from ..host import cni_leftovers, network
 from ..host import firewall_leftovers as host_firewall_leftovers
 from ..host.runtime import CONTAINERD
-from . import cluster_facts, disk_facts, host_state
+from . import cluster_facts, disk_facts, dns_patch, host_state
 from .static_pods import CRICTL
 
 TITLE = "kubeadm reset"
@@ -57,6 +57,7 @@ FILES = (
     core_paths.KUBELET_CONF,
     core_paths.BOOTSTRAP_CONF,
     data_guard.PATCH,
+    dns_patch.PATH,
     data_guard.LINK,
     data_guard.KUBELET_DROP_IN,
     charts.CACHE_DIR,

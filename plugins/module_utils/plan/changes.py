@@ -14,7 +14,7 @@ from ..kubeadm import control_plane_files, drift, manual_changes
 from ..kubeadm.documents import ETCD_CLIENT_PKI, Document
 from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
-from . import control_plane
+from . import bootstrap, control_plane
 
 #: A placeholder in a host's list of components: an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
@@ -108,4 +108,4 @@ def kubelet_canary(
 
 
 def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
-    return replace(desired, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
+    return replace(desired, kubelet_args=bootstrap.kubelet_args(inventory, host))

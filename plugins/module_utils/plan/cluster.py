@@ -21,8 +21,10 @@ from ..kubeadm.sans import api_server_sans
 from . import (
     addons,
     api_server_files,
+    bootstrap,
     calico,
     control_plane,
+    dns,
     encryption,
     endpoint_move,
     flannel,
@@ -325,6 +327,9 @@ class _Planner:
             "flannel_interface": flannel.interface(inventory, self.addresses, first),
             "flannel_selector": dict(installed.selector) if (installed := flannel.installed(first)) else {},
             "calico_autodetection": calico.autodetection(inventory, first),
+            "dns": dns.settings(inventory),
+            "manifests": inventory.strings("kube_manifests"),
+            "cloud_provider": bool(bootstrap.cloud_flags(inventory)),
             "etcd": self.etcd,
             "versions": plan_images.component_versions(inventory),
             "nodes": nodes,
@@ -387,6 +392,7 @@ class _Planner:
             "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
             "rollout": cast(HostRollout, self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),
+            "added_kubelet_args": bootstrap.added_kubelet_args(inventory, host),
             "file_permissions": hardening.is_enabled(inventory, cis.FILE_PERMISSIONS),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
@@ -411,10 +417,14 @@ class _Planner:
         host_facts = self.facts.get(host)
         has_drained_backends = bool(host_facts and host_facts.load_balancer and host_facts.load_balancer["drained"])
         may_have_drained = not self.is_build or has_drained_backends
+        is_first = host == self.first_host
+        applies_manifests = is_first and self.is_build and bootstrap.has_pending_manifests(self.inventory, host_facts)
         groups = {
             action: self.is_build,
             "planned": True,
-            "first": host == self.first_host,
+            "first": is_first,
+            "manifests": applies_manifests,
+            "dns": is_first and dns.is_pending(self.inventory, host_facts, applies_manifests or not self.is_build),
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),

@@ -16,12 +16,20 @@ from ..inventory.model import Inventory, Source
 from ..kubeadm import control_plane_files, drift, secret_encryption
 from ..kubeadm.control_plane_files import ENCRYPTION_FLAG, File, FileState
 from ..kubeadm.documents import Additions
-from . import api_server_files, hardening
+from . import api_server_files, bootstrap, hardening
 from .model import PodSecurity
 
 VARIABLE = "kube_control_plane_files"
 #: The feature variables that add flags or mounts to a component.
-VARIABLES = (VARIABLE, "kube_audit", "kube_encrypt_secrets", "kube_hardening", "kube_hardening_skip", "kube_oidc")
+VARIABLES = (
+    VARIABLE,
+    "kube_audit",
+    "kube_encrypt_secrets",
+    "kube_hardening",
+    "kube_hardening_skip",
+    "kube_oidc",
+    "kube_cloud_provider",
+)
 AUDIT_LOG = "/var/log/kubernetes/audit/audit.log"
 # The minimum retention that the CIS benchmark requires: 30 days and 10 rotated files of 100 MB.
 _AUDIT_ROTATION = {"audit-log-maxage": "30", "audit-log-maxbackup": "10", "audit-log-maxsize": "100"}
@@ -45,6 +53,8 @@ def files(inventory: Inventory) -> list[File]:
 def additions(inventory: Inventory, component: str, has_encryption_key: bool = False) -> Additions:
     """The flags and mounts that a component needs for hardening, auditing, OIDC, encryption and user-defined files."""
     flags = hardening.flags(inventory, component)
+    if component == cis.CONTROLLER_MANAGER:
+        flags = {**flags, **bootstrap.cloud_flags(inventory)}
     directories = dict.fromkeys(_user_directories(inventory, component), True)
     if component != API_SERVER:
         return Additions(flags, directories)

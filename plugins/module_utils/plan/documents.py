@@ -12,7 +12,7 @@ from ..inventory import role_variables
 from ..inventory.model import Inventory
 from ..kubeadm import drift
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
-from . import addons, control_plane
+from . import addons, bootstrap, control_plane
 
 #: The cluster-wide settings that are read directly from the variable `kube_<setting>`.
 SETTINGS = tuple(
@@ -61,7 +61,7 @@ def host_documents(
     }
     per_host = {
         "node": node,
-        "kubelet_extra_args": inventory.records("kube_kubelet_extra_args", host),
+        "kubelet_extra_args": bootstrap.kubelet_args(inventory, host),
         "timeouts": role_variables.timeouts(inventory, host),
     }
     return kubeadm_documents({**shared_settings, **per_host}, command)

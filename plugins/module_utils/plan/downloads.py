@@ -28,7 +28,7 @@ class File(NamedTuple):
 
 
 def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
-    """All container images that the cluster uses. `manifests` are the contents of kube_network_manifests."""
+    """All container images that the cluster uses. `manifests` are the contents of the user's manifests."""
     found = [
         *plan_images.all_images(inventory),
         *(name for text in manifests for name in _IMAGE.findall(text)),

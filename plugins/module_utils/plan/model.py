@@ -173,6 +173,15 @@ class PodSecurity(TypedDict):
     exempt: list[str]  # Namespaces to which it does not apply.
 
 
+class Dns(TypedDict):
+    """The settings of CoreDNS."""
+
+    corefile: str  # The Corefile, empty if it is unmanaged.
+    replicas: int  # Number of pods, 0 if it is unmanaged.
+    resources: dict[str, dict[str, str]]  # Requests and limits, empty if they are unmanaged.
+    budget: bool  # Whether CoreDNS is to have a PodDisruptionBudget.
+
+
 class HostPlan(TypedDict):
     """The plan for one host."""
 
@@ -199,6 +208,7 @@ class HostPlan(TypedDict):
     missing_images: list[str]  # Images that the host still has to pull.
     rollout: HostRollout  # How changed host settings are rolled out.
     documents: list[dict[str, object]]  # kubeadm configuration for the action.
+    added_kubelet_args: list[dict[str, object]]  # Kubelet flags in addition to kube_kubelet_extra_args.
     file_permissions: bool  # Whether the hardening profile restricts the permissions of files.
     no_proxy: str  # Value of C(no_proxy), empty without an HTTP proxy.
 
@@ -226,6 +236,9 @@ class Plan(TypedDict):
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
+    dns: Dns  # CoreDNS settings.
+    manifests: list[str]  # Paths of the user's manifests on the controller.
+    cloud_provider: bool  # Whether a cloud-controller-manager must initialize the nodes.
     etcd: Etcd  # etcd topology, version and members.
     versions: Versions  # Component versions.
     nodes: list[Node]  # Labels and taints of the nodes that this run reached.

@@ -19,7 +19,7 @@
     - name: Change | Apply the changed settings
       quorum.kubernetes.kubeadm_config:
         documents: "{{ control_plane_documents }}"
-        kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+        kubelet_extra_args: "{{ control_plane_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
         files: "{{ __control_plane_files }}"
         overwrite: "{{ control_plane_overwrite_manual_changes }}"
         timeout: "{{ control_plane_gate_timeout }}"

@@ -3,6 +3,6 @@
 - name: Kubelet | Apply the kubelet settings
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
-    kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+    kubelet_extra_args: "{{ control_plane_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
     part: kubelet
     timeout: "{{ control_plane_gate_timeout }}"

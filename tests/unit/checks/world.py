@@ -258,6 +258,10 @@ def living(made: World | None = None, version: str = "1.37.1", etcd: str = "3.7.
                 "nodes": nodes,
                 "etcd": {"members": members},
                 "tokens": [],
+                "dns": {
+                    "running": dict.fromkeys(("Corefile", "replicas", "resources"), "default"),
+                    "has_budget": len(made.inventory.nodes) > 1,
+                },
                 "admin": "6f",
             }
     return made

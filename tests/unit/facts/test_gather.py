@@ -106,6 +106,8 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
         "etcd": found["etcd"],
         "uid": "",
         "tokens": None,
+        "dns": None,
+        "manifests": None,
         "encryption": None,
         "admin": found["admin"],
     }
@@ -171,7 +173,7 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     disk = Host(tmp_path).control_plane().disk
     failed = gather.query_cluster(runner, disk, API, 0).failed
-    assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "tokens"}
+    assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "tokens", "dns", "manifests"}
     assert all("Unauthorized" in reason for reason in failed.values())
 
 
