@@ -123,6 +123,16 @@ plan:
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
+    dns:
+      type: dict
+      description: "CoreDNS settings."
+      contains:
+        corefile: {type: str, description: "The Corefile, empty if it is unmanaged."}
+        replicas: {type: int, description: "Number of pods, 0 if it is unmanaged."}
+        resources: {type: dict, description: "Requests and limits, empty if they are unmanaged."}
+        budget: {type: bool, description: "Whether CoreDNS is to have a PodDisruptionBudget."}
+    manifests: {type: list, elements: str, description: "Paths of the user's manifests on the controller."}
+    cloud_provider: {type: bool, description: "Whether a cloud-controller-manager must initialize the nodes."}
     etcd:
       type: dict
       description: "etcd topology, version and members."
@@ -242,6 +252,8 @@ plan:
                 load_balancer_peers: {type: list, elements: str, description: "The other load balancers."}
             keeps_runtime: {type: bool, description: "Whether containerd's configuration is left unchanged."}
         documents: {type: list, elements: dict, description: "kubeadm configuration for the action."}
+        added_kubelet_args: {type: list, elements: dict, description: "Kubelet flags in addition to
+          kube_kubelet_extra_args."}
         file_permissions: {type: bool, description: "Whether the hardening profile restricts the permissions of files."}
         no_proxy: {type: str, description: "Value of C(no_proxy), empty without an HTTP proxy."}
     rollout_order: {type: list, elements: str, description: "Running nodes and load balancers, in the order in which
