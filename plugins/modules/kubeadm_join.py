@@ -229,7 +229,7 @@ def run(
     config = documents.with_discovery(
         params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
     )
-    needs_patches = runs_etcd or (bool(params["certificate_key"]) and disk.exists(data_guard.PATCHES))
+    needs_patches = runs_etcd or disk.exists(data_guard.PATCHES)
     text = documents.to_text(data_guard.with_patches(config) if needs_patches else config)
     ignore = data_guard.ignored_preflight_checks(
         params["ignore_preflight_errors"], [data_guard.PREFLIGHT_CHECK] if runs_etcd else []

@@ -201,7 +201,7 @@ def run(
         data_guard.protect(disk)
         if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
             Containers(runner).drain_api_server()
-    text = documents.to_text(data_guard.with_existing_patches(disk, config) if versions.control_plane else config)
+    text = documents.to_text(data_guard.with_existing_patches(disk, config))
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version
