@@ -45,6 +45,13 @@ options:
         applies to haproxy and C(load_balancer_peers).
     type: dict
     default: {}
+  runtimes:
+    description: >-
+      The additional containerd runtimes in O(configurations), as their tables by name. Each must have its binary, and
+      one that uses the runc shim must start a pod sandbox. A rollout verifies that if packages or containerd's
+      configuration change.
+    type: dict
+    default: {}
   registries:
     description:
       - The private registries that O(configurations) has files for, from P(quorum.kubernetes.registry_logins#filter).
@@ -152,6 +159,7 @@ STEP_SPECS = {
     "configurations": {**options.DICT_LIST, "options": options.CONFIGURATION},
     "images": {"type": "dict", "options": {**options.IMAGES, "images": options.STRING_LIST}},
     "rollout": {"type": "dict", "options": options.ROLLOUT},
+    "runtimes": {"type": "dict"},
 }
 """The argument spec of each step. It is not passed to AnsibleModule, which would require documenting it again."""
 
@@ -202,6 +210,7 @@ def main() -> None:
             "configurations": options.DICT_LIST,
             "images": {"type": "dict", "default": {}},
             "rollout": {"type": "dict", "default": {}},
+            "runtimes": {"type": "dict", "default": {}},
             "registries": {**options.DICT_LIST, "options": options.REGISTRY},
             "hidden": {**options.STRING_LIST, "no_log": True},
             "proxy": {"type": "dict", "default": {}, "options": proxy},

@@ -113,8 +113,8 @@ def runtime(runner: Runner, crictl: Sequence[str]) -> str:
     return f"the CRI does not respond: {log_lines.sanitized(logged or result.reason())}"
 
 
-def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
-    """Check that the runtime can start a pod sandbox.
+def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool, handler: str = "") -> str:
+    """Check that the runtime can start a pod sandbox, by default with its default `handler`.
 
     Without `pod_network` the sandbox uses the host network, because some CNIs reject a pod that is not in the API.
     """
@@ -126,7 +126,8 @@ def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool) -> str:
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(pod, file)
         file.flush()
-        started = runner.run([*crictl, "runp", "--cancel-timeout=20s", file.name], timeout=30)
+        flags = [f"--runtime={handler}"] if handler else []
+        started = runner.run([*crictl, "runp", *flags, "--cancel-timeout=20s", file.name], timeout=30)
     # If this process is killed here, the kubelet garbage-collects the sandbox.
     if started.ok:
         runner.run([*crictl, "rmp", "--force", started.stdout.strip()], timeout=30)

@@ -15,7 +15,7 @@ from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from . import checkpoint, probes, registry_login, rollout
+from . import checkpoint, images, probes, registry_login, rollout, runtime_handlers
 from .apt_manager import Apt
 from .configuration import HostConfig, configure
 from .kernel import KernelView
@@ -23,6 +23,7 @@ from .options import ConfigurationOptions, ImageOptions, PackageOptions
 from .package_manager import Package, PackageManager, install, missing
 from .pulls import pull_missing
 from .registry_access import Access
+from .runtime import CONTAINERD
 
 BROKEN, HEALTHY = "broken", "healthy"
 
@@ -34,6 +35,7 @@ class Steps(TypedDict):
     configurations: list[ConfigurationOptions]
     images: ImageOptions
     rollout: probes.Options
+    runtimes: dict[str, runtime_handlers.Handler]
 
 
 class Setup:
@@ -77,6 +79,8 @@ class Setup:
         self._warnings += registry_login.verify(registries, self._proxy, strict=False)
         self._configure(self._host)
         self._pull()
+        if not self._check_mode and self._steps["rollout"]["step"] == "none":
+            self._verify_runtimes()
 
     def stage(self) -> str:
         """Validate the change. Return BROKEN or HEALTHY if the host needs a rollout step, otherwise "".
@@ -112,6 +116,8 @@ class Setup:
             checkpoint.save(disk, replace(snapshot, probes=[probe.name for probe in baseline.required]))
             install(self._packages, self._steps["packages"], self._proxy)
             self._configure(self._host)
+            if self._to_install or self._kernel.disk.path(CONTAINERD.config) in planned.touched_paths:
+                self._verify_runtimes()
 
         self._warnings += step.run(rollout.Change(change, self._roll_back, partial(checkpoint.discard, disk)), baseline)
         self._pull()
@@ -149,6 +155,10 @@ class Setup:
         if self._steps["images"]["images"]:
             pulled = pull_missing(self._runner, self._steps["images"], self._check_mode)
             self._other_changes += [f"pull {image}" for image in pulled]
+
+    def _verify_runtimes(self) -> None:
+        crictl, timeout = images.crictl(self._steps["images"]["cri_socket"]), self._steps["rollout"]["timeout"]
+        runtime_handlers.verify(self._runner, self._kernel.disk, crictl, self._steps["runtimes"], timeout)
 
     def _roll_back(self) -> None:
         saved = checkpoint.load(self._kernel.disk) or checkpoint.Checkpoint()

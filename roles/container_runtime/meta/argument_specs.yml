@@ -33,3 +33,7 @@ argument_specs:
       container_runtime_config:
         type: dict
         description: Additional containerd settings, which override the defaults.
+      container_runtime_runtimes:
+        type: dict
+        default: {}
+        description: Additional runtimes, as containerd's tables by handler name. The playbooks derive them from kube_runtimes.

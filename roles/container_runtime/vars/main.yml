@@ -11,11 +11,12 @@ __container_runtime_base_config:
     io.containerd.cri.v1.runtime:
       containerd:
         default_runtime_name: runc
-        runtimes:
-          runc:
-            runtime_type: io.containerd.runc.v2
-            options:
-              SystemdCgroup: true
+        runtimes: "{{ __container_runtime_runc | combine(container_runtime_runtimes) }}"
+__container_runtime_runc:
+  runc:
+    runtime_type: io.containerd.runc.v2
+    options:
+      SystemdCgroup: true
 __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_runtime_config.imports | default([], true)) | unique }}"
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}

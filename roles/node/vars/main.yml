@@ -57,12 +57,14 @@ __node_permissions_files:
       ExecStartPre=-/bin/chmod -f 0600 /lib/systemd/system/%n.d/10-kubeadm.conf /etc/systemd/system/%n.d/10-kubeadm.conf
       ExecStartPre=-/bin/sh -c 'test -d /var/lib/etcd/member && systemd-sysusers --inline "u etcd -" \
         && chown etcd:etcd /var/lib/etcd && chmod 0700 /var/lib/etcd'
+__node_kubelet: "{{ quorum_host.kubelet_files | default({'files': [], 'absent': [], 'restart_on': []}) }}"
+__node_restart_on: "{{ __node_kubelet.restart_on + ([__node_permissions_path] if node_file_permissions | bool else []) }}"
 __node_settings:
   kernel_modules: "{{ __node_modules }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
-    {{ __node_files + (__node_router_files if __node_router_sysctls else [])
+    {{ __node_files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
        + (__node_permissions_files if node_file_permissions | bool else []) }}
-  absent: "{{ [] if node_file_permissions | bool else [__node_permissions_path] }}"
-  services: "{{ [{'name': 'kubelet', 'restart_on': [__node_permissions_path]}] if node_file_permissions | bool else [] }}"
+  absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
+  services: "{{ [{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else [] }}"

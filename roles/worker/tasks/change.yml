@@ -4,6 +4,7 @@
   quorum.kubernetes.kubeadm_config:
     documents: "{{ worker_documents }}"
     kubelet_extra_args: "{{ worker_kubelet_extra_args }}"
+    kubelet_patch: "{{ quorum_host.kubelet_patch | default(omit) }}"
     part: "{{ __worker_part | default('host') }}"
 
 - name: Change | Wait until the node is Ready

@@ -1,0 +1,115 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: host_baseline
+short_description: Install a time daemon and raise the inotify limits where a host needs it
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Changes nothing in a container.
+  - A step that fails is reported as a warning, because a cluster also works without it.
+options:
+  steps:
+    description:
+      - V(time_sync) installs and starts chrony, unless a time daemon is installed or running.
+      - V(inotify) raises C(fs.inotify.max_user_instances) to 8192 and C(fs.inotify.max_user_watches) to 1048576. It
+        leaves a limit alone that is higher, or that another sysctl file sets.
+    type: list
+    elements: str
+    choices: [inotify, time_sync]
+    required: true
+  proxy:
+    description: HTTP proxy for packages, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
+    type: dict
+    default: {}
+attributes:
+  check_mode:
+    support: full
+    description: Reports what would change.
+  diff_mode:
+    support: full
+    description: Shows the package and the file.
+"""
+
+EXAMPLES = r"""
+- name: Install chrony unless the host has a time daemon
+  quorum.kubernetes.host_baseline:
+    steps: [time_sync]
+"""
+
+RETURN = r"""
+changes:
+  description: The changes that were made, or would be in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [install chrony]
+"""
+
+import os
+import time
+from collections.abc import Collection
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, finish
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.host import baseline, inotify, proxy
+from ..module_utils.host.apt_manager import Apt
+from ..module_utils.host.configuration import HostConfig
+from ..module_utils.host.kernel import KernelView
+from ..module_utils.host.package_manager import Package, PackageManager
+from ..module_utils.host.services import DesiredService
+
+LOCK_SECONDS = 300
+PROBLEMS = {
+    baseline.INOTIFY: ("the inotify limits could not be raised", "set them in node_sysctls"),
+    baseline.TIME_SYNC: (
+        f"this host has no time daemon, and {baseline.TIME_PACKAGE} could not be set up",
+        "add the package to your mirror, install another time daemon, or set kube_time_sync: false",
+    ),
+}
+
+
+def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: KernelView) -> Result:
+    """Run those of the steps that this host needs."""
+    host, warnings = HostConfig(runner, kernel, check_mode), []
+    for step in (step for step in baseline.missing(kernel) if step in steps):
+        try:
+            if step == baseline.INOTIFY:
+                inotify.raise_limits(host, kernel)
+            else:
+                install_time_daemon(host, Apt(runner, check_mode, LOCK_SECONDS, time.time()))
+        except (QuorumError, OSError) as error:
+            problem, fix = PROBLEMS[step]
+            reason = error.problem if isinstance(error, QuorumError) else error
+            warnings.append(f"W2881 {problem}: {reason}. Fix: {fix}")
+    return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff, "warnings": warnings}
+
+
+def install_time_daemon(host: HostConfig, packages: PackageManager) -> None:
+    packages.reconcile([], [Package(baseline.TIME_PACKAGE)], [])
+    host.changes += packages.changes
+    host.diff += packages.diff
+    host.apply_services([DesiredService(baseline.TIME_SERVICE, "started", enabled=True)])
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "steps": {"type": "list", "elements": "str", "choices": list(PROBLEMS), "required": True},
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
+        },
+        supports_check_mode=True,
+    )
+    os.environ.update(proxy.environment(module.params["proxy"], []))
+    finish(module, lambda: converge(module.params["steps"], module.check_mode, SubprocessRunner(), KernelView()))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Only the hosts whose own settings differ are selected."""
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import defaults, kubelet_patch, kubelet_shutdown
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+
+VARIABLE = "kube_node_kubelet_config"
+
+
+def test_only_a_new_node_gets_its_patch_from_the_node_role():
+    new, running = (made.set(VARIABLE, {"maxPods": 7}, "w1").plan() for made in (world(), living()))
+    assert [file["path"] for file in new["hosts"]["w1"]["kubelet_files"]["files"]] == [kubelet_patch.PATH]
+    assert kubelet_patch.PATH not in str(running["hosts"]["w1"]["kubelet_files"])
+    assert running["changes"] == {"w1": ["kubelet"]}
+
+
+def test_thresholds_of_the_cluster_and_the_defaults_are_kept():
+    made = world().set("kube_kubelet_config", {"evictionHard": {"nodefs.available": "1Gi"}})
+    made.set(VARIABLE, {"evictionHard": {"memory.available": "2Gi"}, "kubeReserved": {"cpu": None}}, "w1")
+    expected = {**defaults.EVICTION_HARD, "memory.available": "2Gi"}
+    del expected["nodefs.available"]
+    assert made.plan()["hosts"]["w1"]["kubelet_patch"] == {"evictionHard": expected}
+
+
+def test_unattended_upgrades_is_masked_only_above_its_limit():
+    made = world().set("kube_kubelet_config", {"shutdownGracePeriod": "31s"})
+    hosts = made.set(VARIABLE, {"shutdownGracePeriod": "30s"}, "w1").plan()["hosts"]
+    assert [hosts[host]["kubelet_files"]["restart_on"] for host in ("cp1", "w1")] == [[kubelet_shutdown.MASK], []]
+
+
+def test_the_baseline_selects_hosts_that_lack_it():
+    made = living().set("kube_time_sync", False, "w1")
+    for host in ("lb1", "w1"):
+        made.facts[host]["missing_baseline"] = ["inotify", "time_sync"]
+    selected = {
+        host: one["baseline"] for host, one in made.plan()["hosts"].items() if "quorum_baseline" in one["groups"]
+    }
+    assert selected == {"lb1": ["time_sync"], "w1": ["inotify"]}
+
+
+@pytest.mark.parametrize(
+    ("code", "settings"),
+    [
+        ("E0813", {"kubeReserved": {"memory": "900Gi"}}),
+        ("E0853", {"maxPods": -1}),
+        ("E0837", {"registerNode": False}),
+        ("W0838", {"cpuManagerPolicy": "static"}),
+    ],
+)
+def test_the_checks_of_the_kubelet_see_the_settings_of_a_node(code, settings):
+    lines = world().set(VARIABLE, settings, "w1").check().lines
+    assert [line.replace(":", " ").split()[:3] for line in lines] == [[code, "w1", VARIABLE]]
