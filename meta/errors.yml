@@ -939,7 +939,7 @@ The existing cluster:
   W1075:
     title: systemd-logind cuts the kubelet's graceful shutdown short
     explanation: >-
-      `InhibitDelayMaxSec` is lower than `shutdownGracePeriod`, so pods get less time to terminate.
+      `InhibitDelayMaxSec` is lower than `shutdownGracePeriod`, so the kubelet does not delay a shutdown.
   E1080:
     title: The cluster's nodes or stored configuration cannot be read
     explanation: An API server is ready, but the queries failed. The run cannot plan safely without them.
@@ -988,6 +988,16 @@ The existing cluster:
   W1097:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
+Packages, runtimes and kubelet settings of nodes:
+  E1170:
+    title: Invalid entry in kube_host_packages
+    explanation: Each entry is one package name without a version. Kubernetes and containerd have their own variables.
+  E1171:
+    title: Invalid runtime in kube_runtimes
+    explanation: The name is a DNS label other than `runc`. The keys `binary`, `type` and `options` are optional.
+  E1172:
+    title: A kubelet setting cannot differ between nodes
+    explanation: kubeadm or the playbooks rely on one value for the whole cluster. Set it in `kube_kubelet_config`.
 
 The API server and kubectl:
   E2011:
@@ -1701,3 +1711,14 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+Runtimes, time synchronization and inotify limits:
+  E2880:
+    title: An additional container runtime does not work
+    explanation: >-
+      Its binary is missing, or it cannot start a pod sandbox. A running node is rolled back, and a new host does not join. Install
+      the runtime, or correct `kube_runtimes`.
+  W2881:
+    title: Time synchronization or the inotify limits could not be set up
+    explanation: >-
+      The run continues, and the next one tries again. On an air-gapped site, add chrony to the mirror, or set
+      `kube_time_sync` to false.

@@ -1,4 +1,16 @@
 ---
+# This restarts nothing, so it needs no rollout. It comes first, so that clocks can be set before certificates are issued.
+- name: Set up time synchronization and inotify limits
+  hosts: "{{ groups['quorum_baseline'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Add what the operating system lacks
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.host
+        tasks_from: baseline
+
 # New hosts are prepared all at once. On hosts that are already in the cluster, this play only validates the pending
 # changes; the next play applies them.
 # rolespec_validate is off because it would add a task for every host, and the modules validate their arguments anyway.

@@ -42,6 +42,11 @@ options:
     type: list
     elements: dict
     default: []
+  kubelet_patch:
+    description: >-
+      Settings of this host's kubelet that override the KubeletConfiguration. Once verified, they are stored as a
+      kubeadm patch for upgrades. If omitted, the stored ones are kept.
+    type: dict
   files:
     description:
       - Configuration files of the control plane components, from P(quorum.kubernetes.control_plane_files#lookup).
@@ -152,7 +157,8 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
     """Apply the settings that differ from the desired configuration, and return the changes by part."""
     desired = drift.desired_configuration(params["documents"])
-    desired = replace(desired, kubelet_args=params["kubelet_extra_args"])
+    patch = host.node_kubelet_settings() if params.get("kubelet_patch") is None else params["kubelet_patch"]
+    desired = replace(desired, kubelet_args=params["kubelet_extra_args"], kubelet_patch=patch)
     if params["part"] == KUBELET:
         return try_kubelet(desired, check_mode, host)
     stored = config_facts.stored(kubectl) if kubectl and params["part"] != FILES else Configuration()
@@ -242,6 +248,7 @@ def main() -> None:
         argument_spec={
             "documents": {"type": "list", "elements": "dict", "required": True},
             "kubelet_extra_args": {"type": "list", "elements": "dict", "default": []},
+            "kubelet_patch": {"type": "dict"},
             "part": {
                 "type": "str",
                 "choices": [HOST, CLUSTER, KUBECONFIGS, KUBELET, FILES, UNVERIFIED],

@@ -195,6 +195,10 @@ host:
       description: The arguments in C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
       type: list
       elements: str
+    missing_baseline:
+      description: The steps of M(quorum.kubernetes.host_baseline) that would change this host.
+      type: list
+      elements: str
     timers:
       description: A fingerprint of each systemd timer of this collection, by name. Empty for a timer that cannot run.
       type: dict

@@ -53,6 +53,7 @@ removed:
   sample: [contents of /etc/kubernetes/pki, interface cni0, chain iptables nat/KUBE-SERVICES]
 """
 
+import os
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
@@ -63,9 +64,10 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
+from ..module_utils.host import inotify
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import cleanup, control_plane_files, kubelet_certificates
+from ..module_utils.kubeadm import cleanup, control_plane_files, kubelet_certificates, kubelet_patch, kubelet_shutdown
 from ..module_utils.kubeadm.command import run_module
 
 
@@ -85,6 +87,11 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
         cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
     host.remove_files([disk.path(paths.KUBELET_PERMISSIONS)])
+    for path in (kubelet_patch.PATH, kubelet_shutdown.MASK, kubelet_shutdown.KUBELET_DROP_IN):
+        host.remove_files([disk.path(path)])
+        if not check_mode and disk.path(path) in host.touched_paths:
+            disk.remove_if_empty(os.path.dirname(path))
+    host.remove_files([disk.path(inotify.FILE)])
     host.restore_swap()
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
     removed += control_plane_files.remove_all(disk, check_mode)

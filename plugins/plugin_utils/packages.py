@@ -12,6 +12,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
 from ..module_utils.checks.machines import SYSTEMS
+from ..module_utils.host import baseline
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import endpoint, load_balancer
 from ..module_utils.plan import packages as plan_packages
@@ -48,6 +49,8 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
     for host in inventory.hosts:
         versions += _names_and_versions(plan_packages.extra_packages(inventory, balancers, host))
     versions += _names_and_versions(_role_variables("etcd", {}, loader)["__etcd_packages"])
+    if any(inventory.flag("kube_time_sync", host) for host in inventory.hosts):
+        versions.append((baseline.TIME_PACKAGE, ""))
     if url := inventory.text("kube_backup_repository"):
         versions += [("restic", ""), ("openssh-client" if url.startswith("sftp:") else "ca-certificates", "")]
     return Packages(list(dict.fromkeys(versions)), list(dict.fromkeys(repositories)))

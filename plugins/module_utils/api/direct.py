@@ -31,6 +31,7 @@ TIMEOUT_SECONDS = 2.0
 #: API paths by the resource names that callers pass to kubectl.
 PATHS = {
     "nodes": "/api/v1/nodes",
+    "runtimeclasses": "/apis/node.k8s.io/v1/runtimeclasses",
     "pods": "/api/v1/namespaces/{}/pods",
     "configmap": "/api/v1/namespaces/{}/configmaps",
     "secret": "/api/v1/namespaces/{}/secrets",

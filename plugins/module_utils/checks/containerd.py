@@ -16,6 +16,7 @@ from ..inventory.accepted import VALUE_TYPES, is_of_type
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..kubeadm.documents import CRI_SOCKET
+from ..plan.runtimes import containerd_config
 from .common import Rule, about, nested, socket_path
 from .findings import Finding
 
@@ -196,7 +197,7 @@ def check_containerd_config(inventory: Inventory) -> Iterator[Finding]:
             *_key_problems(config),
             *_daemon_problems(config),
             *_registry_problems(config, next(in_use, "")),
-            *_runtime_problems(config),
+            *_runtime_problems(containerd_config(inventory, host)),
             *_cni_problems(config, inventory.text("kube_network_plugin")),
         ):
             yield about(inventory, problem.code, VARIABLE, problem.message, problem.fix, host, _toml_path(problem.path))

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from ..host import containerd_edits
 from ..host.runtime import CONTAINERD
 from ..kubeadm.host_state import COMPLETE
+from ..plan import runtimes
 from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
@@ -23,7 +24,7 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes if context.purpose in (BUILD, UPGRADE) else ()):
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
             continue
-        config = context.inventory.mapping("kube_containerd_config", host)
+        config = runtimes.containerd_config(context.inventory, host)
         lost = (
             containerd_edits.lost_settings(facts.existing_setup.containerd_edits, config)
             if facts.existing_setup

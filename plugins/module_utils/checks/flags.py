@@ -16,7 +16,7 @@ from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
 from ..kubeadm.control_plane_files import FILE_FLAG
-from ..plan import addons, control_plane, hardening
+from ..plan import addons, control_plane, hardening, node_settings
 from . import documents, settings
 from .common import Rule, about, flags
 from .findings import Finding
@@ -201,6 +201,11 @@ def _gates(inventory: Inventory) -> Iterator[_Gate]:
         gates = inventory.mapping(variable).get("featureGates")
         for name, value in gates.items() if isinstance(gates, Mapping) else ():
             yield _Gate(str(name), str(value), Setting(component, "feature-gates", "", variable), section)
+    for host in inventory.nodes:
+        gates = inventory.mapping(node_settings.KUBELET_VARIABLE, host).get("featureGates")
+        for name, value in gates.items() if isinstance(gates, Mapping) else ():
+            source = Setting(KUBELET, "feature-gates", "", node_settings.KUBELET_VARIABLE, host)
+            yield _Gate(str(name), str(value), source, "feature gates")
 
 
 def check_feature_gates(inventory: Inventory) -> Iterator[Finding]:
@@ -266,13 +271,15 @@ def check_reservations(inventory: Inventory) -> Iterator[Finding]:
 
     These are warnings, because /etc/default/kubelet on the host may have the missing flags.
     """
-    configured = inventory.mapping(KUBELET_CONFIG)
     for host in inventory.nodes:
+        configured = node_settings.kubelet_config(inventory, host)
         args = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
         for key, problem, fix in _missing_reservations(configured, args):
             fix = f"set {fix}, unless it is already set in /etc/default/kubelet"
             observed = f"{key} {show(configured[key])}"
-            yield about(inventory, "W0838", KUBELET_CONFIG, problem, fix, host=host, observed=observed)
+            yield about(
+                inventory, "W0838", settings.kubelet_variable(inventory, host, key), problem, fix, host, observed
+            )
 
 
 def _missing_reservations(configured: Mapping[str, object], args: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:

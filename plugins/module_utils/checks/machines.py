@@ -18,8 +18,8 @@ from ..inventory.values import show
 from ..inventory.variables import default_of
 from ..kubeadm import defaults, disk_limits
 from ..kubeadm.host_state import NONE
-from ..plan import addons, endpoint
-from . import etcd
+from ..plan import addons, endpoint, node_settings
+from . import etcd, settings
 from .common import Rule, about, duplicates, nested
 from .context import Context
 from .endpoints import NODE_PORTS
@@ -74,22 +74,21 @@ def check_control_plane_size(context: Context) -> Iterator[Finding]:
 
 def check_reserved_memory(context: Context) -> Iterator[Finding]:
     """Check that the kubelet reserves less memory than the host has."""
-    configured = context.inventory.mapping("kube_kubelet_config")
-    parts = {key: mib(nested(configured, key, "memory")) for key in ("kubeReserved", "systemReserved")}
     for host, facts in context.found(context.inventory.nodes):
+        configured = node_settings.kubelet_config(context.inventory, host)
+        parts = {key: mib(nested(configured, key, "memory")) for key in ("kubeReserved", "systemReserved")}
         if facts.machine and 0 < facts.machine["memory_mib"] <= sum(parts.values()):
             observed = " and ".join(f"{key} {mib:.0f} MiB" for key, mib in parts.items() if mib)
             problem = f"would use all of the host's memory ({facts.machine['memory_mib']} MiB)"
-            yield Finding(
-                "E0813", "kube_kubelet_config", observed, problem, "reserve less, or add memory to the host", host
-            )
+            variable = settings.kubelet_variable(context.inventory, host, *parts)
+            yield Finding("E0813", variable, observed, problem, "reserve less, or add memory to the host", host)
 
 
 def check_swap(context: Context) -> Iterator[Finding]:
     """Check that swap is off, or the kubelet accepts it."""
     inventory = context.inventory
-    is_allowed = inventory.mapping("kube_kubelet_config").get("failSwapOn") is False
     for host, facts in context.joining():
+        is_allowed = node_settings.kubelet_config(inventory, host).get("failSwapOn") is False
         devices = facts.machine["swap"] if facts.machine else []
         if predicates.swap_blocks_kubelet(devices, is_allowed) and not inventory.flag("kube_swap_off", host):
             fix = "set kube_swap_off: true, or failSwapOn: false in kube_kubelet_config"
@@ -101,8 +100,8 @@ def check_cgroups(context: Context) -> Iterator[Finding]:
     desired = target(context.inventory)
     if desired is None or desired.minor < versions.minor_number(versions.FAIL_CGROUP_V1_SINCE):
         return
-    tolerated = context.inventory.mapping("kube_kubelet_config").get("failCgroupV1") is False
     for host, facts in context.joining():
+        tolerated = node_settings.kubelet_config(context.inventory, host).get("failCgroupV1") is False
         has_v1 = facts.machine and facts.machine["cgroup_version"] == 1
         if has_v1 and not (tolerated and context.ignores(host, "SystemVerification")):
             fix = (
@@ -195,10 +194,10 @@ def check_free_disk_space(context: Context) -> Iterator[Finding]:
 
 def check_disk_pressure(context: Context) -> Iterator[Finding]:
     """Check that available disk space is above the kubelet's hard eviction threshold."""
-    limits = defaults.with_default_thresholds(context.inventory.mapping("kube_kubelet_config")).get(
-        "evictionHard", disk_limits.DEFAULTS
-    )
     for host, facts in context.joining():
+        configured = node_settings.kubelet_config(context.inventory, host)
+        limits = defaults.with_default_thresholds(configured).get("evictionHard", disk_limits.DEFAULTS)
+        variable = settings.kubelet_variable(context.inventory, host, "evictionHard")
         for path, signal in disk_limits.SIGNALS.items():
             disk = (facts.disk or {}).get(path)
             if disk is None or not isinstance(limits, Mapping):
@@ -206,7 +205,7 @@ def check_disk_pressure(context: Context) -> Iterator[Finding]:
             available, total = disk["available_mib"], disk["total_mib"]
             if available < disk_limits.threshold_mib(limits, path, total):
                 problem = f"has {available} of {total} MiB available, below the eviction threshold of {limits[signal]}"
-                fix = f"free up space, or lower evictionHard's {signal} in kube_kubelet_config"
+                fix = f"free up space, or lower evictionHard's {signal} in {variable}"
                 yield Finding("E0821", path, "", problem, fix, host)
 
 

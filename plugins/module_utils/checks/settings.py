@@ -18,6 +18,7 @@ from ..inventory.model import Inventory, split_list
 from ..inventory.other_tools import normalize_name
 from ..inventory.values import show
 from ..kubeadm.defaults import LIST_FLAGS
+from ..plan import node_settings
 from .common import flags, nested
 from .findings import Finding
 from .releases import accepted_by
@@ -138,23 +139,26 @@ def etcd_settings(inventory: Inventory) -> Settings:
 def proxy_settings(inventory: Inventory) -> Settings:
     """kube-proxy's fields by path, without the sections of unused proxy modes."""
     unused = set(_PROXY_MODES) - {inventory.text("kube_proxy_mode")}
-    fields = _fields(inventory, PROXY, "kube_proxy_config")
+    fields = _fields(inventory.mapping("kube_proxy_config"), PROXY, "kube_proxy_config")
     return {path: one for path, one in fields.items() if path.partition(".")[0] not in unused}
 
 
-def _fields(inventory: Inventory, component: str, variable: str) -> dict[str, Setting]:
+def _fields(config: Mapping[str, object], component: str, variable: str, host: str = "") -> dict[str, Setting]:
     found: dict[str, object] = {}
-    for key, value in inventory.mapping(variable).items():
+    for key, value in config.items():
         if key in _NESTED_SECTIONS and isinstance(value, Mapping):
             found.update((f"{key}.{inner}", item) for inner, item in value.items())
         else:
             found[key] = value
-    return {path: Setting(component, path, value, variable) for path, value in found.items() if value is not None}
+    return {path: Setting(component, path, value, variable, host) for path, value in found.items() if value is not None}
 
 
 def kubelet_settings(inventory: Inventory, host: str, host_flags: Iterable[Setting] = ()) -> Settings:
     """The kubelet's settings on a host by field name. `host_flags` override flags, which override the config."""
-    found = _fields(inventory, KUBELET, KUBELET_CONFIG)
+    found = _fields(inventory.mapping(KUBELET_CONFIG), KUBELET, KUBELET_CONFIG)
+    if own := inventory.mapping(node_settings.KUBELET_VARIABLE, host):
+        merged = node_settings.kubelet_config(inventory, host)
+        found.update(_fields({key: merged[key] for key in own}, KUBELET, node_settings.KUBELET_VARIABLE, host))
     inventory_flags = (
         Setting(KUBELET, *flag, KUBELET_ARGS, host) for flag in flags(inventory.records(KUBELET_ARGS, host))
     )
@@ -163,6 +167,12 @@ def kubelet_settings(inventory: Inventory, host: str, host_flags: Iterable[Setti
         field, value = as_field(table, flag)
         found[field] = flag._replace(value=value)
     return found
+
+
+def kubelet_variable(inventory: Inventory, host: str, *fields: str) -> str:
+    """The variable to name in a finding about these fields of a host's KubeletConfiguration."""
+    own = inventory.mapping(node_settings.KUBELET_VARIABLE, host)
+    return node_settings.KUBELET_VARIABLE if own.keys() & fields else KUBELET_CONFIG
 
 
 def as_field(table: Table, flag: Setting) -> tuple[str, object]:

@@ -12,14 +12,15 @@ from ..core.paths import API_SERVER, ETCD_DATA
 from ..etcd import data_guard
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory
-from ..kubeadm import drift, manual_changes, unmanaged_settings
+from ..kubeadm import drift, kubelet_shutdown, manual_changes, unmanaged_settings
 from ..kubeadm.control_plane_files import RESTART
-from ..kubeadm.documents import seconds
+from ..kubeadm.documents import merge
 from ..kubeadm.host_state import COMPLETE
-from ..plan import cluster, load_balancer
+from ..plan import cluster, load_balancer, node_settings
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
+from .settings import kubelet_variable
 
 # Matches CNI plugins in the file names in /etc/cni/net.d.
 _CNI_NAME = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
@@ -52,7 +53,9 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
     found = {"": common}
     for host, facts in unmanaged:
         flags = context.inventory.records("kube_kubelet_extra_args", host)
-        found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), documents, flags)
+        patch = node_settings.patch(context.inventory, host)
+        patched = [merge(one, patch) if one["kind"] == "KubeletConfiguration" else one for one in documents]
+        found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), patched, flags)
         found[host]["kube_containerd_config"] = _missing_containerd_settings(context.inventory, host, facts)
     for host, variables in found.items():
         for name, lines in variables.items():
@@ -156,20 +159,22 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
 
 
 def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
-    """Check that logind allows the kubelet's shutdown grace period. unattended-upgrades sets a lower limit."""
-    settings = context.inventory.mapping("kube_kubelet_config")
-    period = seconds(settings.get("shutdownGracePeriod")) or 0
+    """Check that logind allows the kubelet's shutdown grace period. The run masks unattended-upgrades' limit."""
     for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
+        period = kubelet_shutdown.grace_period(node_settings.kubelet_config(context.inventory, host))
+        variable = kubelet_variable(context.inventory, host, "shutdownGracePeriod", "shutdownGracePeriodByPodPriority")
         for path, limit in facts.running_config.shutdown_limit.items():
-            if period > limit:
+            if period > limit and path != kubelet_shutdown.VENDOR_DROP_IN:
                 problem = f"has a shutdownGracePeriod of {period:g} s, but {path} sets InhibitDelayMaxSec to {limit} s"
                 fix = f"raise InhibitDelayMaxSec in /etc/systemd/logind.conf.d/{path.rpartition('/')[2]}"
-                yield Finding("W1075", "kube_kubelet_config", "", problem, fix, host)
+                yield Finding("W1075", variable, "", problem, fix, host)
 
 
 def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFacts) -> list[str]:
     """The containerd runtimes and registries that the inventory does not have."""
-    settings = [inventory.mapping(name, host) for name in ("kube_containerd_config", "kube_registry_mirrors")]
+    settings = [
+        inventory.mapping(name, host) for name in ("kube_containerd_config", "kube_registry_mirrors", "kube_runtimes")
+    ]
     configured = f"{settings} {list(inventory.mapping('kube_registries', host))}"
     tables = facts.existing_setup.containerd if facts.existing_setup else ()
     return [one for one in tables if one.partition(".")[2] not in configured]

@@ -27,7 +27,7 @@ _ROLE_PREFIXES = ("kube_packages_",)  # variables of the kube_packages role
 
 # Advice for users who set a cluster-wide variable differently on purpose.
 _ADVICE_IF_DIFFERENT = {
-    "kube_kubelet_config": "for single hosts or groups, use kubelet flags in kube_kubelet_extra_args; otherwise ",
+    "kube_kubelet_config": "for single hosts or groups, use kube_node_kubelet_config; otherwise ",
     **dict.fromkeys(
         ("kube_cluster_name", "kube_api_endpoint", "kube_api_vip", "kube_dns_domain", *CIDR_VARIABLES),
         "if these are several clusters, use one inventory for each cluster; otherwise ",

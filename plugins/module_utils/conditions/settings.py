@@ -13,7 +13,7 @@ from ..host import containerd_edits
 from ..inventory.model import Inventory
 from ..kubeadm import drift, kubeconfigs, manual_changes, secret_encryption
 from ..kubeadm.drift import Configuration, Running
-from ..plan import cni_takeover, control_plane, documents, encryption
+from ..plan import cni_takeover, control_plane, documents, encryption, runtimes
 from .model import WARNING, Cluster, Condition, Fault
 
 MAX_CHANGES_SHOWN = 3
@@ -78,7 +78,7 @@ def _setting_faults(cluster: Cluster) -> Iterator[Fault]:
 def _containerd_faults(cluster: Cluster) -> Iterator[Fault]:
     """Runtimes and imports that were added to containerd's configuration manually and are not in the inventory."""
     for host, facts in cluster.facts_of(cluster.nodes):
-        config = cluster.inventory.mapping("kube_containerd_config", host) if cluster.inventory else {}
+        config = runtimes.containerd_config(cluster.inventory, host) if cluster.inventory else {}
         if names := containerd_edits.names(containerd_edits.lost_settings(facts.containerd_edits or {}, config)):
             message = f"containerd's configuration has manual changes: {log_lines.sanitized(', '.join(names))}"
             yield Fault(message, (host,), WARNING, fix=_FIX_MANUAL_CHANGES, harmless=True)

@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import TypedDict, TypeVar, cast
 
-from ..api import nodes
+from ..api import nodes, runtime_classes
 from ..api.direct import DirectKubectl
 from ..api.kubectl import Kubectl
 from ..core import long_command, paths
@@ -21,7 +21,8 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.threads import parallel
 from ..etcd import data_directory, data_guard
-from ..host import balancer_files, haproxy, images, network, packet_filter, system, timers
+from ..host import balancer_files, baseline, haproxy, images, network, packet_filter, system, timers
+from ..host.kernel import KernelView
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
     cluster_facts,
@@ -114,6 +115,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             ),
             disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
+            missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),
             package_states=probe("packages", lambda: system.packages(runner)),
             images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
             versions=probe("versions", lambda: system.versions(runner, strict=True)),
@@ -239,6 +241,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             addons=stored if isinstance(stored, Unknown) else stored.addons,
             running_configuration=derived_config.read(disk),
             missing=probe("objects", lambda: cluster_objects.missing_objects(kubectl)),
+            runtime_classes=probe("runtime_classes", lambda: runtime_classes.states(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
             encryption=probe("encryption", lambda: secret_encryption.recorded_provider(kubectl) if has_key else ""),

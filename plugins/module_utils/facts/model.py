@@ -142,6 +142,8 @@ class ClusterFacts:
     )
     network: PodNetwork | Unknown = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
     flannel: Flannel | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
+    #: See `runtime_classes.states`.
+    runtime_classes: Mapping[str, str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: IDs of this collection's bootstrap tokens.
     tokens: list[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
@@ -196,6 +198,7 @@ class HostFacts(KubeadmState):
     packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED
     disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
+    missing_baseline: Sequence[str] | Unknown = NOT_REPORTED
     package_states: Mapping[str, PackageState] | Unknown = field(default=NOT_REPORTED, metadata=json_format("packages"))
     images: Sequence[str] | Unknown = NOT_REPORTED
     versions: Mapping[str, str] | Unknown = NOT_REPORTED

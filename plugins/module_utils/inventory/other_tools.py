@@ -115,17 +115,24 @@ FEATURES: dict[str, str] = {
         "set cloud-provider to external in kube_kubelet_extra_args, and install the cloud-controller-manager"
     ),
     "kubelet_rotate_server_certificates": "set serverTLSBootstrap in kube_kubelet_config",
+    "kubelet_node_config_extra_args": "set kube_node_kubelet_config for the group kube_node",
+    "kubelet_shutdown_grace_period*": (
+        "set shutdownGracePeriod and shutdownGracePeriodCriticalPods in kube_kubelet_config"
+    ),
     "kubelet_* eviction_hard* kube_reserved system_reserved kube_*_reserved system_*_reserved": (
-        "set the matching field in kube_kubelet_config"
+        "set the matching field in kube_kubelet_config, or for a group in kube_node_kubelet_config"
     ),
     "kube_proxy_strict_arp kube_proxy_scheduler kube_proxy_metrics_bind_address kube_proxy_nodeport_addresses": (
         "set the matching field in kube_proxy_config"
     ),
     "kube_proxy_remove cilium_kube_proxy_replacement": "set proxy.disabled in kube_cluster_configuration",
     "containerd_registry_auth": "set kube_registries",
-    "containerd_additional_runtimes containerd_default_runtime kata_containers_enabled gvisor_enabled crun_enabled": (
-        f'install the runtime, and set plugins."io.containerd.cri.v1.runtime".containerd {_IN_CONTAINERD_CONFIG}'
+    "containerd_additional_runtimes nvidia_accelerator_enabled kata_containers_enabled gvisor_enabled crun_enabled": (
+        "install the runtime, for example with kube_host_packages, and list it in kube_runtimes"
     ),
+    "containerd_default_runtime": f"use kube_runtimes, and set default_runtime_name {_IN_CONTAINERD_CONFIG}",
+    "additional_sysctl": "set node_sysctls; the inotify limits are raised by default",
+    "ntp_enabled ntp_force_sync_immediately": "use kube_time_sync, and put your own servers into /etc/chrony/sources.d",
     "containerd_storage_dir": f"mount the disk at /var/lib/containerd, or set root {_IN_CONTAINERD_CONFIG}",
     "containerd_version": "set kube_containerd_version",
     "containerd_*registries* docker_registry_mirrors": "set kube_registry_mirrors",

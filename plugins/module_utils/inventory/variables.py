@@ -370,6 +370,28 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_node_taints", "taints", [], "Taints of the node.", scope=HOST),
         Variable("kube_swap_off", "bool", True, "Disable swap, also across reboots.", scope=HOST),
         Variable(
+            "kube_host_packages",
+            "list",
+            [],
+            "[Packages](nodes.md#install-packages) for nodes and load balancers, such as `[open-iscsi, nfs-common]`.",
+            scope=HOST,
+        ),
+        Variable("kube_time_sync", "bool", True, "Install chrony on a host that has no time daemon.", scope=HOST),
+        Variable(
+            "kube_runtimes",
+            "dict",
+            {},
+            "[Additional runtimes](containerd.md#add-a-gpu-or-sandbox-runtime) by name, such as `{crun: {}}`.",
+            scope=HOST,
+        ),
+        Variable(
+            "kube_node_kubelet_config",
+            "dict",
+            {},
+            "Settings of a host or group that are merged over `kube_kubelet_config`, such as `{maxPods: 200}`.",
+            scope=HOST,
+        ),
+        Variable(
             "kube_containerd_config",
             "dict",
             {},

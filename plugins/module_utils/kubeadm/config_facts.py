@@ -20,7 +20,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..etcd import data_guard
 from ..host import x509
-from . import control_plane_files, host_state, kubeconfigs, pod_manifest
+from . import control_plane_files, host_state, kubeconfigs, kubelet_patch, pod_manifest
 from .drift import (
     CONFIG_MAP_KEYS,
     KUBEADM_MAP,
@@ -97,6 +97,7 @@ def running(kubectl: Kubectl, disk: Disk) -> Running:
         journal.unverified(),
         shutdown_limit(disk),
         control_plane_files.missing(disk, components),
+        kubelet_patch.read(disk),
     )
 
 

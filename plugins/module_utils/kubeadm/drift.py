@@ -90,6 +90,7 @@ class Configuration:
     """A desired or stored kubeadm configuration. `proxy` is empty without kube-proxy.
 
     - `kubelet_args`: one host's kubelet flags (``{name, value}``), which the cluster does not store
+    - `kubelet_patch`: one host's settings that override `kubelet`, which the cluster does not store either
     - `servers`: the API server URLs in the cluster-info and kube-proxy kubeconfigs
     - `addons`: the names of the installed add-ons
     """
@@ -100,6 +101,7 @@ class Configuration:
     kubelet_args: Sequence[Mapping[str, object]] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
     addons: Sequence[str] = ()
+    kubelet_patch: Mapping[str, object] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -114,6 +116,7 @@ class Running:
     - `unverified`: the components and files whose change was interrupted
     - `shutdown_limit`: the systemd-logind drop-in that overrides the kubelet's InhibitDelayMaxSec, and its value
     - `missing_files`: configuration files that a component's flags refer to, but that do not exist
+    - `kubelet_patch`: the node's own kubelet settings, which kubeadm applies in an upgrade
     """
 
     components: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -126,6 +129,7 @@ class Running:
     unverified: Sequence[str] = ()
     shutdown_limit: Mapping[str, int] = field(default_factory=dict)
     missing_files: Sequence[str] = ()
+    kubelet_patch: Json = field(default_factory=dict)
 
 
 def desired_configuration(documents: Sequence[Document]) -> Configuration:
@@ -137,6 +141,11 @@ def desired_configuration(documents: Sequence[Document]) -> Configuration:
         merge(merge(defaults.kubelet_defaults(network), kubelet), _KUBELET_FORCED) if kubelet else {},
         merge(defaults.proxy_defaults(network), proxy) if proxy else {},
     )
+
+
+def node_kubelet(desired: Configuration) -> Json:
+    """The KubeletConfiguration of one host; empty if there is no desired document."""
+    return dict(merge(desired.kubelet, desired.kubelet_patch)) if desired.kubelet else {}
 
 
 def host_changes(running: Running, stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
@@ -153,7 +162,9 @@ def host_changes(running: Running, stored: Configuration, desired: Configuration
         previous, target = certificate_names(stored.cluster), certificate_names(desired.cluster)
         changes[CERTIFICATE] = _differences(running.sans, previous, target)
     if running.kubelet:
-        changes[KUBELET] = _field_differences(running.kubelet, desired.kubelet)
+        changes[KUBELET] = _field_differences(running.kubelet, node_kubelet(desired))
+        if not changes[KUBELET] and running.kubelet_patch != desired.kubelet_patch:
+            changes[KUBELET] = [f"+ kubeadm patch: {json.dumps(desired.kubelet_patch)}"]
         current_flags, target_flags = (
             changeable_flags(running.kubelet_flags),
             changeable_flags(flag_lines(desired.kubelet_args)),

@@ -35,6 +35,7 @@ from . import (
     drift,
     kubeconfigs,
     kubelet,
+    kubelet_patch,
     manifests,
     manual_changes,
     pod_manifest,
@@ -170,7 +171,9 @@ class Host:
             pending, fix = partial(self._missing_sans, desired), "read the API server's log on this host"
             wait_until(pending, list, self._timeout, "E2572", fix, clock=self._clock, sleep=self._sleep)
         elif part == drift.KUBELET:
-            self._update_kubelet(part, [["kubeadm", "upgrade", "node", "phase", "kubelet-config"]])
+            patch = kubelet_patch.text(desired.kubelet_patch)
+            self._update_kubelet(part, kubelet_patch.commands(self._command.config_path if patch else ""), patch)
+            kubelet_patch.write(self._disk, desired.kubelet_patch)
         elif part == drift.KUBELET_FLAGS:
             # kubeadm writes this file during a join, and has no phase for it.
             flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), desired.kubelet_args)
@@ -185,8 +188,14 @@ class Host:
         """
         scratch = self._disk.path(SCRATCH)
         scratch_config = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
-        text = self._dry_run(["kubelet-start"], "config.yaml", scratch_config)
+        scratch_config = replace(scratch_config, kubelet=drift.node_kubelet(desired))
+        # The patch on disk still has the node's previous settings.
+        text = self._dry_run(["kubelet-start"], "config.yaml", scratch_config, patched=False)
         self._update_kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
+        kubelet_patch.write(self._disk, desired.kubelet_patch)
+
+    def node_kubelet_settings(self) -> dict[str, object]:
+        return kubelet_patch.read(self._disk)
 
     def wait_for_endpoint(self, desired: Configuration) -> None:
         """Wait until an API server of this cluster is reachable at the endpoint."""
@@ -384,26 +393,26 @@ class Host:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
         self._run(argv, self._config_text(desired))
 
-    def _dry_run(self, phase: Sequence[str], file: str, desired: Configuration) -> str:
+    def _dry_run(self, phase: Sequence[str], file: str, desired: Configuration, patched: bool = True) -> str:
         """Return a file that a phase of `kubeadm init` would write. This also validates the configuration."""
         scratch = self._disk.path(SCRATCH)
         kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
         copy = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED_FILE)]
-        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], copy], desired)
+        return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], copy], desired, patched)
 
-    def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration) -> str:
+    def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration, patched: bool = True) -> str:
         """Run the steps and return what they write to GENERATED_FILE."""
         try:
-            self._run_in_scratch(steps, self._config_text(desired))
+            self._run_in_scratch(steps, self._config_text(desired, patched))
             return self._disk.read(GENERATED_FILE)
         finally:
             self._disk.remove(GENERATED_FILE)
 
-    def _config_text(self, desired: Configuration) -> str:
+    def _config_text(self, desired: Configuration, patched: bool = True) -> str:
         on_disk = disk_facts.read(self._disk)
         init = documents.node_init_configuration(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS)
         configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
-        return documents.to_text(data_guard.with_existing_patches(self._disk, configs))
+        return documents.to_text(data_guard.with_existing_patches(self._disk, configs) if patched else configs)
 
     def _run(self, argv: list[str], config: str) -> None:
         title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])

@@ -18,7 +18,7 @@ from ..core.errors import QuorumError
 from ..core.long_command import RUN_DIRECTORY, masked
 from ..core.runner import Runner
 from ..etcd import data_guard
-from . import cluster_facts, cluster_objects, config_facts, derived_config, disk_facts, documents, drift
+from . import cluster_facts, cluster_objects, config_facts, derived_config, disk_facts, documents, drift, kubelet_patch
 from .cluster_objects import ADDONS, ADMIN_BINDING, ADMINS, BOOTSTRAP_TOKEN, CLUSTER_INFO, ClusterObject
 from .command import private_file
 from .documents import Document
@@ -109,6 +109,10 @@ class Repair:
             (running,) = self._kubectl.yaml_to_json([self._disk.read(paths.KUBELET_CONFIG)])
             host_specific = set(drift.HOST_SPECIFIC).difference(self._desired.kubelet)
             kubelet = {name: value for name, value in running.items() if name not in host_specific}
+            for name in kubelet_patch.read(self._disk):  # this node's own settings must not spread to the others
+                kubelet.pop(name, None)
+                if name in self._desired.kubelet:
+                    kubelet[name] = self._desired.kubelet[name]
         return Configuration(stored.cluster or self._running_cluster(), kubelet, stored.proxy or self._desired.proxy)
 
     def _running_cluster(self) -> Document:

@@ -14,7 +14,7 @@ from ..kubeadm import control_plane_files, drift, manual_changes
 from ..kubeadm.documents import ETCD_CLIENT_PKI, Document
 from ..kubeadm.drift import Configuration
 from ..kubeadm.host_state import COMPLETE
-from . import control_plane
+from . import control_plane, node_settings
 
 #: A placeholder in a host's list of components: an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
@@ -61,7 +61,7 @@ def hosts(
         return changes
     desired, overwrite = drift.desired_configuration(documents), inventory.flag(manual_changes.OVERWRITE)
     for host, running in nodes.items():
-        for component in manual_changes.host_changes(running, stored, _with_flags(inventory, host, desired), overwrite):
+        for component in manual_changes.host_changes(running, stored, _for_host(inventory, host, desired), overwrite):
             changes.setdefault(host, []).append(component)
     files = control_plane.files(inventory)
     for host in filter(inventory.is_control_plane, nodes):
@@ -107,5 +107,6 @@ def kubelet_canary(
     return [] if interrupted or down else canary
 
 
-def _with_flags(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
-    return replace(desired, kubelet_args=inventory.records("kube_kubelet_extra_args", host))
+def _for_host(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
+    flags = inventory.records("kube_kubelet_extra_args", host)
+    return replace(desired, kubelet_args=flags, kubelet_patch=node_settings.patch(inventory, host))

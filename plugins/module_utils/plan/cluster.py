@@ -29,10 +29,12 @@ from . import (
     handover,
     hardening,
     load_balancer,
+    node_settings,
     packages,
     proxy,
     renewal,
     repair,
+    runtimes,
     snapshots,
 )
 from . import changes as plan_changes
@@ -298,6 +300,8 @@ class _Planner:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
         admin_host = plan_endpoint.admin_host(inventory, facts)
         nodes = handover.nodes(inventory, facts.keys() - self.delegates)
+        if self.is_build:  # other playbooks do not install and verify runtimes
+            runtimes.add_labels(nodes, inventory, first)
         changed_nodes = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
         # In check mode, the API cannot be queried if kubeadm init did not finish on the first control plane.
         can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
@@ -328,6 +332,7 @@ class _Planner:
             "etcd": self.etcd,
             "versions": plan_images.component_versions(inventory),
             "nodes": nodes,
+            "runtime_classes": runtimes.classes(inventory, first) if self.is_build else None,
             "left_to_hand_over": final_steps if self.is_build else {},
             "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
             "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
@@ -383,6 +388,10 @@ class _Planner:
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
             "allow_downgrade": packages.allows_downgrade(host_facts),
             "sysctls": packages.sysctls(inventory, self.facts, host),
+            "baseline": node_settings.baseline_steps(inventory, host, host_facts),
+            "runtimes": runtimes.handlers(inventory, host),
+            "kubelet_patch": node_settings.patch(inventory, host),
+            "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
             "images": images,
             "missing_images": missing_images(images, (host_facts and host_facts.images) or ()),
             "rollout": cast(HostRollout, self.rollout.host(host)),
@@ -415,6 +424,7 @@ class _Planner:
             action: self.is_build,
             "planned": True,
             "first": host == self.first_host,
+            "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),

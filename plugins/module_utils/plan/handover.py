@@ -18,7 +18,9 @@ def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
     """The desired labels and taints of reachable nodes. An unreachable node may have no Node object yet."""
     result = []
     for host in (host for host in inventory.nodes if host in reachable):
-        labels = {key: str(value) for key, value in inventory.mapping("kube_node_labels", host).items()}
+        labels: dict[str, str | None] = {
+            key: str(value) for key, value in inventory.mapping("kube_node_labels", host).items()
+        }
         node = Node(name=inventory.node_name(host), labels=labels, taints=inventory.records("kube_node_taints", host))
         if inventory.is_control_plane(host):
             node["control_plane_taint"] = not inventory.takes_pods(host)

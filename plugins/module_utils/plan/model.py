@@ -95,7 +95,7 @@ class Node(TypedDict, total=False):
     """The desired state of a Node object, as input for the kube_node module."""
 
     name: str  # Node name.
-    labels: dict[str, str]  # Labels from the inventory.
+    labels: dict[str, str | None]  # Labels from the inventory. Null removes the label of a runtime.
     taints: list[dict[str, object]]  # Taints from the inventory.
     control_plane_taint: bool  # Whether a control plane is tainted. Not set for workers.
 
@@ -134,6 +134,14 @@ class Package(TypedDict):
     """An operating system package."""
 
     name: str  # Package name.
+
+
+class KubeletFiles(TypedDict):
+    """Files that the node role manages for the kubelet."""
+
+    files: list[dict[str, str]]  # Files to write, as for host_config.
+    absent: list[str]  # Paths to remove.
+    restart_on: list[str]  # Paths whose change restarts the kubelet.
 
 
 class Probes(TypedDict, total=False):
@@ -195,6 +203,10 @@ class HostPlan(TypedDict):
     containerd_version: str  # apt version pattern that overrides the default of kube_containerd_version, or empty.
     allow_downgrade: bool  # Whether packages may be downgraded.
     sysctls: dict[str, int]  # Additional kernel parameters.
+    baseline: list[str]  # The steps of host_baseline that the host needs.
+    runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
+    kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
+    kubelet_files: KubeletFiles  # The patch of a new node, and the drop-in for graceful shutdown.
     images: list[str]  # Images that the host needs.
     missing_images: list[str]  # Images that the host still has to pull.
     rollout: HostRollout  # How changed host settings are rolled out.
@@ -229,6 +241,7 @@ class Plan(TypedDict):
     etcd: Etcd  # etcd topology, version and members.
     versions: Versions  # Component versions.
     nodes: list[Node]  # Labels and taints of the nodes that this run reached.
+    runtime_classes: list[str] | None  # Names of all RuntimeClasses, null if none has to change.
     left_to_hand_over: Handover  # Final steps that are needed. Empty unless the purpose is V(build).
     kubelets: dict[str, list[str]]  # IPs allowed in kubelet serving certificates, by node name.
     control_planes_take_pods: bool  # Whether workloads can be scheduled on any control plane.

@@ -30,6 +30,8 @@ def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: s
         "keepalived": bool(inventory.text("kube_api_vip")) and host in inventory.load_balancers,
         "nftables": host in inventory.nodes and inventory.text("kube_proxy_mode") == "nftables",
     }
+    if host in inventory.nodes or host in inventory.load_balancers:
+        needed.update(dict.fromkeys(inventory.strings("kube_host_packages", host), True))
     return [{"name": name} for name, is_needed in needed.items() if is_needed]
 
 

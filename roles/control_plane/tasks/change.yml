@@ -20,6 +20,7 @@
       quorum.kubernetes.kubeadm_config:
         documents: "{{ control_plane_documents }}"
         kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+        kubelet_patch: "{{ quorum_host.kubelet_patch | default(omit) }}"
         files: "{{ __control_plane_files }}"
         overwrite: "{{ control_plane_overwrite_manual_changes }}"
         timeout: "{{ control_plane_gate_timeout }}"

@@ -4,5 +4,6 @@
   quorum.kubernetes.kubeadm_config:
     documents: "{{ control_plane_documents }}"
     kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
+    kubelet_patch: "{{ quorum_host.kubelet_patch | default(omit) }}"
     part: kubelet
     timeout: "{{ control_plane_gate_timeout }}"

@@ -1,4 +1,9 @@
 ---
+- name: Create and delete RuntimeClasses
+  quorum.kubernetes.kube_runtime_classes:
+    names: "{{ quorum_plan.runtime_classes }}"
+  when: quorum_plan.runtime_classes | default(none) is not none
+
 - name: Set node labels and taints
   quorum.kubernetes.kube_node:
     nodes: "{{ __handover_nodes_to_patch }}"

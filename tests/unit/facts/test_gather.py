@@ -91,6 +91,7 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
     assert state.state == host_state.COMPLETE
     found = to_json(cluster)
     assert found == {
+        "runtime_classes": None,
         "api_ready": False,
         "failed": {},
         "missing": None,
@@ -171,7 +172,7 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     disk = Host(tmp_path).control_plane().disk
     failed = gather.query_cluster(runner, disk, API, 0).failed
-    assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "tokens"}
+    assert set(failed) == {"nodes", "configuration", "objects", "network", "flannel", "runtime_classes", "tokens"}
     assert all("Unauthorized" in reason for reason in failed.values())
 
 

@@ -14,7 +14,7 @@ import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import long_command, paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, documents, kubelet_patch
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.cluster_objects import ADDONS, OBJECTS
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_repair
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, KUBELET_CONF, Host
@@ -129,6 +129,13 @@ def test_config_maps_are_restored_as_the_cluster_runs_and_not_with_untested_sett
     assert (stored["networking"]["podSubnet"], stored["clusterName"]) == ("10.244.0.0/16", "shop")
     kubelet = documents.find(cluster.configs["upload-config kubelet"], "KubeletConfiguration")
     assert (kubelet["maxPods"], "resolvConf" in kubelet) == (50, False)
+
+
+def test_the_kubelet_settings_of_one_node_are_not_stored_for_all(tmp_path: Path) -> None:
+    cluster = Cluster(tmp_path, KUBELET)
+    kubelet_patch.write(cluster.host.disk, {"maxPods": 50})
+    cluster.repair()
+    assert "maxPods" not in documents.find(cluster.configs["upload-config kubelet"], "KubeletConfiguration")
 
 
 def test_an_existing_cluster_info_keeps_its_kubeconfig(tmp_path: Path) -> None:

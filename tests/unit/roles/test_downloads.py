@@ -40,8 +40,10 @@ Packages (their dependencies are needed too)
   kubernetes-cni
   cri-tools
   containerd.io   2.2.*
+  nfs-common
   haproxy
   openssl
+  chrony
 
 Additional package repositories and their signing keys
   https://mirror.example.com/v1.37/ /                         https://mirror.example.com/key
@@ -72,6 +74,7 @@ def test_everything_is_listed_without_a_connection_to_a_host(tmp_path: Path) -> 
         mirror = f"http://127.0.0.1:{closed.getsockname()[1]}"
         tmp_path.joinpath("group_vars").mkdir()
         variables = {"kube_registry_mirrors": {"_default": [mirror]}, "kube_downloads_directory": str(lists)}
+        variables["kube_host_packages"] = ["nfs-common"]
         tmp_path.joinpath("group_vars/all.yml").write_text(yaml.safe_dump(variables), encoding="utf-8")
         done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=120, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
