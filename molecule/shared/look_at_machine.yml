@@ -25,3 +25,11 @@
       ansible.builtin.assert:
         that: __swap.stdout | trim == '/dev/vda2'
         fail_msg: "swap is on: {{ __swap.stdout | default('none', true) }}"
+
+    # cluster.yml installs chrony, whose package keeps an existing file.
+    - name: Keep chrony from polling public time servers
+      quorum.kubernetes.host_config:
+        files:
+          - path: /etc/chrony/chrony.conf
+            content: |
+              driftfile /var/lib/chrony/chrony.drift

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from lab.debian import DEFAULT_SYSTEM
 from lab.nodes import container_name
 from lab.podman import listed
 
@@ -67,9 +68,9 @@ class Lab:
         """Remove the nodes."""
         self._run("down", timeout=180)
 
-    def offer(self, kubernetes: str) -> None:
-        """Fill the mirror with this version and let the inventory ask for it."""
-        self._up("--kubernetes", kubernetes, timeout=2700)
+    def offer(self, kubernetes: str, system: str = DEFAULT_SYSTEM) -> None:
+        """Fill the mirror with this version and let the inventory ask for it. `system` is what the nodes run."""
+        self._up("--kubernetes", kubernetes, "--os", system, timeout=2700)
 
     def inventory(self) -> Path:
         """The inventory that the lab wrote."""

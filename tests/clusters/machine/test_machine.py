@@ -45,6 +45,16 @@ def test_kernel_modules_are_loaded(kubernetes_host: Host, system: testinfra.host
         assert system.file(f"/sys/module/{name}").is_directory
 
 
+def test_inotify_limits_are_raised(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+    assert system.check_output("cat /proc/sys/fs/inotify/max_user_instances") == "8192"
+    assert system.check_output("cat /proc/sys/fs/inotify/max_user_watches") == "1048576"
+
+
+def test_time_daemon_is_installed_and_runs(machine: Host, system: testinfra.host.Host) -> None:
+    assert system.service("chrony").is_enabled
+    assert system.run("chronyc -n tracking").rc == 0
+
+
 def test_etcd_of_its_own_runs_and_starts_with_the_host(
     inventory: Inventory, etcd_host: Host, system: testinfra.host.Host
 ) -> None:
