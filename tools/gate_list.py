@@ -22,6 +22,7 @@ SCENARIOS = {
 #: Those of `make test-long`.
 LONG = {
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
+    "nodes": ("runtimes, kubelet settings of single nodes and graceful shutdown survive upgrade and restore", 30),
     "hardened": ("an HA cluster is hardened under load, and stays so through replacement, upgrade and restore", 75),
     "hardened_changes": ("control plane files are reloaded and rolled back, and hardening is turned off again", 30),
     "hardened_addons": ("Cilium and all add-ons work in a new cluster with the hardening profile", 60),
