@@ -161,9 +161,10 @@ plan:
       description: "Labels and taints of the nodes that this run reached."
       contains:
         name: {type: str, description: "Node name."}
-        labels: {type: dict, description: "Labels from the inventory."}
+        labels: {type: dict, description: "Labels from the inventory. Null removes the label of a runtime."}
         taints: {type: list, elements: dict, description: "Taints from the inventory."}
         control_plane_taint: {type: bool, description: "Whether a control plane is tainted. Not set for workers."}
+    runtime_classes: {type: list, description: "Names of all RuntimeClasses, null if none has to change."}
     left_to_hand_over:
       type: dict
       description: "Final steps that are needed. Empty unless the purpose is V(build)."
@@ -174,7 +175,7 @@ plan:
           description: "Nodes whose labels or taints differ from the inventory."
           contains:
             name: {type: str, description: "Node name."}
-            labels: {type: dict, description: "Labels from the inventory."}
+            labels: {type: dict, description: "Labels from the inventory. Null removes the label of a runtime."}
             taints: {type: list, elements: dict, description: "Taints from the inventory."}
             control_plane_taint: {type: bool, description: "Whether a control plane is tainted. Not set for workers."}
         tokens: {type: bool, description: "Whether there may be bootstrap tokens to delete."}
@@ -221,6 +222,16 @@ plan:
           kube_containerd_version, or empty."}
         allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
         sysctls: {type: dict, description: "Additional kernel parameters."}
+        baseline: {type: list, elements: str, description: "The steps of host_baseline that the host needs."}
+        runtimes: {type: dict, description: "containerd's tables of additional runtimes, by name."}
+        kubelet_patch: {type: dict, description: "Kubelet settings that override those of the cluster."}
+        kubelet_files:
+          type: dict
+          description: "The patch of a new node, and the drop-in for graceful shutdown."
+          contains:
+            files: {type: list, elements: dict, description: "Files to write, as for host_config."}
+            absent: {type: list, elements: str, description: "Paths to remove."}
+            restart_on: {type: list, elements: str, description: "Paths whose change restarts the kubelet."}
         images: {type: list, elements: str, description: "Images that the host needs."}
         missing_images: {type: list, elements: str, description: "Images that the host still has to pull."}
         rollout:

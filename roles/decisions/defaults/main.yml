@@ -66,6 +66,10 @@ kube_node_name: ''
 kube_node_labels: {}
 kube_node_taints: []
 kube_swap_off: true
+kube_host_packages: []
+kube_time_sync: true
+kube_runtimes: {}
+kube_node_kubelet_config: {}
 kube_containerd_config: {}
 kube_apiserver_extra_args: []
 kube_controller_manager_extra_args: []
