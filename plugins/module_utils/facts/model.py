@@ -148,6 +148,8 @@ class ClusterFacts:
     dns: coredns.State | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: Fingerprints of the applied files of kube_manifests.
     manifests: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
+    #: See `runtime_classes.states`.
+    runtime_classes: Mapping[str, str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: IDs of this collection's bootstrap tokens.
     tokens: list[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     etcd: ClusterStatus | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={"members": []}))
@@ -202,6 +204,7 @@ class HostFacts(KubeadmState):
     packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED
     disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
+    missing_baseline: Sequence[str] | Unknown = NOT_REPORTED
     package_states: Mapping[str, PackageState] | Unknown = field(default=NOT_REPORTED, metadata=json_format("packages"))
     images: Sequence[str] | Unknown = NOT_REPORTED
     versions: Mapping[str, str] | Unknown = NOT_REPORTED
