@@ -15,7 +15,7 @@ from pathlib import Path
 from lab.cache import MIRROR, fingerprint, new_directory, write_file
 from lab.debian import Debian
 from lab.openpgp import SigningKey
-from lab.packages import build_package, containerd_package, kubernetes_packages
+from lab.packages import Package, build_package, containerd_package, kubernetes_packages
 from lab.process import run
 from lab.sources import Release
 
@@ -62,14 +62,20 @@ def release_file(fields: Mapping[str, str], indexes: Mapping[str, bytes], date: 
 
 def publish_kubernetes(release: Release, architecture: str) -> None:
     """Put the repository of one minor in place."""
-    debs = [build_package(package, architecture) for package in kubernetes_packages(release)]
+    description = f"Kubernetes {release.minor}, built by the lab"
+    publish_flat(kubernetes_path(release.minor), kubernetes_packages(release), description, architecture)
+
+
+def publish_flat(path: str, packages: Sequence[Package], description: str, architecture: str) -> None:
+    """Put a repository without suites in place."""
+    debs = [build_package(package, architecture) for package in packages]
     fields = {
         "Origin": "quorum.kubernetes lab",
-        "Label": kubernetes_path(release.minor),
+        "Label": path,
         "Architectures": architecture,
-        "Description": f"Kubernetes {release.minor}, built by the lab",
+        "Description": description,
     }
-    target = FILES / kubernetes_path(release.minor)
+    target = FILES / path
     _publish(target, target, debs, fields, KUBERNETES_KEY, pool=architecture)
 
 

@@ -15,13 +15,14 @@ from lab.nodeimage import HOST_PACKAGES, MASKED_UNITS, ensure_ssh_key, host_file
 from lab.process import bound, run
 from lab.progress import step
 from lab.sources import Release
-from lab.vm import store, vagrant
+from lab.vm import bootloader, store, vagrant
 from lab.vm.disk import Layout
 
 USER = "vagrant"
 _LAYOUT = Layout(size_mib=12 * 1024, swap_mib=512)
 _BOX_VAGRANTFILE = Path(__file__).with_name("box.rb")
-_PACKAGES = (*HOST_PACKAGES, "linux-image-cloud-amd64", "initramfs-tools", "ifupdown", "isc-dhcp-client")
+_PACKAGES = (*HOST_PACKAGES, "initramfs-tools", "ifupdown", "isc-dhcp-client")
+KERNEL = "linux-image-cloud-amd64"
 
 # What the kernel needs to find its root; all modules would make emulated machines read a tenfold initrd.
 _INITRAMFS = {
@@ -70,7 +71,7 @@ def ensure(debian: Debian, release: Release) -> str:
     """
     hooks = _hooks(ensure_ssh_key())
     images = sorted(recipe.fingerprint(architecture()) for recipe in recipes(release))
-    recipe = repr((_PACKAGES, hooks, _INITRAMFS, _LAYOUT, images))
+    recipe = repr((_PACKAGES, KERNEL, hooks, _INITRAMFS, _LAYOUT, bootloader.SCRIPT, images))
     files = (_BOX_VAGRANTFILE, *host_files())
     tag = fingerprint(recipe, sources_list(debian), apt_settings(), *(path.read_bytes() for path in files))
     name = f"quorum-lab/debian{debian.number}-{release.kubernetes}-{tag}"
@@ -88,8 +89,6 @@ def _make(debian: Debian, release: Release, name: str) -> None:
         _make_root(debian, root)
         with step("Unpack the images into it"):
             store.fill(root, release, scratch)
-        for file in ("vmlinuz", "initrd.img"):
-            (work / file).write_bytes((root / file).resolve().read_bytes())
         with step("Make its disk"):
             _LAYOUT.make(root, scratch, work / "box.img")
         (work / "Vagrantfile").write_bytes(_BOX_VAGRANTFILE.read_bytes())
@@ -102,6 +101,8 @@ def _make(debian: Debian, release: Release, name: str) -> None:
 
 def _make_root(debian: Debian, root: Path) -> None:
     argv = ["mmdebstrap", "--quiet", "--variant=apt", "--format=directory", f"--include={','.join(_PACKAGES)}"]
+    # The kernel of the last point release, so that the security archive has an update for patch.yml to install.
+    argv += [f"--include={KERNEL}/{debian.codename}"]
     # With package lists on the disk, `apt-get update` only asks whether they are still current.
     argv += ["--skip=cleanup/apt/lists"]
     argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]

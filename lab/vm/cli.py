@@ -25,6 +25,7 @@ def parser() -> argparse.ArgumentParser:
     up = _verb(verbs, "up", "bring machines, mirror and inventory up; safe to run again")
     up.add_argument("--kubernetes", choices=[*RELEASES, "before"], default=DEFAULT_KUBERNETES, help="which version")
     up.add_argument("--os", choices=sorted(_SYSTEMS), default=DEFAULT_SYSTEM, help="what the machines run")
+    up.add_argument("--network", choices=["flannel"], default="flannel", help="the pod network in the box")
     _verb(verbs, "down", "remove the machines; the mirror and the box stay")
     _verb(verbs, "inventory", "print the path of the inventory")
     return top

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from lab.process import run
+from lab.vm import bootloader
 
 _MIB = 1024 * 1024
 
@@ -45,6 +46,7 @@ class Layout:
             path.touch()
             os.truncate(path, mib * _MIB)
         run(["sfdisk", "--quiet", str(raw)], stdin=self.table())
+        bootloader.install(raw, scratch)
         run(["mkswap", "--quiet", str(swap)])
         run(["dd", f"if={swap}", f"of={raw}", "bs=1M", f"seek={self.swap_start_mib}", "conv=notrunc,sparse"])
         options = ["-q", "-F", "-t", "ext4", "-E", f"offset={_MIB}", "-d", str(root)]

@@ -17,7 +17,7 @@ from lab.errors import LabError
 from lab.progress import say, step
 from lab.sources import Release
 from lab.topology import TOPOLOGIES, Topology
-from lab.vm import box, libvirt, vagrant
+from lab.vm import bootloader, box, libvirt, vagrant
 from lab.vm.inventory import write
 
 _STATE_FILE = mirror.MACHINES_FILE
@@ -32,6 +32,8 @@ _NEEDS = {
     "dnsmasq": "dnsmasq-base",
     "sfdisk": "fdisk",
     "mke2fs": "e2fsprogs",
+    "grub-mkimage": "grub-common",
+    bootloader.BOOT_SECTOR: "grub-pc-bin",
 }
 
 
