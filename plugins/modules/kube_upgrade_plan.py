@@ -65,14 +65,13 @@ lines:
   elements: str
 """
 
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.drainer import Drainer
-from ..module_utils.api.eviction import Blocker, Policy
+from ..module_utils.api.drain_preview import preview_drains
+from ..module_utils.api.eviction import Policy
 from ..module_utils.api.kubectl import Kubectl
 from ..module_utils.api.schema import Pod, Workload, of_kind
 from ..module_utils.core.errors import QuorumError
@@ -81,7 +80,6 @@ from ..module_utils.core.runner import SubprocessRunner
 from ..module_utils.kubeadm import cluster_facts, upgrade_plan
 
 NAMESPACE = "kube-system"
-PARALLEL_PREVIEWS = 4
 
 
 class Params(TypedDict):
@@ -109,36 +107,19 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     components = upgrade_plan.running_tags(of_kind(objects, Pod))
     planned = upgrade_plan.steps(params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target)
     policy = Policy(params["empty_dir"], params["unmanaged"])
-    drained = [step for step in planned if step.drain]
-
-    def preview_drain(step: upgrade_plan.HostStep) -> tuple[list[str], list[Blocker], list[Blocker]]:
-        return Drainer(kubectl, step.node, policy).preview()
-
-    with ThreadPoolExecutor(PARALLEL_PREVIEWS) as threads:
-        previews = dict(zip([step.host for step in drained], threads.map(preview_drain, drained)))
-    refuse_forbidden_evictions(
-        {host: forbidden for host, (_pods, forbidden, _blocked) in previews.items() if forbidden}
-    )
+    pods, blocked = preview_drains(kubectl, {step.host: step.node for step in planned if step.drain}, policy)
     workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")
     return {
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "lines": upgrade_plan.lines(
             planned,
-            {host: pods for host, (pods, _forbidden, _blocked) in previews.items()},
-            {host: blocked for host, (_pods, _forbidden, blocked) in previews.items()},
+            pods,
+            blocked,
             upgrade_plan.addon_changes(workloads, target),
             params["batch"],
         ),
     }
-
-
-def refuse_forbidden_evictions(forbidden: dict[str, list[Blocker]]) -> None:
-    """Raise QuorumError if the drain policy forbids evicting any pod."""
-    if forbidden:
-        pods = "; ".join(f"{host}: {blocker}" for host, blockers in forbidden.items() for blocker in blockers)
-        fix = "move or delete these pods, or set the variable shown with each pod, then run again"
-        raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {pods}", fix)
 
 
 def main() -> None:

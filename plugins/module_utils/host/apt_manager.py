@@ -6,11 +6,15 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+import platform
+import shutil
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 
 from ..core.disk import Disk
 from ..core.runner import Result, Runner
-from . import apt, apt_keys, apt_sources, writeback
+from . import apt, apt_keys, apt_sources, apt_updates, writeback
 from . import files as host_files
 from .apt import Installed
 from .apt_locks import retry_while_locked, wait_for_locks
@@ -18,9 +22,10 @@ from .apt_removal import PackageToRemove, Removal
 from .configuration import HostConfig
 from .files import DesiredFile
 from .kernel import KernelView
-from .package_manager import Package, Repository, missing
+from .package_manager import Package, Repository, Update, missing
 
 JOURNAL = "/var/lib/dpkg/updates"
+INDEXES = "/var/lib/apt/lists"
 TRANSACTION_TIMEOUT = 1800.0
 
 ENVIRONMENT = {
@@ -30,6 +35,8 @@ ENVIRONMENT = {
     "NEEDRESTART_MODE": "l",
 }
 KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
+_DPKG_OPTIONS = tuple(f"--option=Dpkg::Options::={option}" for option in KEEP_CONFIGURATION)
+_UPGRADE = ("upgrade", "--yes", "--with-new-pkgs", "--no-install-recommends", "--fix-broken", "--no-remove")
 
 
 class Apt:
@@ -41,6 +48,7 @@ class Apt:
         self._lock_timeout = lock_timeout
         self._now = now
         self._fetch_warnings: list[str] = []
+        self._directory_options: list[str] = []
         self.warnings: list[str] = []
         self._host = HostConfig(runner, KernelView(), check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
@@ -68,6 +76,61 @@ class Apt:
         installed_after = self.installed(sorted({*names, *hold}))
         self._hold(apt.not_held(hold, installed_after))
         return installed_after
+
+    def repository_urls(self) -> list[str]:
+        lines = self._apt_get(["update", "--print-uris"]).stdout.splitlines()
+        return [line.split("'")[1] for line in lines if line.startswith("'")]
+
+    @contextmanager
+    def refreshed(self) -> Iterator[None]:
+        with ExitStack() as stack:
+            if self._check_mode:
+                stack.enter_context(self._temporary_indexes())
+            # By default an unreachable repository is only a warning, and the host would seem to be up to date.
+            self._apt_get(["update", "--option=APT::Update::Error-Mode=any"])
+            yield
+
+    @contextmanager
+    def _temporary_indexes(self) -> Iterator[None]:
+        with tempfile.TemporaryDirectory(prefix="quorum-apt-") as directory:
+            os.chmod(directory, 0o755)  # noqa: S103 - apt downloads as an unprivileged user
+            shutil.copytree(INDEXES, f"{directory}/lists", ignore=shutil.ignore_patterns("partial", "lock"))
+            settings = (f"State::Lists={directory}/lists", f"Cache={directory}", f"Log={directory}")
+            self._directory_options = [f"--option=Dir::{setting}" for setting in settings]
+            try:
+                yield
+            finally:
+                self._directory_options = []
+
+    def updates(self) -> list[Update]:
+        return apt_updates.parse_simulation(self._apt_get([*_UPGRADE, "--simulate"]).stdout)
+
+    def download_updates(self, packages: Sequence[Package]) -> None:
+        if self._check_mode:
+            return
+        self._apt_get([*_UPGRADE, "--download-only"])
+        if packages:
+            self._fetch(list(packages), updated=True)
+
+    def install_updates(self) -> None:
+        if not self._check_mode:
+            wait_for_locks(self._lock_timeout)
+            self._configure_pending()
+        self.changes.extend(f"update {update}" for update in self.updates())
+        if not self._check_mode:
+            self._apt_get([*_UPGRADE, *_DPKG_OPTIONS])
+
+    def newer_versions(self, name: str, repository: str) -> list[str]:
+        # Reading only one repository is fast even without apt's cache files, which would otherwise be rewritten.
+        sources = (f"Etc::SourceList={apt.sources_path(repository)}", "Etc::SourceParts=/dev/null")
+        options = [f"--option=Dir::{setting}" for setting in (*sources, "Cache::pkgcache=", "Cache::srcpkgcache=")]
+        result = self._runner.run(["apt-cache", *self._directory_options, *options, "policy", name], timeout=60)
+        if not result.ok:
+            raise apt.apt_error("apt-cache policy", result)
+        return apt_updates.parse_newer_versions(result.stdout)
+
+    def reboot_reason(self, disk: Disk) -> str:
+        return apt_updates.reboot_reason(disk, platform.release())
 
     def remove(self, removal: Removal, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         """Purge the packages that this collection installed, then remove their leftover files and repositories."""
@@ -122,7 +185,7 @@ class Apt:
         self._configure_pending()
         self._apt_get(["update"])
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
-        options += [f"--option=Dpkg::Options::={option}" for option in KEEP_CONFIGURATION]
+        options += _DPKG_OPTIONS
         # apt allows downgrades only for a whole transaction, so packages that may be downgraded are installed first.
         present = {name for name, package in current.items() if package.unpacked}
         downgradable = [package for package in packages if package.allow_downgrade and package.name in present]
@@ -152,7 +215,7 @@ class Apt:
     def _apt_get(self, arguments: list[str]) -> Result:
         options = ["--quiet", "--option=Acquire::Retries=3", f"--option=DPkg::Lock::Timeout={self._lock_timeout}"]
         with writeback.batched_sync(self._runner, Disk(), "/usr", "/var/cache/apt"):
-            result = self._run(["apt-get", *options, *arguments])
+            result = self._run(["apt-get", *options, *self._directory_options, *arguments])
         if not result.ok:
             raise apt.apt_error(f"apt-get {arguments[0]}", result, self._fetch_warnings)
         self._fetch_warnings += apt.fetch_warnings(result)

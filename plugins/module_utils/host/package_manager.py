@@ -6,9 +6,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager
 from fnmatch import fnmatchcase
 from typing import NamedTuple, Protocol
 
+from ..core.disk import Disk
 from .options import PackageOptions
 from .proxy import environment
 
@@ -30,6 +32,18 @@ class Package(NamedTuple):
     name: str
     version: str = ""
     allow_downgrade: bool = False
+
+
+class Update(NamedTuple):
+    """A pending update. `old` is empty for a new dependency, such as the package of a new kernel."""
+
+    name: str
+    old: str
+    new: str
+    is_kernel: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.old} -> {self.new}" if self.old else f"{self.name} {self.new} (new)"
 
 
 class InstalledPackage(Protocol):
@@ -60,6 +74,27 @@ class PackageManager(Protocol):
 
         The packages in `fetch` are only downloaded. The packages in `hold` are held at their installed version.
         """
+
+    def repository_urls(self) -> list[str]:
+        """URLs of all repositories that the host uses."""
+
+    def refreshed(self) -> AbstractContextManager[None]:
+        """Use current package indexes in this block. Check mode leaves the host's own indexes unchanged."""
+
+    def updates(self) -> list[Update]:
+        """The pending updates, except those of held packages and those that would remove a package."""
+
+    def download_updates(self, packages: Sequence[Package]) -> None:
+        """Download the pending updates and these packages. This does not count as a change of the host."""
+
+    def install_updates(self) -> None:
+        """Finish an interrupted installation, and install the pending updates. Configuration files are kept."""
+
+    def newer_versions(self, name: str, repository: str) -> list[str]:
+        """The versions in the index of a managed repository that are newer than the installed one, newest first."""
+
+    def reboot_reason(self, disk: Disk) -> str:
+        """Why installed updates need a reboot, or "" if they do not."""
 
 
 def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage]) -> list[Package]:

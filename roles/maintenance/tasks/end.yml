@@ -6,6 +6,15 @@
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
+- name: End maintenance | Run the before_uncordon hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: before_uncordon
+    hooks_operation: maintenance
+    hooks_control_plane: "{{ maintenance_speaker }}"
+
 - name: End maintenance | Uncordon the node
   quorum.kubernetes.kube_drain:
     node: "{{ maintenance_node_name }}"

@@ -8,6 +8,15 @@
   delegate_to: "{{ maintenance_speaker }}"
   when: __maintenance_is_control_plane and maintenance_local_etcd | bool
 
+- name: Run the before_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: before_drain
+    hooks_operation: maintenance
+    hooks_control_plane: "{{ maintenance_speaker }}"
+
 # Cordon all hosts before draining any, so that no pod moves from one of them to another.
 - name: Cordon the node
   quorum.kubernetes.kube_drain:
@@ -25,3 +34,12 @@
     unmanaged: "{{ maintenance_unmanaged }}"
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
+
+- name: Run the after_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: after_drain
+    hooks_operation: maintenance
+    hooks_control_plane: "{{ maintenance_speaker }}"

@@ -1,4 +1,14 @@
 ---
+- name: Run the before_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: before_drain
+    hooks_operation: remove_node
+    hooks_control_plane: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.drain
+
 - name: Drain the node
   quorum.kubernetes.kube_drain:
     node: "{{ __remove_node_steps.name }}"
@@ -7,6 +17,16 @@
     unmanaged: "{{ remove_node_unmanaged }}"
     timeout: "{{ remove_node_drain_timeout }}"
   delegate_to: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.drain
+
+- name: Run the after_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: after_drain
+    hooks_operation: remove_node
+    hooks_control_plane: "{{ __remove_node_delegate }}"
   when: __remove_node_steps.drain
 
 - name: Drain the API server in the load balancers

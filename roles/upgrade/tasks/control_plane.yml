@@ -1,4 +1,12 @@
 ---
+- name: Control plane | Run the before_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: before_drain
+    hooks_operation: upgrade
+
 - name: Control plane | Take the control plane out of service
   ansible.builtin.include_role:
     name: quorum.kubernetes.control_plane
@@ -28,6 +36,14 @@
         timeout: "{{ upgrade_drain_timeout }}"
       when: __upgrade_step.drain
 
+    - name: Control plane | Run the after_drain hooks
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.hooks
+        rolespec_validate: false
+      vars:
+        hooks_point: after_drain
+        hooks_operation: upgrade
+
     - name: Control plane | Upgrade the kubelet
       ansible.builtin.include_tasks: kubelet.yml
 
@@ -39,12 +55,21 @@
         nodes_ready: ["{{ upgrade_node_name }}"]
         node_versions: "{{ {upgrade_node_name: upgrade_version} }}"
         timeout: "{{ upgrade_gate_timeout }}"
+
+    - name: Control plane | Run the before_uncordon hooks
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.hooks
+        rolespec_validate: false
+      vars:
+        hooks_point: before_uncordon
+        hooks_operation: upgrade
   always:
     - name: Control plane | Uncordon the node
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: schedulable
         own_cordon_only: true
+      when: __hooks_failure is not defined  # the cordon makes the next run repeat a failed hook
 
     - name: Control plane | Return the control plane to service
       ansible.builtin.include_role:

@@ -14,6 +14,14 @@
       Fix: resolve the error reported for that host, and run again
     quiet: true
 
+- name: Run the before_drain hooks
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.hooks
+    rolespec_validate: false
+  vars:
+    hooks_point: before_drain
+    hooks_operation: upgrade
+
 - name: Upgrade a worker
   block:
     - name: Drain the node
@@ -25,6 +33,14 @@
         timeout: "{{ upgrade_drain_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"
       when: __upgrade_step.drain
+
+    - name: Run the after_drain hooks
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.hooks
+        rolespec_validate: false
+      vars:
+        hooks_point: after_drain
+        hooks_operation: upgrade
 
     - name: Run kubeadm upgrade
       quorum.kubernetes.kubeadm_upgrade:
@@ -42,6 +58,14 @@
         node_versions: "{{ {upgrade_node_name: upgrade_version} }}"
         timeout: "{{ upgrade_gate_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"
+
+    - name: Run the before_uncordon hooks
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.hooks
+        rolespec_validate: false
+      vars:
+        hooks_point: before_uncordon
+        hooks_operation: upgrade
   rescue:
     - name: Fail unless the drain policy is to continue
       ansible.builtin.fail:
@@ -54,3 +78,4 @@
         state: schedulable
         own_cordon_only: true
       delegate_to: "{{ upgrade_speaker }}"
+      when: __hooks_failure is not defined  # the cordon makes the next run repeat a failed hook

@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of kube_hooks, and of the hosts that patch.yml is to patch."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..inventory import hooks
+from ..inventory.model import Inventory, Source
+from ..inventory.values import show
+from ..kubeadm.host_state import COMPLETE
+from .common import Rule, about
+from .context import Context
+from .findings import Finding
+
+
+def check_hooks(inventory: Inventory) -> Iterator[Finding]:
+    """Check that each hook has a known point and a task file."""
+    name, fix = hooks.VARIABLE, "use the path of a task file, such as '{{ inventory_dir }}/hooks/drain.yml'"
+    for host in inventory.holders(name):
+        for point, path in hooks.entries(inventory.mapping(name, host)):
+            if point not in hooks.POINTS:
+                points = f"use one of {', '.join(hooks.POINTS)}"
+                yield about(inventory, "E1100", name, "is not a hook point", points, host, show(point))
+            elif not isinstance(path, str):
+                yield about(inventory, "E1101", name, "is neither a path nor a list of paths", fix, host, point)
+            elif problem := inventory.sources.get(path, Source()).problem:
+                yield about(inventory, "E1101", name, problem, fix, host, show(path))
+
+
+def check_hosts_joined(context: Context) -> Iterator[Finding]:
+    """Check that patch.yml can drain and verify every node."""
+    if not context.patches:
+        return
+    if not context.existing():
+        fix = "make a control plane reachable, or create the cluster with cluster.yml"
+        yield Finding("E1102", "kube_control_plane", "", "has no reachable host that belongs to a cluster", fix)
+        return
+    for host, facts in context.found(context.inventory.nodes):
+        if facts.state != COMPLETE and host not in context.delegates:
+            fix = f"join it with cluster.yml, or continue without it: --limit '!{host}'"
+            yield Finding("E1102", "", "", "has not joined the cluster, so it cannot be patched", fix, host)
+
+
+RULES = (Rule("E1100", check_hooks),)
+HOST_RULES = (Rule("E1102", check_hosts_joined),)

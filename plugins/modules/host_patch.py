@@ -1,0 +1,226 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: host_patch
+short_description: Update the operating system packages and containerd of a host
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.
+  - Never updates Kubernetes or other held packages, never removes a package, and keeps configuration files.
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
+options:
+  step:
+    description:
+      - V(plan) refreshes the package indexes, downloads the updates and returns RV(pending).
+      - V(update) records which probes pass, hands the virtual IP over, installs the updates and returns RV(reboot).
+        A containerd that fails the probes is rolled back. Before a reboot, the API server closes its connections.
+      - V(verify) waits until the probes pass again, and until the Node object has the host's current boot ID.
+      - V(complete) records that the host is back in service, and V(end) that all hosts are.
+    type: str
+    choices: [plan, update, verify, complete, end]
+    required: true
+  containerd_version:
+    description: Version pattern of containerd, whose newest match is installed. Empty on a host that is not a node.
+    type: str
+    default: ''
+  reboot:
+    description: When the host is to be rebooted.
+    type: str
+    choices: [needed, always, never]
+    default: needed
+  controller_boot_id:
+    description: Boot ID of the controller. A host with the same ID runs Ansible, and is not to be rebooted.
+    type: str
+    default: ''
+  probes:
+    description: The health checks of the host, as in the option C(rollout) of M(quorum.kubernetes.host_setup).
+    type: dict
+    default: {}
+  virtual_endpoint:
+    description: The virtual IP as C(address:port), if this host shares one with other load balancers.
+    type: str
+    default: ''
+  timeout:
+    description: Seconds to wait for each probe of V(verify), and for another process that installs packages.
+    type: int
+    default: 300
+attributes:
+  check_mode:
+    support: partial
+    description: Can run in check mode without changing the host.
+    details: V(plan) uses temporary package indexes and downloads no package. The other steps do nothing.
+  diff_mode:
+    support: full
+    description: Shows the updated packages.
+"""
+
+EXAMPLES = r"""
+- name: Find and download the updates of a node
+  quorum.kubernetes.host_patch:
+    step: plan
+    containerd_version: 2.4.*
+"""
+
+RETURN = r"""
+pending:
+  description: >-
+    The C(updates), the reasons for a C(reboot) and for C(no_reboot), and whether an earlier run left the host
+    C(unfinished).
+  returned: for the step V(plan)
+  type: dict
+reboot:
+  description: Whether the host is to be rebooted now.
+  returned: for the step V(update)
+  type: bool
+"""
+
+import os
+import time
+from functools import partial
+from typing import TypedDict
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core import paths
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.long_command import LongCommand
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.host import failover, options, patch_progress, probes, proxy
+from ..module_utils.host.apt_manager import TRANSACTION_TIMEOUT, Apt
+from ..module_utils.host.kernel import KernelView
+from ..module_utils.host.patching import REBOOT_POLICIES, Patch
+from ..module_utils.host.rollout import Rollout
+from ..module_utils.host.runtime import CONTAINERD
+from ..module_utils.host.setup import Setup
+from ..module_utils.kubeadm.static_pods import Containers
+
+
+class Params(TypedDict):
+    step: str
+    containerd_version: str
+    reboot: str
+    controller_boot_id: str
+    probes: probes.Options
+    virtual_endpoint: str
+    timeout: int
+    proxy: dict[str, str]
+
+
+def boot_problem(kubectl: Kubectl, node: str, boot_id: str, _since: float) -> str:
+    """Check that the node's status is from this boot. A node stays Ready during a short reboot."""
+    try:
+        reported = (kubectl.node(node) or {}).get("status", {}).get("nodeInfo", {}).get("bootID")
+    except QuorumError as error:
+        return error.problem
+    return "" if reported == boot_id else f"the kubelet has not reported the boot ID {boot_id}"
+
+
+def rollout_of(params: Params, runner: Runner, disk: Disk) -> Rollout:
+    """The probes of this host, and those of the other load balancers."""
+    settings = params["probes"]
+    checks = probes.of_host(runner, disk, settings, ())
+    if settings["node_name"]:
+        kubectl = Kubectl(runner, paths.KUBELET_CONF, retry_seconds=0)
+        check = partial(boot_problem, kubectl, settings["node_name"], patch_progress.boot_id(disk))
+        checks.insert(0, probes.Probe("node status", check, vital=True))
+    peers = {probes.HAPROXY: [partial(probes.api_ready, peer) for peer in settings["load_balancer_peers"]]}
+    return Rollout(checks, peers, params["timeout"] if params["step"] == "verify" else settings["timeout"])
+
+
+def install_runtime(params: Params, runner: Runner, version: str) -> list[str]:
+    """Install containerd as cluster.yml does: with a checkpoint, probes and a rollback."""
+    package = {"name": CONTAINERD.package, "version": version}
+    steps = {
+        "packages": {"packages": [package], "hold": [CONTAINERD.package], "lock_timeout": params["timeout"]},
+        "images": {},
+        "rollout": {**params["probes"], "load_balancer": False},  # keepalived may be stopped
+    }
+    validated = ArgumentSpecValidator(options.STEPS).validate(steps).validated_parameters
+    setup = Setup(runner, KernelView(), validated, {}, check_mode=False)
+    setup.apply()
+    return setup.changes
+
+
+def update(params: Params, patch: Patch, runner: Runner) -> Result:
+    patch.begin(rollout_of(params, runner, patch.disk))
+    if params["virtual_endpoint"]:
+        failover.leave(runner, partial(probes.api_ready, params["virtual_endpoint"]))
+    try:
+        changes = patch.update(partial(install_runtime, params, runner))
+    finally:
+        if params["virtual_endpoint"]:
+            failover.rejoin(runner)
+    reboot = bool(patch.reboot_reason(bool(changes))) and not patch.no_reboot_reason()
+    if reboot and params["probes"]["api_server_peers"]:
+        Containers(runner).drain_api_server()
+    return {**changed(changes), "reboot": reboot}
+
+
+def verify(params: Params, patch: Patch, runner: Runner) -> Result:
+    patch.verify(rollout_of(params, runner, patch.disk))
+    reason = patch.manager.reboot_reason(patch.disk)
+    cause = patch.no_reboot_reason() or "check which kernel its boot loader selects"
+    return {
+        "changed": False,
+        "warnings": [f"{os.uname().nodename} still needs a reboot ({reason}): {cause}"] if reason else [],
+    }
+
+
+def run(params: Params, patch: Patch, runner: Runner, check_mode: bool) -> Result:
+    step = params["step"]
+    if params["proxy"]:
+        os.environ.update(proxy.environment(params["proxy"], patch.manager.repository_urls()))
+    if check_mode:
+        return {"changed": False, "pending": patch.plan()} if step == "plan" else {"changed": False}
+    # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until it is done.
+    with LongCommand(runner).sequence(TRANSACTION_TIMEOUT):
+        if step == "plan":
+            return {"changed": False, "pending": patch.plan()}
+        if step == "update":
+            return update(params, patch, runner)
+        if step == "verify":
+            return verify(params, patch, runner)
+        if step == "complete":
+            patch_progress.complete(patch.disk)
+        else:
+            patch_progress.end_run(patch.disk)
+    return {"changed": False}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": ["plan", "update", "verify", "complete", "end"], "required": True},
+            "containerd_version": {"type": "str", "default": ""},
+            "reboot": {"type": "str", "choices": list(REBOOT_POLICIES), "default": "needed"},
+            "controller_boot_id": {"type": "str", "default": ""},
+            "probes": {"type": "dict", "default": {}},
+            "virtual_endpoint": {"type": "str", "default": ""},
+            "timeout": {"type": "int", "default": 300},
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
+        },
+        supports_check_mode=True,
+    )
+    params, runner = module.params, SubprocessRunner()
+    socket = CONTAINERD.cri_socket if params["probes"].get("node_name") else ""
+    validation = ArgumentSpecValidator(options.ROLLOUT).validate({"cri_socket": socket, **params["probes"]})
+    if validation.error_messages:
+        module.fail_json(msg=validation.errors.msg)
+    params["probes"] = validation.validated_parameters
+    manager = Apt(runner, module.check_mode, params["timeout"], time.time())
+    patch = Patch(manager, Disk(), params["containerd_version"], params["reboot"], params["controller_boot_id"])
+    finish(module, lambda: run(params, patch, runner, module.check_mode))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,100 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_patch_plan
+short_description: Plan the order in which hosts are patched
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs on a control plane and changes nothing. Hosts that an interrupted run left out of service come first, then
+    load balancers, etcd hosts, control planes and workers. Hosts with nothing to do are left out.
+  - Fails if a node is NotReady, another control plane is in maintenance, or the drain settings forbid an eviction.
+extends_documentation_fragment:
+  - quorum.kubernetes.kube_api
+  - quorum.kubernetes.kube_api.eviction
+options:
+  hosts:
+    description:
+      - The hosts of the run. Hosts of the same kind are patched in this order.
+      - Each has its C(name), its C(node) name or an empty string, its C(roles) from M(quorum.kubernetes.cluster_plan),
+        and C(pending) from M(quorum.kubernetes.host_patch).
+    type: list
+    elements: dict
+    required: true
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing in any mode.
+  diff_mode:
+    support: none
+    description: Returns no diff.
+"""
+
+EXAMPLES = r"""
+- name: Plan the patching of one worker
+  quorum.kubernetes.kube_patch_plan:
+    hosts:
+      - name: w1
+        node: w1
+        roles: [worker]
+        pending: "{{ hostvars.w1.updates.pending }}"
+"""
+
+RETURN = r"""
+steps:
+  description: >-
+    The hosts with work left, in order. Each has the keys C(host), C(resumed), C(drain) and C(in_batch).
+  returned: success
+  type: list
+  elements: dict
+lines:
+  description: The plan as lines of text.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from collections.abc import Sequence
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.api.drain_preview import preview_drains
+from ..module_utils.api.eviction import Policy
+from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core.module import Result, finish
+from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils.kubeadm import patch_plan
+
+
+def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl) -> Result:
+    steps = patch_plan.steps(hosts, kubectl.nodes())
+    _pods, blocked = preview_drains(kubectl, {step.host.name: step.host.node for step in steps if step.drain}, policy)
+    return {
+        "changed": False,
+        "steps": [{**step._asdict(), "host": step.host.name, "in_batch": step.in_batch} for step in steps],
+        "lines": patch_plan.lines(hosts, steps, blocked),
+    }
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "hosts": {"type": "list", "elements": "dict", "required": True},
+            "empty_dir": {"type": "bool", "default": True},
+            "unmanaged": {"type": "bool", "default": False},
+            "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
+        },
+        supports_check_mode=True,
+    )
+    params = module.params
+    hosts = [patch_plan.Host(**host) for host in params["hosts"]]
+    kubectl = Kubectl(SubprocessRunner(), params["kubeconfig"])
+    finish(module, lambda: plan(hosts, Policy(params["empty_dir"], params["unmanaged"]), kubectl))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,10 @@
+---
+# quorum_host comes from the preflight role, which plans the run (see the cluster_plan module).
+patch_reboot: "{{ kube_reboot }}"
+patch_reboot_timeout: "{{ kube_reboot_timeout }}"
+patch_containerd_version: "{{ quorum_host.containerd_version | default('') or kube_containerd_version }}"
+patch_containerd_timeout: "{{ host_rollout_timeout | default(60) }}"
+patch_drain_timeout: "{{ kube_drain_timeout }}"
+patch_empty_dir: "{{ kube_drain_empty_dir }}"
+patch_unmanaged: "{{ kube_drain_unmanaged }}"
+patch_gate_timeout: 300

@@ -1,0 +1,11 @@
+---
+- name: End | Forget which hosts this run has rebooted
+  quorum.kubernetes.host_patch:
+    step: end
+
+- name: End | Release the cluster lock on all control planes
+  quorum.kubernetes.kube_lock:
+    state: absent
+  delegate_to: "{{ item }}"
+  loop: "{{ __patch_control_planes }}"
+  run_once: true

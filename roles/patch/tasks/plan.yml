@@ -1,0 +1,39 @@
+---
+- name: Plan | Find and download the updates
+  quorum.kubernetes.host_patch:
+    step: plan
+    containerd_version: "{{ __patch_containerd_version }}"
+    reboot: "{{ patch_reboot }}"
+    controller_boot_id: "{{ __patch_controller_boot_id }}"
+    timeout: "{{ patch_gate_timeout }}"
+    proxy: "{{ quorum_proxy }}"
+  register: __patch_found
+
+- name: Plan | Describe the host
+  ansible.builtin.set_fact:
+    __patch_host:
+      name: "{{ inventory_hostname }}"
+      node: "{{ quorum_host.node_name if quorum_host.is_node else '' }}"
+      roles: "{{ quorum_host.roles }}"
+      pending: "{{ __patch_found.pending }}"
+
+- name: Plan | Order the hosts and preview their drains
+  quorum.kubernetes.kube_patch_plan:
+    hosts: "{{ __patch_order | map('extract', hostvars, '__patch_host') }}"
+    empty_dir: "{{ patch_empty_dir }}"
+    unmanaged: "{{ patch_unmanaged }}"
+  delegate_to: "{{ quorum_plan.first_control_plane }}"
+  run_once: true
+  register: __patch_plan
+
+- name: Plan | Show the plan
+  ansible.builtin.debug:
+    msg: "{{ __patch_plan.lines }}"
+  run_once: true
+
+- name: Plan | Group the hosts to patch
+  ansible.builtin.add_host:
+    name: "{{ item.host }}"
+    groups: "quorum_patch_{{ 'in_batches' if item.in_batch else 'one_by_one' }}"
+  loop: "{{ __patch_plan.steps }}"
+  changed_when: false  # only changes the in-memory inventory
