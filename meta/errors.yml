@@ -989,6 +989,20 @@ The existing cluster:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
+Hooks and hosts to patch:
+  E1100:
+    title: Unknown hook point
+    explanation: >-
+      The hook would never run. The points are before_drain, after_drain, before_uncordon and after_join.
+  E1101:
+    title: A hook is not a task file
+    explanation: >-
+      Each hook is the absolute path of a YAML file on the controller that contains a list of tasks.
+  E1102:
+    title: A host to patch does not belong to a cluster
+    explanation: >-
+      patch.yml drains and verifies nodes through the API, and joins none.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1701,3 +1715,44 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+
+Patching and hooks:
+  E2800:
+    title: A node is NotReady before patching
+    explanation: >-
+      Draining another node would reduce capacity further. Repair the node, or exclude it with --limit.
+  E2801:
+    title: A control plane is in maintenance
+    explanation: >-
+      It may be powered off at any moment, so no other control plane is patched. End the maintenance first.
+  E2802:
+    title: No containerd version matches
+    explanation: >-
+      kube_containerd_version must match the installed version, or a newer one in the host's repository. patch.yml never
+      downgrades.
+  E2803:
+    title: A host did not come back from its reboot
+    explanation: >-
+      No further host is patched, and the node stays cordoned. Check its console. If it only boots slowly, raise
+      kube_reboot_timeout. The next run starts with this host.
+  E2804:
+    title: A host is unhealthy after patching
+    explanation: >-
+      No further host is patched, and the node stays cordoned. Operating system updates are not rolled back. Repair the host, or
+      raise patch_gate_timeout if it is only slow. The next run starts with this host.
+  E2805:
+    title: The virtual IP could not be handed over
+    explanation: >-
+      Patching its holder would take the API down. Check keepalived and haproxy on all load balancers.
+  E2806:
+    title: Another host of the batch failed
+    explanation: >-
+      The remaining hosts of that batch were finished, and later batches were not started.
+  E2807:
+    title: The progress file of patch.yml is corrupt
+    explanation: >-
+      It lists the health checks that passed before the host was updated. Without it, the next run records them again.
+  E2810:
+    title: A hook failed
+    explanation: >-
+      The run stops, and a drained node stays cordoned. The error of the hook's task is printed before this one.

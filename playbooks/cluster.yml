@@ -35,6 +35,9 @@
 - name: Reconfigure existing nodes and move the API endpoint
   ansible.builtin.import_playbook: steps/changes.yml
 
+- name: Schedule the hooks of new nodes
+  ansible.builtin.import_playbook: steps/before_join.yml
+
 - name: Initialize the first control plane
   hosts: "{{ groups['quorum_init'] | default([]) }}"
   gather_facts: false
@@ -110,6 +113,9 @@
 
 - name: Turn encryption at rest on or off
   ansible.builtin.import_playbook: steps/encryption.yml
+
+- name: Run the hooks of new nodes
+  ansible.builtin.import_playbook: steps/after_join.yml
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

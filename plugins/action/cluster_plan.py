@@ -38,8 +38,8 @@ class ActionModule(ControllerAction):
         }
         items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
         delegated = {str(info["item"]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
-        # Facts from hosts that --limit excludes are only usable if those hosts already form a cluster.
-        if not cluster.existing_control_planes(inventory, delegated):
+        # Facts from hosts that --limit excludes are only usable if a cluster exists.
+        if not cluster.existing_control_planes(inventory, gathered | delegated):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
         in_play = set(task_vars["ansible_play_hosts_all"])

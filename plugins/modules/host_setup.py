@@ -147,13 +147,6 @@ from ..module_utils.host.registry_access import Access
 from ..module_utils.host.setup import Setup, Steps
 
 PREVIOUS_RUN_TIMEOUT = 900
-STEP_SPECS = {
-    "packages": {"type": "dict", "options": options.PACKAGES},
-    "configurations": {**options.DICT_LIST, "options": options.CONFIGURATION},
-    "images": {"type": "dict", "options": {**options.IMAGES, "images": options.STRING_LIST}},
-    "rollout": {"type": "dict", "options": options.ROLLOUT},
-}
-"""The argument spec of each step. It is not passed to AnsibleModule, which would require documenting it again."""
 
 
 class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
@@ -166,7 +159,7 @@ class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Result:
     """Run all steps. The result has `warnings`, and `failed` and `msg` if a step fails."""
-    validation = ArgumentSpecValidator(STEP_SPECS).validate({name: params.get(name, {}) for name in STEP_SPECS})
+    validation = ArgumentSpecValidator(options.STEPS).validate({name: params.get(name, {}) for name in options.STEPS})
     if validation.error_messages:
         return {"failed": True, "msg": validation.errors.msg, "changes": [], "warnings": []}
     steps: Steps = validation.validated_parameters

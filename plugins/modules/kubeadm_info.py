@@ -180,6 +180,9 @@ host:
       description: Long-running commands of this collection that are still active after O(running_timeout).
       type: list
       elements: str
+    join_hook_pending:
+      description: Whether the C(after_join) hooks of this node failed or were interrupted.
+      type: bool
     waited:
       description: >-
         Whether the module waited for a running C(kubeadm). If so, these facts are newer than those of other hosts.

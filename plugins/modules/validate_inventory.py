@@ -37,7 +37,7 @@ options:
     type: str
     choices:
       [inventory, first_build, build, upgrade, check, backup, restore, after_restore, reset, maintenance, remove_node,
-       renew_certs, kubeconfig]
+       patch, renew_certs, kubeconfig]
     default: inventory
   warnings:
     description: Whether to print warnings too.

@@ -19,7 +19,7 @@ from ..module_utils.inventory import credentials, other_tools, own_variables, re
 from ..module_utils.inventory.model import Deferred, RawInventory
 from ..module_utils.inventory.values import Misread, as_numbers, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
-from . import addons, connection_variables, file_sources
+from . import addons, connection_variables, file_sources, hook_files
 from .ansible_types import TaskVars
 from .expressions import Expressions, has_template
 from .origins import Origins
@@ -83,6 +83,7 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
     raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
     raw.missing_files = _missing_files(raw)
     raw.sources = file_sources.read((values.get("kube_control_plane_files") for values in raw.values.values()), loader)
+    raw.sources.update(hook_files.unusable(raw.values.values(), loader))
     raw.occupied = _kubeconfig_conflicts(raw)
     if any(values.get("kube_addons") for values in raw.values.values()):
         raw.addons = addons.known()

@@ -41,6 +41,11 @@ class Context:
         """Whether the playbook only operates on an existing cluster, like backup.yml, and joins no nodes."""
         return self.purpose in (MAINTAIN, RESTORE)
 
+    @property
+    def patches(self) -> bool:
+        """Whether the playbook is patch.yml. It needs all its hosts: an update may be why one is unreachable."""
+        return self.inventory.deferred.get("operation") == "patch"
+
     @cached_property
     def plan(self) -> Plan:
         """What cluster.yml would do. Several rules read it, and computing it is expensive."""

@@ -31,7 +31,9 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             yield Finding(
                 "W1011", "", "", "is excluded by --limit and will be skipped", "include it in a later run", host
             )
-        elif context.maintains or (host in inventory.workers and host not in inventory.load_balancers):
+        elif not context.patches and (
+            context.maintains or (host in inventory.workers and host not in inventory.load_balancers)
+        ):
             fix = "run again when it is reachable, or remove it with remove_node.yml"
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:

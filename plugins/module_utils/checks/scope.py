@@ -82,7 +82,7 @@ _MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1024 E1031"
 _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
-_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name"
+_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name hooks"
 _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_service"
 
 _RESTORE = Scope(
@@ -94,7 +94,9 @@ _RESTORE = Scope(
     _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
     only_servers=True,
 )
-_OTHER_PLAYBOOK_PREFIXES = "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user"
+_OTHER_PLAYBOOK_PREFIXES = (
+    "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user reboot hooks"
+)
 _REBUILD = Scope(
     ignored_prefixes=tuple(_variables(_OTHER_PLAYBOOK_PREFIXES, "backup_fetch_directory backup_keep backup_passphrase"))
 )
@@ -132,6 +134,17 @@ SCOPES: dict[str, Scope] = {
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS),
         _variables(_DRAIN_VARIABLES, "maintenance_hosts"),
         _variables(_FACT_VARIABLES),
+    ),
+    "patch": Scope(
+        MAINTAIN,
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1102"),
+        _variables(
+            _FACT_VARIABLES,
+            _DRAIN_VARIABLES,
+            "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
+            "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",
+        ),
+        used_prefixes=("kube_reb", "kube_hook"),  # a misspelt kube_reboot: never must not result in reboots
     ),
     "remove_node": Scope(
         MAINTAIN,

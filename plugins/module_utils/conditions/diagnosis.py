@@ -9,10 +9,10 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import log_lines
-from . import api, containers, control_plane, machines, network, nodes, settings, unknown
+from . import api, containers, control_plane, machines, network, nodes, settings, unknown, updates
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown)
+_MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown, updates)
 _ALL = [one for module in _MODULES for one in module.CONDITIONS]
 #: The names of all conditions, in order of decreasing severity.
 ORDER = (
@@ -60,6 +60,8 @@ ORDER = (
     "EtcdIsSaved",  # a recent backup or snapshot exists
     "EtcdWritesFast",
     "PoliciesHold",  # NetworkPolicies are enforced
+    "NoRebootPending",
+    "ContainerdIsCurrent",
     "VersionsAgree",
     "InventoryAgrees",
     "CniIsManaged",

@@ -42,6 +42,8 @@ _PROBE_SUBJECTS = {
     "manifests": "the static pod manifests",
     "overlay": "the flannel network",
     "pod": "pod connectivity",
+    "reboot_reason": "whether a reboot is pending",
+    "runtime_versions": "the available containerd versions",
     "services": "the systemd services",
     "signing_key": "the service account signing key",
     "slow_writes": "etcd's disk latency",

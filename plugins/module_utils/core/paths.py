@@ -37,6 +37,8 @@ TOOLS = "/usr/local/lib/quorum-tools"
 RENEWAL_UNIT = "quorum-renew-certs"
 RENEWAL_TIMER = f"/etc/systemd/system/{RENEWAL_UNIT}.timer"
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
+PATCH_PROGRESS = "/var/lib/quorum/patch-progress.json"
+JOIN_HOOK_PENDING = "/var/lib/quorum-after-join.pending"
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")

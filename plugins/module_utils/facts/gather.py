@@ -98,6 +98,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
     def build() -> HostFacts:
         facts = HostFacts(
             hostname=socket.gethostname(),
+            join_hook_pending=disk.exists(paths.JOIN_HOOK_PENDING),
             epoch=time.time(),
             failed=probe.failed,
             machine=probe("machine", lambda: system.machine(disk)),

@@ -34,8 +34,10 @@ from ..host import (
     registry_mirrors,
     services,
     system,
+    updates,
     x509,
 )
+from ..host.apt_manager import Apt
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
     certificates,
@@ -103,6 +105,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     config_text = disk.read(paths.KUBELET_CONFIG)
     config = kubelet_config.parse(config_text)
     addresses = lru_cache(partial(host_addresses, runner))
+    packages = Apt(runner, check_mode=True, lock_timeout=0, now=started)
     is_node = disk.has_content(paths.KUBELET_CONFIG)
     node_probe, control_plane_probe = _only_if(is_node, probe), _only_if(on_disk.api, probe)
     etcd_probe = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
@@ -131,6 +134,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             snapshots=probe("snapshots", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("haproxy_servers", lambda: haproxy_servers(disk)),
             slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),
+            reboot_reason=probe("reboot_reason", lambda: packages.reboot_reason(disk)),
+            runtime_versions=node_probe("runtime_versions", lambda: updates.runtime_versions(packages)),
             containers=node_probe("containers", lambda: containers(runner, disk)),
             forwarding=node_probe("forwarding", lambda: forwarding(disk)),
             apparmor=node_probe(

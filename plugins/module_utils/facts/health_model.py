@@ -20,6 +20,7 @@ from ..etcd.monitoring import BackupStatus
 from ..host import overlay
 from ..host.apparmor import Exposure
 from ..host.system import DiskSpace, Machine
+from ..host.updates import RuntimeVersions
 from ..kubeadm.crashes import Containers
 from ..kubeadm.drift import Running
 from .model import KubeadmState, UnmanagedCni
@@ -173,7 +174,9 @@ class HealthFacts:
     snapshots: BackupStatus | Unknown = NOT_REPORTED
     haproxy_servers: Mapping[str, bool] | Unknown = NOT_REPORTED
     slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow
+    reboot_reason: str | Unknown = NOT_REPORTED  # "" if no reboot is pending
     # Only on nodes:
+    runtime_versions: RuntimeVersions | Unknown = NOT_REPORTED
     containers: Containers | Unknown = NOT_REPORTED
     forwarding: Mapping[str, str] | Unknown = NOT_REPORTED  # sysctls, by their path below /proc/sys/net
     apparmor: Exposure | Unknown = NOT_REPORTED

@@ -183,6 +183,7 @@ class HostFacts(KubeadmState):
     epoch: float = 0.0  # the host's clock
     asked: float = 0.0  # the controller's clock when it started the module, 0 if unknown
     waited: bool = False  # the module waited for a running kubeadm, so these facts are newer than those of other hosts
+    join_hook_pending: bool = False
     failed: Mapping[str, str] = field(default_factory=dict)
     machine: Machine | Unknown = NOT_REPORTED
     os: OperatingSystem | Unknown = NOT_REPORTED

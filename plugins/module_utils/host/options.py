@@ -96,6 +96,13 @@ ROLLOUT = {
     "load_balancer_peers": STRING_LIST,
     "timeout": {"type": "int", "default": 15},
 }
+STEPS = {
+    "packages": {"type": "dict", "options": PACKAGES},
+    "configurations": {**DICT_LIST, "options": CONFIGURATION},
+    "images": {"type": "dict", "options": {**IMAGES, "images": STRING_LIST}},
+    "rollout": {"type": "dict", "options": ROLLOUT},
+}
+"""The steps of host_setup. They are not passed to AnsibleModule, which would require documenting them again."""
 
 
 class PackageOptions(TypedDict):

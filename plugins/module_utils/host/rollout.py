@@ -80,7 +80,7 @@ class Rollout:
     def run(self, change: Change, baseline: Baseline | None = None) -> list[str]:
         """Apply and verify the change, and return warnings. On failure, roll back and raise QuorumError."""
         passing, required = baseline or self.baseline()
-        self._require_peers(passing)
+        self.require_peers(passing)
         try:
             change.apply()
             self._verify(required, self.timeout)
@@ -96,7 +96,7 @@ class Rollout:
         change.commit()
         return self.await_recovery([probe for probe in self.probes if probe.vital and probe not in required])
 
-    def _require_peers(self, passing: Sequence[Probe]) -> None:
+    def require_peers(self, passing: Sequence[Probe]) -> None:
         for name in (probe.name for probe in passing if self.peers.get(probe.name)):
             try:
                 self._wait(partial(self._peer_problems, name), self.timeout, "No other instance became healthy")

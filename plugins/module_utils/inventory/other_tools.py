@@ -110,6 +110,12 @@ FEATURES: dict[str, str] = {
         "set the component's extraVolumes in kube_cluster_configuration"
     ),
     "kubeadm_patches": "copy the patches to /etc/kubernetes/patches on the control planes",
+    "system_upgrade": "run patch.yml",
+    "system_upgrade_reboot": "set kube_reboot for patch.yml: needed (for on-upgrade), always or never",
+    "upgrade_node_confirm upgrade_node_pause_seconds": "put a pause task into the before_drain hook of kube_hooks",
+    "upgrade_node_post_upgrade_confirm upgrade_node_post_upgrade_pause_seconds": (
+        "put a pause task into the before_uncordon hook of kube_hooks"
+    ),
     "auto_renew_certificates": "run renew_certs.yml on a schedule",
     "cloud_provider external_cloud_provider": (
         "set cloud-provider to external in kube_kubelet_extra_args, and install the cloud-controller-manager"

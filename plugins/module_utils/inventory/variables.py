@@ -566,8 +566,28 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "What an upgrade does when a worker cannot be drained: stop, or continue with the other workers.",
             choices=("stop", "continue"),
         ),
-        Variable("kube_upgrade_batch", "str", "1", "Number or percentage of workers upgraded or changed at a time."),
+        Variable(
+            "kube_upgrade_batch", "str", "1", "Number or percentage of workers upgraded, patched or changed at a time."
+        ),
         Variable("kube_upgrade_snapshot", "bool", True, "Take and verify an etcd snapshot before an upgrade."),
+        Variable(
+            "kube_reboot",
+            "str",
+            "needed",
+            "When patch.yml reboots a host. `needed`: for a new kernel, or if a package requests it.",
+            scope=HOST,
+            choices=("needed", "always", "never"),
+        ),
+        Variable(
+            "kube_reboot_timeout", "int", 900, "Seconds to wait until a rebooted host is reachable.", HOST, minimum=1
+        ),
+        Variable(
+            "kube_hooks",
+            "dict",
+            {},
+            "Your task files for the points `before_drain`, `after_drain`, `before_uncordon` and `after_join`.",
+            scope=HOST,
+        ),
         Variable(
             "kube_maintenance_hosts", "str", "", "Comma-separated hosts that maintenance.yml drains.", needed_by=None
         ),

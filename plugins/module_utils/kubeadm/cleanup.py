@@ -61,6 +61,7 @@ FILES = (
     data_guard.KUBELET_DROP_IN,
     charts.CACHE_DIR,
     core_paths.HOST_CHECKPOINT,
+    core_paths.PATCH_PROGRESS,
     SAVED_PKI,
 )
 CNI_DIRECTORY = "/etc/cni/net.d"

@@ -13,7 +13,7 @@ from ..core.addresses import etcd_client_url, etcd_peer_url
 from ..etcd.release import default_version
 from ..facts.model import HostFacts
 from ..host.images import missing_images
-from ..inventory import cis
+from ..inventory import cis, hooks
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
@@ -424,6 +424,7 @@ class _Planner:
             "renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
             "replaced": self.is_build and host in self.replaced,
             "join_together": self.is_build and self._joins_in_parallel(action),
+            "join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
             "repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }
@@ -440,6 +441,10 @@ class _Planner:
             "encryption_key": is_source or host in steps["copy_to"],
             "encryption": bool(steps["finish"]) and not has_postponed_changes,
         }
+
+    def _has_pending_join_hooks(self, host: str, action: str) -> bool:
+        is_pending = action in _COMMANDS or (host in self.facts and self.facts[host].join_hook_pending)
+        return is_pending and bool(self.inventory.mapping(hooks.VARIABLE, host).get(hooks.AFTER_JOIN))
 
     def _joins_in_parallel(self, action: str) -> bool:
         """Whether the host joins at the same time as the control planes of a new cluster."""

@@ -101,6 +101,9 @@ kube_drain_unmanaged: false
 kube_drain_policy: stop
 kube_upgrade_batch: '1'
 kube_upgrade_snapshot: true
+kube_reboot: needed
+kube_reboot_timeout: 900
+kube_hooks: {}
 kube_maintenance_hosts: ''
 kube_remove_hosts: ''
 kube_renew_days: 90

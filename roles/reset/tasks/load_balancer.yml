@@ -12,5 +12,6 @@
     absent:
       - /etc/haproxy/haproxy.cfg
       - /var/lib/quorum/host-checkpoint.json  # otherwise a new cluster on this host could roll back to this checkpoint
+      - /var/lib/quorum/patch-progress.json
     unmanaged_patterns: "{{ __reset_haproxy_unmanaged_patterns }}"
     services: [{name: haproxy, state: stopped, enabled: false}]
