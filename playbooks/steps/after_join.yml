@@ -4,6 +4,7 @@
   hosts: "{{ groups['quorum_join_hooks'] | default([]) }}"
   gather_facts: false
   become: true
+  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Run the pending hooks

@@ -204,3 +204,18 @@ def test_what_a_cluster_already_runs_with_is_an_error_only_before_the_first_buil
     assert errors(running, "build") == errors(running, "upgrade") == []
     assert set(running.inventory.hosts) <= set(living().inventory.hosts)
     assert bool(report.check_inventory(running.raw, running.today, scope.INVENTORY).errors) == alone
+
+
+@pytest.mark.parametrize(
+    ("change", "codes"),
+    [
+        (WRONG_FLAG, []),
+        (value("kube_reboots", "never"), ["E0901"]),
+        (value("kube_hooks", {"pre_drain": "/a.yml"}), ["E1100"]),
+        (lambda made: (made.facts.pop("w2"), made.unreachable.add("w2")), ["E1015"]),
+    ],
+)
+def test_what_stops_patching(change: Change, codes: list[str]) -> None:
+    made = living()
+    change(made)
+    assert [finding.code for finding in run(made, "patch").errors] == codes

@@ -49,6 +49,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/files.py replace: os.replace, os.unlink",
         "module_utils/host/configuration.py configure: remove_files",
     ),
+    "The progress files of patch.yml, and the temporary directory of its check mode.": (
+        "module_utils/host/patch_progress.py complete: remove",
+        "module_utils/host/patch_progress.py end_run: remove",
+        "module_utils/host/apt_manager.py Apt._temporary_indexes: os.chmod, shutil.copytree",
+    ),
     "Files that a role names and that the change has created; and the checkpoint itself.": (
         "module_utils/host/checkpoint.py discard: remove",
         "module_utils/host/checkpoint.py restore: remove_files",
@@ -176,6 +181,10 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "backup/fetch.yml: Fetch | Make the fetched backup readable only by its owner",
         "backup/fetch.yml: Fetch | Create the directory for backups on the controller",
     ),
+    "The marker file of pending hooks.": (
+        "hooks/before_join.yml: Join | Record that the after_join hooks are pending",
+        "hooks/after_join.yml: Join | Record that the hooks have run",
+    ),
     "A temporary file that the task before has made.": (
         "backup/fetch.yml: Fetch | Copy the backup to the temporary file",
         "backup/fetch.yml: Fetch | Remove the temporary file",
@@ -232,6 +241,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "control_plane/join_control_plane.yml: "
         "Join | Remove the stale etcd member left by an interrupted join or a lost disk",
         "preflight/unlock.yml: Release the lock",
+        "patch/end.yml: End | Release the cluster lock on all control planes",
         "remove_node/main.yml: Delete the Node object",
         "remove_node/main.yml: Remove the etcd member",
     ),

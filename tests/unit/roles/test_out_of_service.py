@@ -85,7 +85,7 @@ work = pytest.mark.parametrize("name", WORK)
 def run(tmp_path: Path) -> Run:
     """Run one of WORK with other variables, or with a call that fails; return the calls and what Ansible printed."""
     collection = tmp_path / "ansible_collections" / "quorum" / "kubernetes"
-    for role in ("control_plane", "decisions", "renew_certs", "upgrade"):
+    for role in ("control_plane", "decisions", "hooks", "renew_certs", "upgrade"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     (collection / "roles/upgrade/tasks/kubelet.yml").write_text("- quorum.kubernetes.new_kubelet:\n")
     (collection / "plugins" / "modules").mkdir(parents=True)
@@ -238,3 +238,14 @@ def test_the_way_out_and_back_is_written_once() -> None:
         "control_plane/leave.yml",
         "control_plane/come_back.yml",
     }
+
+
+def test_a_failed_hook_keeps_the_cordon_but_not_the_api_server_out_of_service(run: Run, tmp_path: Path) -> None:
+    hook = tmp_path / "hook.yml"
+    hook.write_text("- quorum.kubernetes.kubeadm_config: {state: '{{ hooks_point }}'}\n")
+    points = ("before_drain", "after_drain", "before_uncordon")
+    before, after, last = (f"kubeadm_config {point}" for point in points)
+    calls, told = run("upgrade", fails=last, kube_hooks=dict.fromkeys(points, str(hook)))
+    steps = WORK["upgrade"][3]
+    assert calls == [before, *LEAVE, *steps[:2], after, *steps[2:], last, *BACK]
+    assert "E2810" in told

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import HOST_CHECKPOINT
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import HOST_CHECKPOINT, PATCH_PROGRESS
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_removal
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
@@ -137,7 +137,11 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     assert [service["name"] for one in asked for service in one["services"]] == programs
     for one, program in zip(asked, programs):
         assert [file["path"] for file in render("reset", one["unmanaged_patterns"].strip("{} "))] == one["absent"][:1]
-        assert all(path.startswith(f"/etc/{program}/") for path in one["absent"] if path != HOST_CHECKPOINT)
+        assert all(
+            path.startswith(f"/etc/{program}/")
+            for path in one["absent"]
+            if path not in (HOST_CHECKPOINT, PATCH_PROGRESS)
+        )
 
 
 def test_the_kubeconfig_goes_with_the_whole_cluster_only_and_never_a_folder(tmp_path: Path) -> None:
@@ -149,7 +153,11 @@ def test_the_kubeconfig_goes_with_the_whole_cluster_only_and_never_a_folder(tmp_
     (tmp_path / "config").touch()
     assert render("reset", is_file, reset_kubeconfig_path=str(tmp_path / "config")) is True
     assert render("reset", is_file, reset_kubeconfig_path=str(tmp_path)) is False
-    removal = [task for task in tasks_in(load(ROOT / "roles/remove_node/tasks/main.yml")) if "vars" in task]
+    removal = [
+        task
+        for task in tasks_in(load(ROOT / "roles/remove_node/tasks/main.yml"))
+        if "ansible.builtin.include_role" in task
+    ]
     assert [task["vars"]["reset_kubeconfig"] for task in removal] == [False]
 
 
@@ -169,7 +177,11 @@ def test_a_host_whose_reset_is_refused_keeps_its_load_balancer_and_its_timer() -
 def test_a_control_plane_that_leaves_keeps_no_key_to_external_etcd(
     kind: str, local_etcd: bool, has_certificate: bool
 ) -> None:
-    (asked,) = [task["vars"] for task in load(ROOT / "roles/remove_node/tasks/main.yml") if "vars" in task]
+    (asked,) = [
+        task["vars"]
+        for task in load(ROOT / "roles/remove_node/tasks/main.yml")
+        if "ansible.builtin.include_role" in task
+    ]
     removals = {"h1": {"kind": kind}}
     given = {"hostvars": {"h1": {"__remove_node_plan": {"removals": removals}}}, "remove_node_local_etcd": local_etcd}
     assert render("remove_node", asked["reset_etcd"].strip("{} "), **given) is has_certificate

@@ -11,10 +11,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     nodes,
     settings,
     unknown,
+    updates,
 )
 
 CASES = tuple(
     case
-    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown)
+    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown, updates)
     for case in file.CASES
 )

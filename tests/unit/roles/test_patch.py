@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Ansible runs the plays of patch.yml with a real plan. Modules are replaced by one that logs its calls."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+
+from tools.collection_link import ROOT
+
+ACTION = """
+import json
+from ansible.plugins.action import ActionBase
+
+class ActionModule(ActionBase):
+    def run(self, tmp=None, task_vars=None):
+        args, host = self._task.args, task_vars["inventory_hostname"]
+        words = [host, self._task.action.split(".")[-1], args.get("state"), args.get("step")]
+        call = " ".join(word for word in words if isinstance(word, str))
+        with open(task_vars["log"], "a") as log:
+            print(json.dumps([call, {**args, "on": self._task.delegate_to or host}]), file=log)
+        steps = [
+            {"host": one["name"], "resumed": False, "drain": bool(one["node"]), "in_batch": one["roles"] == ["worker"]}
+            for one in args.get("hosts", ())
+        ]
+        failed = call == task_vars["fails"]
+        return dict(failed=failed, changed=not failed, msg="", pending={}, reboot=True, steps=steps, lines=[], nodes=[])
+"""
+MODULES = "api_server_info etcd_info etcd_member host_patch kube_drain kube_health kube_lock kube_patch_plan"
+Calls = list[tuple[str, dict[str, Any]]]
+Run = Callable[..., tuple[Calls, str]]
+
+
+@pytest.fixture
+def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
+    collection = tmp_path / "ansible_collections/quorum/kubernetes"
+    for role in ("control_plane", "decisions", "hooks", "patch"):
+        shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
+    reboot = collection / "roles/patch/tasks/reboot.yml"
+    reboot.write_text(reboot.read_text().replace("ansible.builtin.reboot", "quorum.kubernetes.reboot"))
+    (collection / "plugins/action").mkdir(parents=True)
+    for module in (*MODULES.split(), "load_balancer_server", "reboot"):
+        (collection / f"plugins/action/{module}.py").write_text(ACTION)
+    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(tmp_path))
+
+    def run_it(cluster: World, limit: str, fails: str = "", **more: object) -> tuple[Calls, str]:
+        plan, log = cluster.plan(), tmp_path / "calls"
+        variables = {"quorum_plan": plan, "log": str(log), "fails": fails, "ansible_connection": "local", **more}
+        inventory = {
+            "quorum_planned": {
+                "hosts": {name: {"quorum_host": one} for name, one in plan["hosts"].items()},
+                "vars": variables,
+            },
+            "kube_control_plane": {"hosts": {"cp1": {}}},
+        }
+        plays = [play for play in load(ROOT / "playbooks/patch.yml") if "hosts" in play]
+        done = run_plays(plays, inventory, tmp_path, f"--limit={limit}")
+        assert bool(done.returncode) == bool(fails), done.stdout + done.stderr
+        return [tuple(json.loads(line)) for line in log.read_text().splitlines()], done.stdout
+
+    return run_it
+
+
+def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None:
+    calls, _output = run(living(world(1, 1).group("etcd", "e1", "e2", "e3")), "e2")
+    steps = ["etcd_info", "host_patch update", "etcd_info", "etcd_member follower", "reboot", "etcd_info"]
+    assert [call for call, _args in calls[3:9]] == [f"e2 {step}" for step in steps]
+    quorum = calls[5][1]
+    assert (quorum["step"], quorum["on"], len(quorum["endpoints"])) == ({"action": "restart", "member": "e2"}, "e2", 3)
+    assert calls[4][1]["containerd_version"] == ""
+
+
+def test_a_control_plane_leaves_the_reachable_local_load_balancers(run: Run) -> None:
+    cluster = living(world())
+    del cluster.facts["w2"]
+    calls, _output = run(cluster, "cp2")
+    for state in ("drained", "ready"):
+        hosts = [args["on"] for call, args in calls if call == f"cp2 load_balancer_server {state}"]
+        assert hosts == ["cp1", "cp2", "cp3", "w1"]
+    assert [args["on"] for call, args in calls if call == "cp2 kube_lock"] == ["cp1", "cp2", "cp3", "cp2"]
+
+
+def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Run) -> None:
+    calls, output = run(living(world(1, 3)), "w*", fails="w1 reboot", kube_upgrade_batch=2)
+    names = [call for call, _args in calls]
+    assert [name for name in names if "schedulable" in name] == ["w2 kube_drain schedulable"]
+    assert [name for name in names if name.startswith("w3")] == ["w3 host_patch plan"]
+    assert "E2803 w1" in output
+
+
+@pytest.mark.parametrize("fails", ["cp1 etcd_info", "cp1 kube_drain drained"])
+def test_nothing_follows_a_refused_quorum_or_a_failed_drain(run: Run, fails: str) -> None:
+    calls, _output = run(living(), "cp1,w1", fails=fails)
+    assert calls[-1][0] == fails
