@@ -48,6 +48,7 @@ LONG = {
         "one control plane becomes three behind load balancers, and the virtual IP changes, under load",
         40,
     ),
+    "patch": ("all hosts are patched and rebooted under load, and every playbook runs the user's hooks", 50),
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),
@@ -60,7 +61,7 @@ LONG = {
 
 #: Those on virtual machines, which begin with their group.
 MACHINES = {
-    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
+    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a kernel update and a reboot", 75),
     "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after a reboot", 90),
     "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }

@@ -585,7 +585,8 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_hooks",
             "dict",
             {},
-            "Your task files for the points `before_drain`, `after_drain`, `before_uncordon` and `after_join`.",
+            "Your task files for the points `before_drain`, `after_drain`, `before_uncordon` and `after_join`, "
+            "such as `{before_drain: /srv/hooks/silence.yml}`.",
             scope=HOST,
         ),
         Variable(
