@@ -988,16 +988,20 @@ The existing cluster:
   W1097:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
-Packages, runtimes and kubelet settings of nodes:
-  E1170:
-    title: Invalid entry in kube_host_packages
-    explanation: Each entry is one package name without a version. Kubernetes and containerd have their own variables.
-  E1171:
-    title: Invalid runtime in kube_runtimes
-    explanation: The name is a DNS label other than `runc`. The keys `binary`, `type` and `options` are optional.
-  E1172:
-    title: A kubelet setting cannot differ between nodes
-    explanation: kubeadm or the playbooks rely on one value for the whole cluster. Set it in `kube_kubelet_config`.
+
+Hooks and hosts to patch:
+  E1100:
+    title: Unknown hook point
+    explanation: >-
+      The hook would never run. The points are before_drain, after_drain, before_uncordon and after_join.
+  E1101:
+    title: A hook is not a task file
+    explanation: >-
+      Each hook is the absolute path of a YAML file on the controller that contains a list of tasks.
+  E1102:
+    title: A host to patch does not belong to a cluster
+    explanation: >-
+      patch.yml drains and verifies nodes through the API, and joins none.
 
 etcd's quota, and metrics:
   E1120:
@@ -1013,21 +1017,56 @@ etcd's quota, and metrics:
     title: kube_metrics overrides the hardening profile
     explanation: See [what it exposes](monitoring.md#what-it-exposes).
 
-Before a key rotation:
-  E1220:
-    title: Unknown key in kube_rotate
+DNS settings, manifests and cloud provider:
+  E1140:
+    title: A name server for CoreDNS is invalid
     explanation: >-
-      The keys are `encryption-key`, `service-account-key`, `ca`, `etcd-ca` and `front-proxy-ca`. `all` selects those that the
-      cluster has.
-  E1221:
-    title: The confirmation names another cluster
+      CoreDNS needs IP addresses that pods can reach. Write an IPv6 address with a port as `[fd00::53]:5353`.
+  E1141:
+    title: A stub zone or a static host is invalid
     explanation: >-
-      `kube_confirm_rotate` must equal `kube_cluster_name`, so that a command cannot finish the rotation of the wrong cluster.
-  E1222:
-    title: A key rotation is in progress
+      The keys are DNS names without wildcards. A stub zone must not contain the cluster domain.
+  E1142:
+    title: The resources of CoreDNS are invalid
     explanation: >-
-      kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
-      upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+      They are merged into kubeadm's, which request 100m CPU and 70Mi of memory, and limit memory to 170Mi.
+  E1143:
+    title: DNS settings exclude each other
+    explanation: >-
+      `kube_dns_corefile` replaces the generated Corefile, and `dns.disabled` leaves CoreDNS to you.
+  W1144:
+    title: A CoreDNS setting was changed manually
+    explanation: >-
+      The value in the cluster is neither kubeadm's default nor what the collection last applied. It is kept.
+  W1145:
+    title: Another tool manages CoreDNS
+    explanation: >-
+      Its Deployment has the label `app.kubernetes.io/managed-by`, or does not have kubeadm's layout.
+  W1146:
+    title: The upgrade resets the upstream server of CoreDNS
+    explanation: >-
+      kubeadm replaces a Corefile that differs from an older default only in its upstream server.
+  E1150:
+    title: A file in kube_manifests cannot be used
+    explanation: >-
+      Each object needs `apiVersion`, `kind` and `metadata.name`. Render Helm charts and kustomizations to a file first.
+  W1151:
+    title: A node joined without the cloud provider
+    explanation: >-
+      The node gets the kubelet flag, but no provider ID. A cloud-controller-manager may delete a NotReady Node whose instance
+      it cannot find.
+
+Packages, runtimes and kubelet settings of nodes:
+  E1170:
+    title: Invalid entry in kube_host_packages
+    explanation: Each entry is one package name without a version. Kubernetes and containerd have their own variables.
+  E1171:
+    title: Invalid runtime in kube_runtimes
+    explanation: The name is a DNS label other than `runc`. The keys `binary`, `type` and `options` are optional.
+  E1172:
+    title: A kubelet setting cannot differ between nodes
+    explanation: kubeadm or the playbooks rely on one value for the whole cluster. Set it in `kube_kubelet_config`.
+
 Certificate authorities:
   E1200:
     title: A certificate authority in the inventory is malformed
@@ -1070,58 +1109,22 @@ Certificate authorities:
     title: The CA has no key
     explanation: >-
       The playbook continues, but the work that needs the key is left to your PKI.
-DNS settings, manifests and cloud provider:
-  E1140:
-    title: A name server for CoreDNS is invalid
-    explanation: >-
-      CoreDNS needs IP addresses that pods can reach. Write an IPv6 address with a port as `[fd00::53]:5353`.
-  E1141:
-    title: A stub zone or a static host is invalid
-    explanation: >-
-      The keys are DNS names without wildcards. A stub zone must not contain the cluster domain.
-  E1142:
-    title: The resources of CoreDNS are invalid
-    explanation: >-
-      They are merged into kubeadm's, which request 100m CPU and 70Mi of memory, and limit memory to 170Mi.
-  E1143:
-    title: DNS settings exclude each other
-    explanation: >-
-      `kube_dns_corefile` replaces the generated Corefile, and `dns.disabled` leaves CoreDNS to you.
-  W1144:
-    title: A CoreDNS setting was changed manually
-    explanation: >-
-      The value in the cluster is neither kubeadm's default nor what the collection last applied. It is kept.
-  W1145:
-    title: Another tool manages CoreDNS
-    explanation: >-
-      Its Deployment has the label `app.kubernetes.io/managed-by`, or does not have kubeadm's layout.
-  W1146:
-    title: The upgrade resets the upstream server of CoreDNS
-    explanation: >-
-      kubeadm replaces a Corefile that differs from an older default only in its upstream server.
-  E1150:
-    title: A file in kube_manifests cannot be used
-    explanation: >-
-      Each object needs `apiVersion`, `kind` and `metadata.name`. Render Helm charts and kustomizations to a file first.
-  W1151:
-    title: A node joined without the cloud provider
-    explanation: >-
-      The node gets the kubelet flag, but no provider ID. A cloud-controller-manager may delete a NotReady Node whose instance
-      it cannot find.
 
-Hooks and hosts to patch:
-  E1100:
-    title: Unknown hook point
+Before a key rotation:
+  E1220:
+    title: Unknown key in kube_rotate
     explanation: >-
-      The hook would never run. The points are before_drain, after_drain, before_uncordon and after_join.
-  E1101:
-    title: A hook is not a task file
+      The keys are `encryption-key`, `service-account-key`, `ca`, `etcd-ca` and `front-proxy-ca`. `all` selects those that the
+      cluster has.
+  E1221:
+    title: The confirmation names another cluster
     explanation: >-
-      Each hook is the absolute path of a YAML file on the controller that contains a list of tasks.
-  E1102:
-    title: A host to patch does not belong to a cluster
+      `kube_confirm_rotate` must equal `kube_cluster_name`, so that a command cannot finish the rotation of the wrong cluster.
+  E1222:
+    title: A key rotation is in progress
     explanation: >-
-      patch.yml drains and verifies nodes through the API, and joins none.
+      kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
+      upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
 
 The API server and kubectl:
   E2011:
@@ -1836,6 +1839,47 @@ Rollouts of DaemonSets and Deployments:
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
 
+Patching and hooks:
+  E2800:
+    title: A node is NotReady before patching
+    explanation: >-
+      Draining another node would reduce capacity further. Repair the node, or exclude it with --limit.
+  E2801:
+    title: A control plane is in maintenance
+    explanation: >-
+      It may be powered off at any moment, so no other control plane is patched. End the maintenance first.
+  E2802:
+    title: No containerd version matches
+    explanation: >-
+      kube_containerd_version must match the installed version, or a newer one in the host's repository. patch.yml never
+      downgrades.
+  E2803:
+    title: A host did not come back from its reboot
+    explanation: >-
+      No further host is patched, and the node stays cordoned. Check its console. If it only boots slowly, raise
+      kube_reboot_timeout. The next run starts with this host.
+  E2804:
+    title: A host is unhealthy after patching
+    explanation: >-
+      No further host is patched, and the node stays cordoned. Operating system updates are not rolled back. Repair the host, or
+      raise patch_gate_timeout if it is only slow. The next run starts with this host.
+  E2805:
+    title: The virtual IP could not be handed over
+    explanation: >-
+      Patching its holder would take the API down. Check keepalived and haproxy on all load balancers.
+  E2806:
+    title: Another host of the batch failed
+    explanation: >-
+      The remaining hosts of that batch were finished, and later batches were not started.
+  E2807:
+    title: The progress file of patch.yml is corrupt
+    explanation: >-
+      It lists the health checks that passed before the host was updated. Without it, the next run records them again.
+  E2810:
+    title: A hook failed
+    explanation: >-
+      The run stops, and a drained node stays cordoned. The error of the hook's task is printed before this one.
+
 Defragmenting etcd:
   E2840:
     title: etcd is still full after defragmentation
@@ -1851,6 +1895,63 @@ Defragmenting etcd:
   W2843:
     title: An unmanaged etcd may still contain unencrypted Secrets
     explanation: Compaction affects all clients of an etcd cluster, so it is left to you.
+
+Applying DNS settings and manifests:
+  E2860:
+    title: The new DNS settings failed in a canary pod
+    explanation: >-
+      CoreDNS was not changed. The pod did not start, did not resolve a Service name, or got no answer from a new name server.
+  E2861:
+    title: The rollout of CoreDNS failed and was rolled back
+    explanation: >-
+      The previous settings are in effect. Correct the variable and run again.
+  E2862:
+    title: The rollback of CoreDNS failed
+    explanation: >-
+      The next run restores the previous settings first. Run check.yml to find out why the pods do not start.
+  E2865:
+    title: A file in kube_manifests could not be applied
+    explanation: >-
+      Objects that were applied stay, and the next run applies the file again. To see a hidden error, pass the file to
+      `kubectl apply --server-side --dry-run=server`.
+  E2866:
+    title: A manifest conflicts with a change in the cluster
+    explanation: >-
+      Another field manager has set a different value. That object was not changed.
+  W2867:
+    title: Objects that Argo CD or Flux manages were skipped
+    explanation: >-
+      The controller would revert the change, so make it in the Git repository.
+  E2870:
+    title: No cloud-controller-manager has initialized the nodes
+    explanation: >-
+      Ordinary pods, including CoreDNS, cannot run on these nodes. The admin kubeconfig has already been saved.
+
+Runtimes, time synchronization and inotify limits:
+  E2880:
+    title: An additional container runtime does not work
+    explanation: >-
+      Its binary is missing, or it cannot start a pod sandbox. A running node is rolled back, and a new host does not join. Install
+      the runtime, or correct `kube_runtimes`.
+  W2881:
+    title: Time synchronization or the inotify limits could not be set up
+    explanation: >-
+      The run continues, and the next one tries again. On an air-gapped site, add chrony to the mirror, or set
+      `kube_time_sync` to false.
+
+Restores across a key rotation:
+  W2900:
+    title: The restore brings back old keys
+    explanation: >-
+      The data in the backup depends on them. If they were rotated because they had leaked, rotate them again at once.
+  E2901:
+    title: The backup lacks keys that the restore needs
+    explanation: >-
+      A snapshot, or the data of a running etcd, needs a backup with the same CA and encryption key. Nothing was changed.
+  E2902:
+    title: A certificate could not be reissued by the restored CA
+    explanation: >-
+      Resolve the reported cause, then run restore.yml again.
 
 Rotating keys:
   E2910:
@@ -1908,97 +2009,3 @@ Rotating keys:
     explanation: >-
       A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
       keys.
-Restores across a key rotation:
-  W2900:
-    title: The restore brings back old keys
-    explanation: >-
-      The data in the backup depends on them. If they were rotated because they had leaked, rotate them again at once.
-  E2901:
-    title: The backup lacks keys that the restore needs
-    explanation: >-
-      A snapshot, or the data of a running etcd, needs a backup with the same CA and encryption key. Nothing was changed.
-  E2902:
-    title: A certificate could not be reissued by the restored CA
-    explanation: >-
-      Resolve the reported cause, then run restore.yml again.
-Applying DNS settings and manifests:
-  E2860:
-    title: The new DNS settings failed in a canary pod
-    explanation: >-
-      CoreDNS was not changed. The pod did not start, did not resolve a Service name, or got no answer from a new name server.
-  E2861:
-    title: The rollout of CoreDNS failed and was rolled back
-    explanation: >-
-      The previous settings are in effect. Correct the variable and run again.
-  E2862:
-    title: The rollback of CoreDNS failed
-    explanation: >-
-      The next run restores the previous settings first. Run check.yml to find out why the pods do not start.
-  E2865:
-    title: A file in kube_manifests could not be applied
-    explanation: >-
-      Objects that were applied stay, and the next run applies the file again. To see a hidden error, pass the file to
-      `kubectl apply --server-side --dry-run=server`.
-  E2866:
-    title: A manifest conflicts with a change in the cluster
-    explanation: >-
-      Another field manager has set a different value. That object was not changed.
-  W2867:
-    title: Objects that Argo CD or Flux manages were skipped
-    explanation: >-
-      The controller would revert the change, so make it in the Git repository.
-  E2870:
-    title: No cloud-controller-manager has initialized the nodes
-    explanation: >-
-      Ordinary pods, including CoreDNS, cannot run on these nodes. The admin kubeconfig has already been saved.
-Runtimes, time synchronization and inotify limits:
-  E2880:
-    title: An additional container runtime does not work
-    explanation: >-
-      Its binary is missing, or it cannot start a pod sandbox. A running node is rolled back, and a new host does not join. Install
-      the runtime, or correct `kube_runtimes`.
-  W2881:
-    title: Time synchronization or the inotify limits could not be set up
-    explanation: >-
-      The run continues, and the next one tries again. On an air-gapped site, add chrony to the mirror, or set
-      `kube_time_sync` to false.
-Patching and hooks:
-  E2800:
-    title: A node is NotReady before patching
-    explanation: >-
-      Draining another node would reduce capacity further. Repair the node, or exclude it with --limit.
-  E2801:
-    title: A control plane is in maintenance
-    explanation: >-
-      It may be powered off at any moment, so no other control plane is patched. End the maintenance first.
-  E2802:
-    title: No containerd version matches
-    explanation: >-
-      kube_containerd_version must match the installed version, or a newer one in the host's repository. patch.yml never
-      downgrades.
-  E2803:
-    title: A host did not come back from its reboot
-    explanation: >-
-      No further host is patched, and the node stays cordoned. Check its console. If it only boots slowly, raise
-      kube_reboot_timeout. The next run starts with this host.
-  E2804:
-    title: A host is unhealthy after patching
-    explanation: >-
-      No further host is patched, and the node stays cordoned. Operating system updates are not rolled back. Repair the host, or
-      raise patch_gate_timeout if it is only slow. The next run starts with this host.
-  E2805:
-    title: The virtual IP could not be handed over
-    explanation: >-
-      Patching its holder would take the API down. Check keepalived and haproxy on all load balancers.
-  E2806:
-    title: Another host of the batch failed
-    explanation: >-
-      The remaining hosts of that batch were finished, and later batches were not started.
-  E2807:
-    title: The progress file of patch.yml is corrupt
-    explanation: >-
-      It lists the health checks that passed before the host was updated. Without it, the next run records them again.
-  E2810:
-    title: A hook failed
-    explanation: >-
-      The run stops, and a drained node stays cordoned. The error of the hook's task is printed before this one.

@@ -59,6 +59,12 @@
   vars:
     __stage: switch
 
+- name: Back up the cluster with both keys, because the pause may be long
+  ansible.builtin.import_playbook: steps/backup.yml
+  vars:
+    __next_stage: *next_stage
+    __skip_backup: "{{ __next_stage | default('') != 'pause' }}"
+
 - name: List what depends on the old keys, unless the rotation is confirmed
   ansible.builtin.import_playbook: steps/rotation_stage.yml
   vars:

@@ -31,12 +31,14 @@ class ActionModule(ControllerAction):
             )
             for host, request in registered(task_vars, "__rotate_request", "request")
         }
+        # The control planes judge whether a certificate is valid yet, so the controller's clock must not matter.
+        now = min(one.request.now for one in applicants.values() if one.is_control_plane)
         try:
             entries = {
                 name: authority.normalize(entry) for name, entry in inventory.mapping(authority.VARIABLE).items()
             }
             supplied = {name: Pair(entry.certificate, entry.key) for name, entry in entries.items()}
-            issued = new_keys.issue(applicants, supplied, datetime.now(UTC))
+            issued = new_keys.issue(applicants, supplied, datetime.fromtimestamp(now, UTC))
         except QuorumError as error:
             return {"failed": True, "msg": str(error), "code": error.code}
         as_json = {host: {name: list(pair) for name, pair in pairs.items()} for host, pairs in issued.items()}

@@ -20,8 +20,7 @@ from ..module_utils.inventory import credentials, other_tools, own_variables, re
 from ..module_utils.inventory.model import Deferred, RawInventory
 from ..module_utils.inventory.values import Misread, as_numbers, show
 from ..module_utils.inventory.variables import VARIABLES, default_of
-from . import addons, connection_variables, file_sources, manifest_files
-from . import addons, connection_variables, file_sources, hook_files
+from . import addons, connection_variables, file_sources, hook_files, manifest_files
 from .ansible_types import TaskVars
 from .expressions import Expressions, has_template
 from .origins import Origins

@@ -92,14 +92,12 @@ StateDetail = TypedDict("StateDetail", {"reason": str, "message": str, "exitCode
 State = TypedDict("State", {"waiting": StateDetail, "running": StateDetail, "terminated": StateDetail}, total=False)
 
 
-NameReference = TypedDict("NameReference", {"name": str}, total=False)
-Projection = TypedDict("Projection", {"configMap": NameReference, "serviceAccountToken": object}, total=False)
+Projection = TypedDict("Projection", {"configMap": ConfigMapVolume, "serviceAccountToken": object}, total=False)
 Projected = TypedDict("Projected", {"sources": list[Projection]}, total=False)
 
 
 class Volume(TypedDict, total=False):
     name: str
-    configMap: NameReference
     projected: Projected
     hostPath: HostPath
     emptyDir: object

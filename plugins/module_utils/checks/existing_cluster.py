@@ -109,13 +109,13 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
     reference = _reference_control_plane(context)
     if reference is None and context.maintains:
         return
-    # restore.yml gives all hosts one CA again, after an interrupted rotation or restore.
-    is_restore = context.purpose == RESTORE
-    restorable = authorities.related(context.facts, reference.ca_sha256) if reference and is_restore else []
+    # Hosts differ during a rotation. restore.yml gives them one CA again, also after an interrupted restore.
+    may_differ = context.purpose == RESTORE or any(facts.rotation for facts in context.facts.values())
+    related = authorities.related(context.facts, reference.ca_sha256) if reference and may_differ else []
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):
             continue
-        if facts.ca_sha256 in restorable:
+        if facts.ca_sha256 in related:
             continue
         if reference is None:
             problem = (

@@ -159,7 +159,7 @@ SCOPES: dict[str, Scope] = {
             _FACT_VARIABLES,
             _DRAIN_VARIABLES,
             "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
-            "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",
+            "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
         ),
         used_prefixes=("kube_reb", "kube_hook"),  # a misspelt kube_reboot: never must not result in reboots
     ),
@@ -175,7 +175,7 @@ SCOPES: dict[str, Scope] = {
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1222"),
         _variables(
             _FACT_VARIABLES,
-            "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints",
+            "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
             "network_plugin",
         ),
     ),

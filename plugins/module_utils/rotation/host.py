@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import hashlib
+import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -37,6 +38,7 @@ class Request:
     current: Mapping[str, str]
     public_keys: Mapping[str, str]
     has_private: Sequence[str]
+    now: float  # the host's clock
 
 
 def fingerprint(public: str) -> str:
@@ -82,6 +84,7 @@ class Host:
             current={name: pair.public for name, pair in old.items()},
             public_keys={name: pair.public for name, pair in new.items()},
             has_private=[name for name in names if name in old and old[name].private],
+            now=time.time(),
         )
 
     def prepare(self, journal: stages.Journal, issued: Mapping[str, Pair]) -> None:
@@ -108,7 +111,7 @@ class Host:
         desired = layout.desired_files(self.disk, target, self._with_kubelet_renewals(kept), dropped)
         files = {path: text for path, text in desired.items() if text != self.disk.read(path)}
         previous = {path: self.disk.read(path) for path in reversed(list(files)) if self.disk.exists(path)}
-        is_untouched = not files and not journal.interrupted and stage != stages.SERVE
+        is_untouched = not files and not journal.interrupted and stage not in (stages.SWITCH, stages.SERVE)
         restarts = [] if is_untouched else stages.restarts(journal.names, stage, layout.components(self.disk))
         self._store.record(replace(journal, interrupted=True))
         self._store.write(files)

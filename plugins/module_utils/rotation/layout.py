@@ -34,14 +34,19 @@ SIGNER = f"{paths.ROTATION}/signer.crt"
 _SIGNER_FLAG = "--cluster-signing-cert-file="
 _CONTROLLER_MANAGER = paths.manifest(stages.CONTROLLER_MANAGER)
 
-# The flags that must point at a key's public or private file.
+# The flags that must point at the public or private file of a key or certificate.
 _FLAGS = (
-    (CA, "public", "client-ca-file root-ca-file cluster-signing-cert-file"),
+    (CA, "public", "client-ca-file root-ca-file cluster-signing-cert-file kubelet-certificate-authority"),
     (CA, "private", "cluster-signing-key-file"),
     (ETCD_CA, "public", "etcd-cafile trusted-ca-file peer-trusted-ca-file"),
     (FRONT_PROXY_CA, "public", "requestheader-client-ca-file"),
     (SERVICE_ACCOUNT, "public", "service-account-key-file"),
     (SERVICE_ACCOUNT, "private", "service-account-signing-key-file service-account-private-key-file"),
+    ("apiserver-kubelet-client", "public", "kubelet-client-certificate"),
+    ("apiserver-etcd-client", "public", "etcd-certfile"),
+    ("front-proxy-client", "public", "proxy-client-cert-file"),
+    ("etcd-server", "public", "cert-file"),
+    ("etcd-peer", "public", "peer-cert-file"),
     (ENCRYPTION, "private", "encryption-provider-config"),
 )
 
@@ -110,7 +115,7 @@ def obstacles(disk: Disk) -> Iterator[tuple[str, str]]:
         flags = pod_manifest.flags(disk.read(paths.manifest(component)))
         for name, part, flag in ((name, part, flag) for name, part, names in _FLAGS for flag in names.split()):
             if name in found and flags.get(flag) not in (None, getattr(found[name], part)):
-                yield name, f"{component} has the custom flag --{flag}={flags[flag]}"
+                yield ISSUERS.get(name, name), f"{component} has the custom flag --{flag}={flags[flag]}"
     for name in (SERVICE_ACCOUNT, *stages.AUTHORITIES):
         if name in found and len(x509.pem_blocks(disk.read(found[name].public))) != 1:
             yield name, f"{found[name].public} must contain exactly one PEM block"

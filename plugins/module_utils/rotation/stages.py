@@ -97,7 +97,8 @@ def restarts(names: Collection[str], stage: str, components: Collection[str]) ->
     readers = {reader for name in names for reader in _READERS[name]}
     by_stage = {
         TRUST: readers,
-        SWITCH: readers - {ETCD},  # etcd rereads its own certificates at each handshake
+        # etcd rereads its own certificates at each handshake. Pods need a minute to notice their renewed tokens.
+        SWITCH: readers - {ETCD} | ({KUBELET} if SERVICE_ACCOUNT in names else set()),
         SERVE: {KUBELET},  # this also renews the token files of all pods; API servers reload their certificate
         DISTRUST: readers,
     }
