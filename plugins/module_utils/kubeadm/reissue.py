@@ -57,17 +57,15 @@ def replace_certificate(disk: Disk, path: str, certificate: str) -> None:
     """Replace what `certificate_in` returns."""
     path = _holder(disk, path)
     text = disk.read(path)
-    if embedded := kubeconfigs.certificate_data(text):
-        write(disk, path, text.replace(embedded, _encoded(certificate)))
+    if kubeconfigs.certificate_data(text):
+        write(disk, path, kubeconfigs.with_data(text, {"client-certificate-data": certificate}))
     else:
         write(disk, path, text.replace(certificate_in(disk, path).strip(), certificate.strip()))
 
 
 def replace_ca(disk: Disk, path: str, ca: str) -> bool:
     """Replace the CA that a kubeconfig embeds. Return whether the file changed."""
-    text = disk.read(path)
-    embedded = kubeconfigs.ca_data(text)
-    return bool(embedded) and write(disk, path, text.replace(embedded, _encoded(ca)))
+    return write(disk, path, kubeconfigs.with_data(disk.read(path), {"certificate-authority-data": ca}))
 
 
 def write(disk: Disk, path: str, text: str) -> bool:
@@ -92,7 +90,3 @@ def _x509(runner: Runner, pem: str, *options: str) -> str:
 
 def _holder(disk: Disk, path: str) -> str:
     return kubeconfigs.certificate_path(disk.read(path)) or path
-
-
-def _encoded(pem: str) -> str:
-    return base64.b64encode(pem.encode()).decode()

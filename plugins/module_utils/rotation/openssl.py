@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from ..core.runner import Runner, run_checked
 from ..host import x509
+from ..kubeadm import reissue
 from ..kubeadm.command import private_file
 from .layout import Pair
 
@@ -35,12 +36,9 @@ class OpenSsl:
 
     def is_issued_by(self, certificate: str, ca: str) -> bool:
         """Whether a CA signed a certificate, which may have expired."""
+        self._run("x509", "-noout", stdin=certificate)  # a missing openssl must not count as "no"
         with private_file(self.scratch, "ca", ca) as path:
-            argv = ["openssl", "verify", "-partial_chain", "-no_check_time", "-trusted", path]
-            result = self.runner.run(argv, stdin=certificate, timeout=60)
-            if result.rc in (0, 2):  # 2: the verification failed
-                return result.ok
-            return run_checked(self.runner, argv, "E2912", _FIX, certificate, 60).ok
+            return reissue.is_signed_by(self.runner, certificate, path)
 
     def signed_token(self, token: str, private_key: str) -> str:
         """A JSON Web Token with the same claims, signed with this key."""

@@ -120,7 +120,7 @@ def test_a_second_run_changes_nothing(site: Site) -> None:
 
 
 def test_a_pod_of_the_runtime_class_runs_in_crun(site: Site) -> None:
-    container = {"name": "agnhost", "image": pods.IMAGE, "args": ["netexec"]}
+    container = {"name": "agnhost", "image": pods.IMAGE, "args": ["pause"]}
     spec = {"runtimeClassName": "crun", "containers": [container], "tolerations": [{"operator": "Exists"}]}
     site.api.apply(POD, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "crun"}, "spec": spec})
     wait_until(lambda: site.api.get(POD)["status"]["phase"].replace("Running", ""), timeout=40, what="the pod")
