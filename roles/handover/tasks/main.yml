@@ -1,13 +1,6 @@
 ---
-- name: Create and delete RuntimeClasses
-  quorum.kubernetes.kube_runtime_classes:
-    names: "{{ quorum_plan.runtime_classes }}"
-  when: quorum_plan.runtime_classes | default(none) is not none
-
-- name: Set node labels and taints
-  quorum.kubernetes.kube_node:
-    nodes: "{{ __handover_nodes_to_patch }}"
-  when: __handover_nodes_to_patch | length > 0
+- name: Configure the Node objects and RuntimeClasses
+  ansible.builtin.import_tasks: nodes.yml
 
 # The kubeconfig is saved before the health check, so that the administrator can use it to investigate a failure.
 - name: Save the admin kubeconfig on the controller
