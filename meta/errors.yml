@@ -1875,6 +1875,10 @@ Patching and hooks:
     title: The progress file of patch.yml is corrupt
     explanation: >-
       It lists the health checks that passed before the host was updated. Without it, the next run records them again.
+  E2808:
+    title: An update does not match a pinned version
+    explanation: >-
+      No host was patched. After the update, cluster.yml would fail, because it does not downgrade the package.
   E2810:
     title: A hook failed
     explanation: >-

@@ -29,6 +29,10 @@ options:
     description: Version pattern of containerd, whose newest match is installed. Empty on a host that is not a node.
     type: str
     default: ''
+  pins:
+    description: Version patterns by package name. V(plan) fails if an update does not match its pattern.
+    type: dict
+    default: {}
   reboot:
     description: When the host is to be rebooted.
     type: str
@@ -108,6 +112,7 @@ from ..module_utils.kubeadm.static_pods import Containers
 class Params(TypedDict):
     step: str
     containerd_version: str
+    pins: dict[str, object]
     reboot: str
     controller_boot_id: str
     probes: probes.Options
@@ -181,11 +186,11 @@ def run(params: Params, patch: Patch, runner: Runner, check_mode: bool) -> Resul
     if params["proxy"]:
         os.environ.update(proxy.environment(params["proxy"], patch.manager.repository_urls()))
     if check_mode:
-        return {"changed": False, "pending": patch.plan()} if step == "plan" else {"changed": False}
+        return {"changed": False, "pending": patch.plan(params["pins"])} if step == "plan" else {"changed": False}
     # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until it is done.
     with LongCommand(runner).sequence(TRANSACTION_TIMEOUT):
         if step == "plan":
-            return {"changed": False, "pending": patch.plan()}
+            return {"changed": False, "pending": patch.plan(params["pins"])}
         if step == "update":
             return update(params, patch, runner)
         if step == "verify":
@@ -202,6 +207,7 @@ def main() -> None:
         argument_spec={
             "step": {"type": "str", "choices": ["plan", "update", "verify", "complete", "end"], "required": True},
             "containerd_version": {"type": "str", "default": ""},
+            "pins": {"type": "dict", "default": {}},
             "reboot": {"type": "str", "choices": list(REBOOT_POLICIES), "default": "needed"},
             "controller_boot_id": {"type": "str", "default": ""},
             "probes": {"type": "dict", "default": {}},

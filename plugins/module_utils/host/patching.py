@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import TypedDict
@@ -39,14 +39,15 @@ class Patch:
     policy: str = NEEDED
     controller_boot_id: str = ""
 
-    def plan(self) -> Pending:
-        """Find the updates and download them."""
+    def plan(self, pins: Mapping[str, object] | None = None) -> Pending:
+        """Find the updates and download them. `pins` are version patterns by package name."""
         unfinished = patch_progress.load(self.disk) is not None
         held = updates.HELD if self.runtime_pattern else ()
         with self.manager.refreshed():
             target = updates.runtime_target(self.manager, self.runtime_pattern)
             runtime = [target] if target and target.old != target.new else []
             pending = [*runtime, *(update for update in self.manager.updates() if update.name not in held)]
+            updates.require_pins(pending, pins or {})
             if pending and not unfinished:  # an interrupted installation blocks downloads until it is finished
                 self.manager.download_updates([Package(update.name, update.new) for update in runtime])
         has_kernel = any(update.is_kernel for update in pending)

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
@@ -49,6 +49,17 @@ def runtime_target(manager: PackageManager, pattern: str) -> Update | None:
             "correct kube_containerd_version, or add that version to the repository",
         )
     return Update(CONTAINERD.package, found.installed, found.newest(pattern))
+
+
+def require_pins(pending: Sequence[Update], pins: Mapping[str, object]) -> None:
+    """Raise QuorumError if an update does not match its package's pin. cluster.yml could not downgrade it again."""
+    if unwanted := [one for one in pending if not fnmatchcase(one.new, str(pins.get(one.name) or "*"))]:
+        names = " ".join(one.name for one in unwanted)
+        raise QuorumError(
+            "E2808",
+            f"these updates do not match the pinned versions: {', '.join(map(str, unwanted))}",
+            f"change the version in kube_packages_more, or run apt-mark hold {names} on this host",
+        )
 
 
 def hold_node_packages(manager: PackageManager) -> None:

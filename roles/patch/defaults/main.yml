@@ -2,7 +2,12 @@
 # quorum_host comes from the preflight role, which plans the run (see the cluster_plan module).
 patch_reboot: "{{ kube_reboot }}"
 patch_reboot_timeout: "{{ kube_reboot_timeout }}"
-patch_containerd_version: "{{ quorum_host.containerd_version | default('') or kube_containerd_version }}"
+patch_containerd_version: >-
+  {{ kube_packages_containerd_version if kube_packages_containerd_version is defined and kube_packages_containerd_version
+     else quorum_host.containerd_version | default('') or kube_containerd_version }}
+patch_pins: >-
+  {{ kube_packages_more | selectattr('version', 'defined') | items2dict(key_name='name', value_name='version')
+     if kube_packages_more is defined else {} }}
 patch_containerd_timeout: "{{ host_rollout_timeout | default(60) }}"
 patch_drain_timeout: "{{ kube_drain_timeout }}"
 patch_empty_dir: "{{ kube_drain_empty_dir }}"

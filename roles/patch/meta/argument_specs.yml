@@ -13,6 +13,9 @@ argument_specs:
       patch_containerd_version:
         type: str
         description: Version pattern of containerd. The newest match is installed.
+      patch_pins:
+        type: dict
+        description: Version patterns by package name. An update that does not match stops the run before any host is patched.
       patch_containerd_timeout:
         type: int
         description: Seconds after which a new containerd that fails a health check is rolled back.

@@ -3,6 +3,7 @@
   quorum.kubernetes.host_patch:
     step: plan
     containerd_version: "{{ __patch_containerd_version }}"
+    pins: "{{ patch_pins }}"
     reboot: "{{ patch_reboot }}"
     controller_boot_id: "{{ __patch_controller_boot_id }}"
     timeout: "{{ patch_gate_timeout }}"

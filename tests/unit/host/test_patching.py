@@ -86,3 +86,12 @@ def test_the_last_healthy_load_balancer_is_not_patched(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2441"):
         patch.begin(rollout(peer="refused"))
     assert patch_progress.load(patch.disk) is None
+
+
+def test_an_update_beyond_a_pinned_version_is_refused(tmp_path: Path) -> None:
+    runner, name = outdated(), "linux-image-amd64"
+    with pytest.raises(QuorumError, match=f"E2808 .*{name}"):
+        patch_of(tmp_path, runner).plan({name: "1*"})
+    assert not any("--download-only" in line for line in runner.lines())
+    for pins in ({name: "2*"}, {name: ""}, {"haproxy": "1*"}):
+        assert len(patch_of(tmp_path).plan(pins)["updates"]) == 2

@@ -101,3 +101,10 @@ def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Ru
 def test_nothing_follows_a_refused_quorum_or_a_failed_drain(run: Run, fails: str) -> None:
     calls, _output = run(living(), "cp1,w1", fails=fails)
     assert calls[-1][0] == fails
+
+
+def test_the_versions_that_cluster_yml_requires_reach_the_plan(run: Run) -> None:
+    more = [{"name": "haproxy", "version": "2.6.12-1"}, {"name": "jq"}]
+    variables = {"kube_packages_more": more, "kube_packages_containerd_version": "2.3.7*"}
+    calls, _output = run(living(), "w1", fails="w1 host_patch plan", **variables)
+    assert (calls[0][1]["containerd_version"], calls[0][1]["pins"]) == ("2.3.7*", {"haproxy": "2.6.12-1"})
