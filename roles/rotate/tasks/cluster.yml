@@ -12,7 +12,7 @@
     before: "{{ __rotate_stage }}"
     restart_workloads: "{{ rotate_restart_workloads }}"
     empty_dir: "{{ rotate_empty_dir }}"
-    timeout: "{{ rotate_pod_timeout if __rotate_stage in ['pause', 'serve'] else rotate_timeout }}"
+    timeout: "{{ rotate_pod_timeout | int if __rotate_stage in ['pause', 'serve'] else rotate_timeout | int }}"
   register: __rotate_cluster
 
 - name: Cluster | Show what depends on the keys that will be refused
