@@ -101,7 +101,7 @@ STEPS = {
     "configurations": {**DICT_LIST, "options": CONFIGURATION},
     "images": {"type": "dict", "options": {**IMAGES, "images": STRING_LIST}},
     "rollout": {"type": "dict", "options": ROLLOUT},
-    "runtimes": {"type": "dict"},
+    "runtimes": {"type": "dict", "default": {}},
 }
 """The steps of host_setup. They are not passed to AnsibleModule, which would require documenting them again."""
 

@@ -183,11 +183,20 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
     ),
     "Cluster DNS": (
         Variable("kube_dns_upstreams", "list", [], "[Name servers](dns.md) for external names. If empty, the node's."),
-        Variable("kube_dns_zones", "dict", {}, "Stub zones and their name servers: `{corp.example: [10.0.0.53]}`."),
-        Variable("kube_dns_hosts", "dict", {}, "Static names and their addresses: `{git.example.com: 10.0.0.7}`."),
+        Variable(
+            "kube_dns_zones", "dict", {}, "Stub zones and their name servers, such as `{corp.example: [10.0.0.53]}`."
+        ),
+        Variable(
+            "kube_dns_hosts", "dict", {}, "Static names and their addresses, such as `{git.example.com: 10.0.0.7}`."
+        ),
         Variable("kube_dns_corefile", "str", "", "A complete Corefile, instead of upstreams, zones and hosts."),
         Variable("kube_dns_replicas", "int", 0, "Number of CoreDNS pods. If 0, it is not managed.", minimum=0),
-        Variable("kube_dns_resources", "dict", {}, "`requests` and `limits` of CoreDNS, merged into kubeadm's."),
+        Variable(
+            "kube_dns_resources",
+            "dict",
+            {},
+            "`requests` and `limits` of CoreDNS, merged into kubeadm's, such as `{limits: {memory: 300Mi}}`.",
+        ),
         Variable("kube_dns_disruption_budget", "bool", True, "Whether CoreDNS gets a PodDisruptionBudget."),
     ),
     "Add-ons": (

@@ -463,6 +463,7 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
         "upgrade": ["kube_overwrite_manual_changes"],
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "restore": ["kube_confirm_restore", "restore_confirm"],
+        "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon", "rotate_confirm"],
     }
     assert [line.split()[1] for line in site.lines if line.startswith("E0915")] == asks.get(playbook.stem, [])
 

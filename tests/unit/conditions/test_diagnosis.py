@@ -109,7 +109,7 @@ def test_what_has_done_no_harm_yet_explains_nothing(name: str) -> None:
     ("name", "fix"),
     [
         ("apiserver", "run renew_certs.yml"),
-        ("front-proxy-ca", "Manual Rotation of CA"),
+        ("front-proxy-ca", "rotate.yml"),
         ("kubelet-client", "journalctl -u kubelet"),
         ("etcd's peer.crt", "run cluster.yml"),
     ],

@@ -38,6 +38,12 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/disk.py Disk.remove: os.remove",
         "module_utils/core/disk.py Disk.remove_if_empty: os.rmdir",
     ),
+    "The DNS canary, and kubeadm patches with quorum in their name.": (
+        "module_utils/api/dns_canary.py _delete: delete",
+        "module_utils/kubeadm/dns_patch.py write: open, remove",
+        "module_utils/kubeadm/kubelet_patch.py write: os.chmod, remove",
+        "modules/kubeadm_upgrade.py upgrade: remove",
+    ),
     "The directory of a rotation, and the key files that it replaces after a backup, keeping owner and mode.": (
         "module_utils/rotation/host.py Host.clean_up: remove",
         "module_utils/rotation/store.py Store.create: remove",
@@ -45,7 +51,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/rotation/store.py Store.write: os.remove, os.replace",
         "module_utils/rotation/store.py _write_like: open, os.fchmod",
     ),
-    "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open",),
+    "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open, os.chmod",),
     "The setting of the kubelet that this collection has written.": (
         "module_utils/host/configuration.py HostConfig.allow_swap: remove_files",
     ),
@@ -173,7 +179,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/kubeadm/control_plane_files.py remove_all: clear, remove",
         "module_utils/kubeadm/control_plane_files.py write: os.chmod",
     ),
-    "kubeadm's own file, as it was before.": ("module_utils/kubeadm/journal.py Journal._write: os.chmod",),
+    "kubeadm's own file, as it was before.": ("module_utils/kubeadm/journal.py Journal.write: os.chmod",),
     "No file, but a setting of the kernel or an object of the cluster.": (
         "module_utils/host/configuration.py HostConfig.turn_swap_off: swapoff",
         "module_utils/host/kernel.py KernelView.set_sysctl: open",
@@ -188,6 +194,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The file that the user names for it.": ("callback/cost.py CallbackModule.v2_playbook_on_stats: write_text",),
 }
 IN_TASKS: dict[str, tuple[str, ...]] = {
+    "One line of the file that the role writes.": ("etcd/quota.yml: Quota | Set the storage quota",),
+    "Only old revisions, and never in an unmanaged etcd.": (
+        "security/main.yml: Make sure that etcd stores all Secrets with that provider",
+    ),
     "On the controller: the check of the inventory refuses a folder, and a file that holds anything else.": (
         "reset/main.yml: Remove the administrator's kubeconfig",
     ),

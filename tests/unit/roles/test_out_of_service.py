@@ -234,7 +234,8 @@ def test_the_way_out_and_back_is_written_once() -> None:
         if "quorum.kubernetes.load_balancer_server" in task
     }
     # One that is removed does not come back, and what an interrupted run left out does without leaving.
-    assert users - {"remove_node/main.yml", "load_balancer/balance.yml"} == {
+    # Defragmentation restarts nothing, and must work during the NOSPACE alarm at which leave.yml stops.
+    assert users - {"remove_node/main.yml", "defrag/member.yml", "load_balancer/balance.yml"} == {
         "control_plane/leave.yml",
         "control_plane/come_back.yml",
     }

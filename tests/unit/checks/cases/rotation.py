@@ -13,8 +13,14 @@ def running():
 
 
 WRONG = [
-    Case("E1220", value("kube_rotate", "ca,etcd"), "kube_rotate", "etcd-ca"),
-    Case("E1221", value("kube_confirm_rotate", "staging"), "kube_confirm_rotate", "=kubernetes"),
+    Case("E1220", value("kube_rotate", "ca,etcd"), "kube_rotate", "etcd-ca", fix=value("kube_rotate", "all")),
+    Case(
+        "E1221",
+        value("kube_confirm_rotate", "staging"),
+        "kube_confirm_rotate",
+        "=kubernetes",
+        fix=value("kube_confirm_rotate", "kubernetes"),
+    ),
     Case("E1222", fact("cp2", "rotation", JOURNAL), "cluster", "switch", running, fact("cp2", "rotation", None)),
 ]
 
