@@ -2,14 +2,14 @@
 # Performs the stage `__stage` of a key rotation, if it is the next one. Then all hosts report their progress again, so the
 # following stage cannot start while a host is behind.
 
-- name: Prepare the cluster for the stage {{ __stage }}
+- name: Prepare the cluster for the stage {{ __stage | default('') }}
   hosts: "{{ groups['quorum_first'] if __is_due and not __next.started and __stage in __cluster_stages else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars: &next
     __next: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__rotate_next.plan | default({'stage': ''}) }}"
-    __is_due: "{{ __next.stage == __stage and (__stage == 'pause' or not ansible_check_mode) }}"
+    __is_due: "{{ __next.stage == __stage | default(none) and (__stage == 'pause' or not ansible_check_mode) }}"
     __cluster_stages: [switch, pause, serve, distrust, verify]
     __rollout_stages: [trust, switch, serve, distrust]
     __batch: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
@@ -20,7 +20,7 @@
         tasks_from: cluster
 
 # Stages that restart components go one etcd host and control plane at a time, then through the workers in batches.
-- name: Perform the stage {{ __stage }}
+- name: Perform the stage {{ __stage | default('') }}
   hosts: "{{ __next.hosts if __is_due else [] }}"
   gather_facts: false
   become: true
@@ -33,7 +33,7 @@
         name: quorum.kubernetes.rotate
         rolespec_validate: false
 
-- name: Check that all hosts have finished the stage {{ __stage }}
+- name: Check that all hosts have finished the stage {{ __stage | default('') }}
   hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$' if __is_due and __stage not in ['pause', 'cleanup'] else [] }}"
   gather_facts: false
   become: true

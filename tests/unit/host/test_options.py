@@ -8,6 +8,7 @@ from __future__ import annotations
 import inspect
 
 import pytest
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import options
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import DesiredFile
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
@@ -40,3 +41,7 @@ def test_option_names_match_constructor_arguments(option, taken_by):
 )
 def test_the_types_have_the_keys_of_the_argument_specs(spec, typed):
     assert set(spec) == set(typed.__annotations__)
+
+
+def test_a_caller_without_runtimes_has_none_to_verify():
+    assert ArgumentSpecValidator(options.STEPS).validate({}).validated_parameters["runtimes"] == {}
