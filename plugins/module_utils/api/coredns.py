@@ -131,7 +131,7 @@ def resources_of(deployment: Workload) -> str:
 def read(kubectl: Kubectl) -> Snapshot:
     deployment = kubectl.workload("deployments.apps", COREDNS, NAMESPACE)
     config, record = ((kubectl.config_map(name, NAMESPACE) or {}).get("data") or {} for name in (COREDNS, RECORD))
-    budgets = cast("list[PodDisruptionBudget]", kubectl.list(dns_budget.RESOURCE, NAMESPACE))
+    budgets: list[PodDisruptionBudget] = cast("list[PodDisruptionBudget]", kubectl.list(dns_budget.RESOURCE, NAMESPACE))
     has_budget = dns_budget.others(budgets) != budgets
     if (
         deployment is None

@@ -141,7 +141,9 @@ def _ready(group: Sequence[Pod]) -> int:
 def outdated_tokens(kubectl: Kubectl, public_key: str) -> list[str]:
     """NAMESPACE/NAME of the long-lived token Secrets that are not signed with this service account key."""
     key_id = base64url(hashlib.sha256(base64.b64decode("".join(public_key.splitlines()[1:-1]))).digest())
-    secrets = cast("list[ConfigMap]", kubectl.list("secret", fields="type=kubernetes.io/service-account-token"))
+    secrets: list[ConfigMap] = cast(
+        "list[ConfigMap]", kubectl.list("secret", fields="type=kubernetes.io/service-account-token")
+    )
     tokens = {full_name(secret): (secret.get("data") or {}).get("token", "") for secret in secrets}
     return [name for name, token in tokens.items() if token and _key_id(token) != key_id]
 

@@ -55,7 +55,7 @@ def _update_cluster_info(kubectl: Kubectl, bundle: str) -> list[str]:
 
 
 def _outdated_namespaces(kubectl: Kubectl, bundle: str) -> list[str]:
-    copies = cast("list[ConfigMap]", kubectl.list("configmap", fields=f"metadata.name={ROOT_CA}"))
+    copies: list[ConfigMap] = cast("list[ConfigMap]", kubectl.list("configmap", fields=f"metadata.name={ROOT_CA}"))
     return [
         f"{ROOT_CA} in the namespace {copy['metadata']['namespace']} is outdated"
         for copy in copies
