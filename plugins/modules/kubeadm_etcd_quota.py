@@ -49,7 +49,6 @@ EXAMPLES = r"""
 
 RETURN = ""
 
-import contextlib
 import re
 from dataclasses import replace
 
@@ -62,7 +61,6 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.core.waiter import wait_until
 from ..module_utils.etcd import quota
 from ..module_utils.etcd.client import Credentials, HttpGateway
 from ..module_utils.etcd.defragmentation import Defragmenter
@@ -106,9 +104,7 @@ def restart_member(host: Host, disk: Disk, size: int, timeout: float, check_mode
 def _wait_for_api_server(disk: Disk) -> None:
     """The API server restarts with its member. A timeout is ignored, because it may need a write to become ready."""
     if api := pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST)):
-        with contextlib.suppress(QuorumError):
-            ca = disk.path(paths.CA_CERTIFICATE)
-            wait_until(lambda: cluster_facts.readyz(*api, ca), str.splitlines, API_SERVER_SECONDS, "E2572")
+        cluster_facts.await_api(lambda: cluster_facts.readyz(*api, disk.path(paths.CA_CERTIFICATE)), API_SERVER_SECONDS)
 
 
 def store(host: Host, disk: Disk, kubectl: Kubectl, size: int, check_mode: bool) -> Result:

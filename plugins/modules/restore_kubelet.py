@@ -70,10 +70,8 @@ certificate:
   type: str
 """
 
-import base64
 import contextlib
 import glob
-import json
 import os
 from typing import TypedDict
 
@@ -86,7 +84,7 @@ from ..module_utils.core.module import Result, changed, finish, require
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils.host import x509
 from ..module_utils.host.authority import Authority
-from ..module_utils.kubeadm import authorities, disk_facts, reissue
+from ..module_utils.kubeadm import authorities, disk_facts, key_ids, reissue
 from ..module_utils.kubeadm.backup_keys import CA, KUBELET_SERVING, end_rotation
 
 #: Exists from the first change until the kubelet has restarted, so that the next run finishes an interrupted one.
@@ -107,9 +105,9 @@ def key_ids_in_use(disk: Disk) -> set[str]:
     """The IDs of the keys that signed the service account tokens of this node's pods."""
     found = set()
     for path in filter(os.path.isfile, glob.glob(disk.path(TOKENS))):
-        with contextlib.suppress(OSError, ValueError, KeyError, TypeError), open(path, "rb") as token:
-            found.add(json.loads(base64.urlsafe_b64decode(token.read(512).partition(b".")[0] + b"=="))["kid"])
-    return found
+        with contextlib.suppress(OSError), open(path, "rb") as token:
+            found.add(key_ids.of_token(token.read(512)))
+    return found - {""}
 
 
 def replace_ca(disk: Disk, ca: str, certificate: str) -> None:

@@ -75,7 +75,7 @@ def check_etcd_hosts(inventory: Inventory) -> Iterator[Finding]:
 def check_in_use(context: Context) -> Iterator[Finding]:
     """Warn that an existing CA stays although the inventory has another one."""
     inventory = context.inventory
-    if context.maintains or inventory.deferred.get("operation") == "rotate":
+    if context.maintains:
         return
     servers = context.found(context.existing() or (*inventory.control_planes, *inventory.etcd_hosts))
     in_use = [facts.authorities.hashes for _host, facts in servers if facts.authorities]
@@ -117,7 +117,7 @@ def check_skipped_work(context: Context) -> Iterator[Finding]:
         effect = "the upgrade does not renew its certificates"
     elif context.purpose == BUILD and context.inventory.text("kube_renew_schedule"):
         effect = "the renewal timer cannot renew its certificates"
-    elif context.inventory.deferred.get("operation") == "backup":
+    elif context.operation == "backup":
         hosts, effect, fix = hosts[:1], "the backup alone cannot rebuild lost control planes", "keep the key safe"
     else:
         return

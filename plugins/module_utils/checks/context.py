@@ -37,6 +37,11 @@ class Context:
     delegates: frozenset[str] = frozenset()
 
     @property
+    def operation(self) -> str:
+        """The operation that the inventory was checked for."""
+        return str(self.inventory.deferred.get("operation", ""))
+
+    @property
     def maintains(self) -> bool:
         """Whether the playbook only operates on an existing cluster, like backup.yml, and joins no nodes."""
         return self.purpose in (MAINTAIN, RESTORE)
@@ -44,7 +49,7 @@ class Context:
     @property
     def patches(self) -> bool:
         """Whether the playbook is patch.yml. It needs all its hosts: an update may be why one is unreachable."""
-        return self.inventory.deferred.get("operation") == "patch"
+        return self.operation == "patch"
 
     @cached_property
     def plan(self) -> Plan:

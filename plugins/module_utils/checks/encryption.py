@@ -59,7 +59,7 @@ def check_restored_configuration(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.control_planes):
         restored = (facts.files or {}).get(user_file, FileState()).fingerprint
         differs = any(restored not in ("", fingerprint(user_file, file["content"])) for file in files)
-        is_restored = facts.state != NONE and context.inventory.deferred.get("operation") == AFTER_RESTORE
+        is_restored = facts.state != NONE and context.operation == AFTER_RESTORE
         if is_restored and (differs or (facts.encryption and facts.encryption.encrypts)):
             problem = "contains the keys that decrypt the restored Secrets, but the inventory specifies other keys"
             fix = "use the encryption settings from the time of the backup, and change them after the restore"

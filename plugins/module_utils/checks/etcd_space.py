@@ -37,7 +37,7 @@ def check_alarm(context: Context) -> Iterator[Finding]:
     """Warn that etcd is full before a playbook waits for it in vain."""
     first = context.first_control_plane()
     is_full = first and any(NOSPACE in member.get("alarms", ()) for member in first.etcd_members)
-    if is_full and context.inventory.deferred.get("operation") != "defrag":
+    if is_full and context.operation != "defrag":
         yield Finding("W1121", "etcd", "", "has reached its storage quota and rejects writes", NOSPACE_FIX)
 
 

@@ -229,7 +229,7 @@ def check_hosts(context: Context) -> Report:
     Errors that the inventory check downgraded are reported again if the state of the hosts makes them blocking.
     """
     inventory = context.inventory
-    operation = str(inventory.deferred.get("operation", ""))
+    operation = context.operation
     run_scope = scope.on_hosts(operation, context)
     deferred = scope.downgrade_errors(
         (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory

@@ -32,7 +32,7 @@ def check_confirmation(inventory: Inventory) -> Iterator[Finding]:
 def check_in_progress(context: Context) -> Iterator[Finding]:
     """kubeadm cuts CA bundles down to one certificate, and a joining host would not get the new keys."""
     journals = [facts.rotation for facts in context.facts.values() if facts.rotation]
-    is_exempt = context.purpose == RESTORE or context.inventory.deferred.get("operation") in (ROTATE, AFTER_RESTORE)
+    is_exempt = context.purpose == RESTORE or context.operation in (ROTATE, AFTER_RESTORE)
     if journals and not is_exempt:
         fix = "finish it with rotate.yml, or return to the old keys with rotate.yml -e kube_rotate_abandon=true"
         yield Finding(IN_PROGRESS, "cluster", "", stages.status(journals), fix)

@@ -53,6 +53,7 @@ KUBEADM_MANIFESTS = (*COMPONENT_MANIFESTS, ETCD_MANIFEST)
 
 CONTROL_PLANE_CONFS = tuple(f"{KUBERNETES}/{name}.conf" for name in ("admin", "controller-manager", "scheduler"))
 SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
+KUBECONFIGS = (*CONTROL_PLANE_CONFS, SUPER_ADMIN_CONF, KUBELET_CONF)
 
 # CA keys are not listed, because a cluster may keep them elsewhere ("external CA" in kubeadm's documentation).
 WORKER_FILES = (KUBELET_CONF, CA_CERTIFICATE, KUBELET_CONFIG, KUBELET_CERTIFICATE)

@@ -132,7 +132,9 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
-            rotation=_only_if(disk.exists(stages.JOURNAL), probe)("rotation", lambda: stages.read_journal(disk)),
+            rotation=_only_if(disk.exists(paths.ROTATION_JOURNAL), probe)(
+                "rotation", lambda: stages.read_journal(disk)
+            ),
             snapshots=probe("snapshots", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("haproxy_servers", lambda: haproxy_servers(disk)),
             slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),

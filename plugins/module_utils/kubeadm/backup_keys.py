@@ -8,7 +8,6 @@ Each step is derived from the files, so an interrupted restore can continue with
 
 from __future__ import annotations
 
-import base64
 import hashlib
 import re
 from collections.abc import Collection, Sequence
@@ -21,7 +20,7 @@ from ..core.runner import Runner
 from ..etcd import backups, snapshot_content
 from ..host import sealed, x509
 from ..host.authority import Authority
-from . import authorities, reissue, secret_encryption
+from . import authorities, key_ids, reissue, secret_encryption
 
 ENCRYPTION_KEY = "encryption-key"
 KUBELET_SERVING = f"{paths.KUBELET}/pki/kubelet-server-current.pem"
@@ -45,9 +44,8 @@ def _ca(name: str, base: str, directory: str, leaves: Sequence[str], *others: st
     return Pair(name, f"{base}.crt", f"{base}.key", [*(f"{directory}/{leaf}.crt" for leaf in leaves), *others])
 
 
-_KUBECONFIGS = (*paths.CONTROL_PLANE_CONFS, paths.SUPER_ADMIN_CONF, paths.KUBELET_CONF)
 _CA_LEAVES, _EXTERNAL_LEAVES = ("apiserver", "apiserver-kubelet-client"), ("server", "peer", "client", "apiserver")
-CA = _ca("ca", authorities.BASES["ca"], paths.PKI, _CA_LEAVES, *_KUBECONFIGS, KUBELET_SERVING)
+CA = _ca("ca", authorities.BASES["ca"], paths.PKI, _CA_LEAVES, *paths.KUBECONFIGS, KUBELET_SERVING)
 EXTERNAL_ETCD = _ca("etcd-ca", authorities.EXTERNAL_ETCD_BASE, paths.EXTERNAL_ETCD_PKI, _EXTERNAL_LEAVES)
 SERVICE_ACCOUNT = Pair("service-account-key", f"{paths.PKI}/sa.pub", f"{paths.PKI}/sa.key")
 PAIRS = (
@@ -81,8 +79,7 @@ class BackupKeys:
 
     def token_key_ids(self) -> list[str]:
         """The `kid` values of the service account tokens that the restored API servers accept."""
-        keys = (base64.b64decode(body) for _label, body in _PUBLIC_BLOCK.findall(self.public(SERVICE_ACCOUNT)))
-        return [base64.urlsafe_b64encode(hashlib.sha256(key).digest()).decode().rstrip("=") for key in keys]
+        return key_ids.of_public_keys(self.public(SERVICE_ACCOUNT))
 
     def rotated(self, disk: Disk, ca_cert_hash: str) -> list[str]:
         """The names of the keys that a restore replaces. `ca_cert_hash` is the CA that the other nodes trust."""

@@ -37,7 +37,7 @@ class Components:
         """Restart these components. The caller has checked that the cluster can do without them."""
         since, containers = time.time(), static_pods.Containers(self.runner)
         pods = [name for name in names if name in self._static_pods]
-        if not all(map(containers.is_running, pods)):
+        if pods and static_pods.start_times(containers.running(), pods).keys() != set(pods):
             kubelet.restart(self.runner)  # resets a CrashLoopBackOff, which could outlast the timeout
         for name in pods:
             containers.stop([name], renewal.STOP_TIMEOUT_SECONDS if name == ETCD else static_pods.API_SERVER_SECONDS)

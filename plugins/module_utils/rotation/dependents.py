@@ -9,8 +9,6 @@ is older than the switch counts.
 from __future__ import annotations
 
 import base64
-import hashlib
-import json
 import math
 import time
 from collections import Counter
@@ -23,8 +21,8 @@ from ..api.eviction import full_name
 from ..api.kubectl import Kubectl
 from ..api.schema import ConfigMap, Pod
 from ..core.errors import QuorumError
+from ..kubeadm import key_ids
 from . import stages
-from .openssl import base64url
 from .published import ROOT_CA
 
 #: Where the CNI plugins and the add-ons run.
@@ -140,20 +138,14 @@ def _ready(group: Sequence[Pod]) -> int:
 
 def outdated_tokens(kubectl: Kubectl, public_key: str) -> list[str]:
     """NAMESPACE/NAME of the long-lived token Secrets that are not signed with this service account key."""
-    key_id = base64url(hashlib.sha256(base64.b64decode("".join(public_key.splitlines()[1:-1]))).digest())
+    current = key_ids.of_public_keys(public_key)
     secrets: list[ConfigMap] = cast(
         "list[ConfigMap]", kubectl.list("secret", fields="type=kubernetes.io/service-account-token")
     )
     tokens = {full_name(secret): (secret.get("data") or {}).get("token", "") for secret in secrets}
-    return [name for name, token in tokens.items() if token and _key_id(token) != key_id]
-
-
-def _key_id(encoded_token: str) -> str:
-    try:
-        header = base64.b64decode(encoded_token).partition(b".")[0]
-        return str(json.loads(base64.urlsafe_b64decode(header + b"=="))["kid"])
-    except (ValueError, KeyError, TypeError):
-        return ""
+    return [
+        name for name, token in tokens.items() if token and key_ids.of_token(base64.b64decode(token)) not in current
+    ]
 
 
 def reissue_token(kubectl: Kubectl, secret: str) -> str:

@@ -18,11 +18,10 @@ from .stages import CA, ENCRYPTION, ETCD_CA, FRONT_PROXY_CA, SERVICE_ACCOUNT
 
 KUBELET_CLIENT, KUBELET_SERVER, KUBELET_CONF = KUBELET_LEAVES = ("kubelet-client", "kubelet-server", "kubelet.conf")
 ETCD_LEAVES = ("etcd-server", "etcd-peer", "etcd-client")
-_KUBECONFIGS = (*paths.CONTROL_PLANE_CONFS, paths.SUPER_ADMIN_CONF, paths.KUBELET_CONF)
 #: The CA of each leaf certificate.
 ISSUERS = {
     **dict.fromkeys(("apiserver", "apiserver-kubelet-client", KUBELET_CLIENT, KUBELET_SERVER), CA),
-    **dict.fromkeys(map(posixpath.basename, _KUBECONFIGS), CA),
+    **dict.fromkeys(map(posixpath.basename, paths.KUBECONFIGS), CA),
     **dict.fromkeys(("apiserver-etcd-client", *ETCD_LEAVES), ETCD_CA),
     "front-proxy-client": FRONT_PROXY_CA,
 }
@@ -80,7 +79,11 @@ def locations(disk: Disk) -> dict[str, Pair]:
         ENCRYPTION: secret_encryption.PATH,
         KUBELET_CLIENT: kubelet,
         KUBELET_SERVER: f"{posixpath.dirname(kubelet)}/kubelet-server-current.pem",
-        **{posixpath.basename(path): path for path in _KUBECONFIGS if kubeconfigs.certificate_data(disk.read(path))},
+        **{
+            posixpath.basename(path): path
+            for path in paths.KUBECONFIGS
+            if kubeconfigs.certificate_data(disk.read(path))
+        },
     }
     found = {
         SERVICE_ACCOUNT: Pair(f"{paths.PKI}/sa.pub", f"{paths.PKI}/sa.key"),
@@ -100,7 +103,7 @@ def _read(disk: Disk, location: Pair) -> Pair:
     if location.public == secret_encryption.PATH:
         config = secret_encryption.parse(text)
         return Pair(config.key_name, config.key) if config and config.encrypts else Pair("")
-    if location.public in _KUBECONFIGS:
+    if location.public in paths.KUBECONFIGS:
         encoded = kubeconfigs.certificate_data(text), kubeconfigs.key_data(text)
         return Pair(*(base64.b64decode(value).decode() for value in encoded))
     blocks = x509.pem_blocks(text if location.private == location.public else text + disk.read(location.private))
@@ -132,7 +135,7 @@ def desired_files(disk: Disk, stage: str, kept: Mapping[str, Pair], dropped: Map
     for name in (name for name in found if name in ISSUERS):
         if stages.is_at_least(stage, stages.SERVE if name in _SERVING else stages.SWITCH):
             (path, key_path), leaf = found[name], kept[name]
-            if path in _KUBECONFIGS:
+            if path in paths.KUBECONFIGS:
                 embedded = {"client-certificate-data": leaf.public, "client-key-data": leaf.private}
                 files[path] = kubeconfigs.with_data(files[path], embedded)
             else:
@@ -156,5 +159,5 @@ def _key_files(disk: Disk, name: str, location: Pair, trusted: list[Pair]) -> It
     yield location.public, bundle
     if manifest and len(trusted) == 1:
         yield _CONTROLLER_MANAGER, manifest.replace(_SIGNER_FLAG + SIGNER, _SIGNER_FLAG + location.public)
-    for path in filter(disk.has_content, _KUBECONFIGS if name == CA else ()):
+    for path in filter(disk.has_content, paths.KUBECONFIGS if name == CA else ()):
         yield path, kubeconfigs.with_data(disk.read(path), {"certificate-authority-data": bundle})

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import base64
 import json
 import re
 from dataclasses import dataclass
@@ -13,6 +12,7 @@ from ..core.runner import Runner, run_checked
 from ..host import x509
 from ..kubeadm import reissue
 from ..kubeadm.command import private_file
+from ..kubeadm.key_ids import base64url
 from .layout import Pair
 
 _FIX = "check that openssl is installed on this host, and that the files in /etc/kubernetes/pki are valid"
@@ -61,7 +61,3 @@ class OpenSsl:
 
     def _run(self, *arguments: str, stdin: str = "") -> str:
         return run_checked(self.runner, ["openssl", *arguments], "E2912", _FIX, stdin, 300).stdout
-
-
-def base64url(data: bytes) -> str:
-    return base64.urlsafe_b64encode(data).decode().rstrip("=")

@@ -54,8 +54,6 @@ _READERS = {
     FRONT_PROXY_CA: (API_SERVER,),
 }
 
-JOURNAL = paths.ROTATION_JOURNAL
-
 
 @dataclass(frozen=True)
 class Journal:
@@ -117,12 +115,14 @@ def status(journals: Collection[Journal]) -> str:
 
 def read_journal(disk: Disk) -> Journal | None:
     """This host's journal, None if it takes part in no rotation."""
-    if not disk.exists(JOURNAL):
+    if not disk.exists(paths.ROTATION_JOURNAL):
         return None
     try:
-        journal = Journal(**json.loads(disk.read(JOURNAL)))
+        journal = Journal(**json.loads(disk.read(paths.ROTATION_JOURNAL)))
         if journal.finished in STAGES[:-1] and set(journal.names) <= set(KEYS):
             return journal
     except (ValueError, TypeError):
         pass
-    raise QuorumError("E2910", f"{JOURNAL} is corrupt", "copy it from the host that is least advanced in the rotation")
+    raise QuorumError(
+        "E2910", f"{paths.ROTATION_JOURNAL} is corrupt", "copy it from the host that is least advanced in the rotation"
+    )

@@ -50,11 +50,11 @@ class Store:
     def journal(self) -> stages.Journal:
         journal = stages.read_journal(self.disk)
         if journal is None:
-            raise QuorumError("E2910", f"{stages.JOURNAL} is missing", LOST_FIX)
+            raise QuorumError("E2910", f"{paths.ROTATION_JOURNAL} is missing", LOST_FIX)
         return journal
 
     def record(self, journal: stages.Journal) -> None:
-        self.write({stages.JOURNAL: json.dumps(asdict(journal))})
+        self.write({paths.ROTATION_JOURNAL: json.dumps(asdict(journal))})
 
     def finish(self, stage: str) -> None:
         self.record(replace(self.journal, finished=stage, interrupted=False))
