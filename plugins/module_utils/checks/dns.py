@@ -109,6 +109,7 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     for name in dns.changes(inventory, state).manual:
         problem = "has a manual change, which is kept, so the inventory's value is not applied"
         fix = f"copy the cluster's value to kube_dns_{name.lower()}, or discard it with -e {OVERWRITE}=true"
+        fix += ", which also discards all other manual changes"
         yield Finding("W1144", f"CoreDNS {name}", "", problem, fix)
     if desired and not state.running and not (first and first.cluster and first.cluster.missing):
         problem = "is managed by another tool, so the kube_dns_* settings are not applied"

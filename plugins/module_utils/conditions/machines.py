@@ -25,7 +25,7 @@ MAX_CONNTRACK_USAGE = 0.95
 
 _CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
-_ROTATE_CA = "replace the CA with rotate.yml before it expires"
+_ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
 #: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
 _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),

@@ -32,7 +32,7 @@ REQUEST_SECONDS = 10.0
 
 
 def insecure_context() -> ssl.SSLContext:
-    """A TLS context without verification, for self-signed local servers. No secret is sent to them."""
+    """A TLS context without verification, only for servers on this host."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

@@ -119,7 +119,7 @@ def _resume_after(journals: Sequence[Journal]) -> str:
 def _start(cluster: Cluster, order: Order, asked: Sequence[str]) -> Plan:
     _require_hosts(cluster, cluster.participants(stages.KEYS))
     if order.abandon or not asked:
-        fix = f"to start one, pass -e kube_rotate= with {stages.ALL} or some of {','.join(stages.KEYS)}"
+        fix = f"to start one, pass -e kube_rotate={stages.ALL}, or one or more of {','.join(stages.KEYS)}"
         raise QuorumError("E2917", "no rotation is in progress", fix)
     for host, reason in cluster.unhealthy.items():
         fix = "run check.yml and repair the cluster first, or remove the node with remove_node.yml"

@@ -5,7 +5,7 @@
     argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, get, node, "{{ hooks_node_name }}", "--output=jsonpath={.spec.unschedulable}"]
   delegate_to: "{{ hooks_control_plane }}"
   register: cordon
-  changed_when: false
+  changed_when: false  # only reads
   failed_when: cordon.rc != 0 or failing_hook | default('') == hooks_point
 
 - name: Log the call
