@@ -107,15 +107,14 @@ def move_dependents(params: Params, check_mode: bool, kubectl: Kubectl, store: S
     journal = replace(store.journal, switched_at=store.journal.switched_at or int(time.time()))
     pods = dependents.Dependents(kubectl, journal.names, journal.switched_at, Policy(params["empty_dir"]))
     key = store.kept.get(stages.SERVICE_ACCOUNT)
-    steps, tokens = [], dependents.outdated_tokens(kubectl, key.public) if key else []
+    reissue = params["before"] == stages.SERVE and not check_mode
+    steps, lines = dependents.move_tokens(kubectl, key.public, reissue) if key else ([], [])
     if not check_mode:
         store.record(journal)
         if params["before"] == stages.SERVE:
-            steps, tokens = [dependents.reissue_token(kubectl, secret) for secret in tokens], []
             steps += pods.restart(dependents.is_system, params["timeout"])
         if params["restart_workloads"]:
             steps += pods.restart(lambda pod: not dependents.is_system(pod), params["timeout"])
-    lines = [f"Secret {secret}: reissued after the confirmation, which invalidates its copies" for secret in tokens]
     return {**changed(steps), "dependents": [*lines, *pods.lines()]}
 
 

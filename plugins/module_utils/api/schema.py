@@ -237,6 +237,11 @@ class ConfigMap(Object, total=False):
     data: dict[str, str]
 
 
+class Secret(Object, total=False):
+    data: dict[str, str]
+    immutable: bool
+
+
 class WebhookConfiguration(Object, total=False):
     webhooks: list[Webhook]
 

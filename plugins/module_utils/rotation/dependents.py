@@ -19,7 +19,7 @@ from typing import cast
 from ..api import drainer, eviction, pods
 from ..api.eviction import full_name
 from ..api.kubectl import Kubectl
-from ..api.schema import ConfigMap, Pod
+from ..api.schema import Pod, Secret
 from ..core.errors import QuorumError
 from ..kubeadm import key_ids
 from . import stages
@@ -136,20 +136,24 @@ def _ready(group: Sequence[Pod]) -> int:
     return sum(pods.is_ready(pod) and not pods.is_terminating(pod) for pod in group)
 
 
-def outdated_tokens(kubectl: Kubectl, public_key: str) -> list[str]:
-    """NAMESPACE/NAME of the long-lived token Secrets that are not signed with this service account key."""
-    current = key_ids.of_public_keys(public_key)
-    secrets: list[ConfigMap] = cast(
-        "list[ConfigMap]", kubectl.list("secret", fields="type=kubernetes.io/service-account-token")
+def move_tokens(kubectl: Kubectl, public_key: str, reissue: bool) -> tuple[list[str], list[str]]:
+    """Find the long-lived token Secrets that are not signed with this service account key, and `reissue` them.
+
+    Returns the changes, and a line for each Secret that still has an old token.
+    """
+    current, steps, lines = key_ids.of_public_keys(public_key), [], []
+    secrets: list[Secret] = cast(
+        "list[Secret]", kubectl.list("secret", fields="type=kubernetes.io/service-account-token")
     )
-    tokens = {full_name(secret): (secret.get("data") or {}).get("token", "") for secret in secrets}
-    return [
-        name for name, token in tokens.items() if token and key_ids.of_token(base64.b64decode(token)) not in current
-    ]
-
-
-def reissue_token(kubectl: Kubectl, secret: str) -> str:
-    """Remove the token from a Secret, so that the controller manager issues a new one."""
-    namespace, name = secret.split("/")
-    kubectl.patch("secret", name, {"data": {"token": None}}, namespace)
-    return f"reissue the token in Secret {secret}"
+    for secret in secrets:
+        metadata, token = secret["metadata"], (secret.get("data") or {}).get("token")
+        if not token or key_ids.of_token(base64.b64decode(token)) in current:
+            continue
+        if secret.get("immutable"):
+            lines.append(f"Secret {full_name(secret)}: immutable, to recreate manually")
+        elif reissue:  # the controller manager replaces a missing token
+            kubectl.patch("secret", metadata["name"], {"data": {"token": None}}, metadata["namespace"])
+            steps.append(f"reissue the token in Secret {full_name(secret)}")
+        else:
+            lines.append(f"Secret {full_name(secret)}: reissued after the confirmation, which invalidates its copies")
+    return steps, lines

@@ -2,13 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Which pods depend on a key, and how they are restarted."""
 
+import base64
 import json
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.eviction import Policy
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.dependents import Dependents
+from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import key_ids
+from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.dependents import Dependents, move_tokens
 
 SWITCH = 1_000_000_000  # in 2001
 TOKEN = {"projected": {"sources": [{"serviceAccountToken": {}}]}}
@@ -81,3 +84,22 @@ def test_a_second_run_waits_for_the_failing_replacement_too():
     with pytest.raises(QuorumError, match="E2921"):
         api.dependents().restart(bool, timeout=10)
     assert api.evicted == {}
+
+
+def token_secret(name, key_id, **fields):
+    token = key_ids.base64url(json.dumps({"kid": key_id}).encode()) + ".claims.signature"
+    data = {"token": base64.b64encode(token.encode()).decode()}
+    return {"metadata": {"name": name, "namespace": "shop"}, "data": data, **fields}
+
+
+@pytest.mark.parametrize(
+    ("reissue", "patched", "listed"), [(False, [], ["shop/old:", "shop/fixed:"]), (True, ["old"], ["shop/fixed:"])]
+)
+def test_old_tokens_are_reissued_unless_their_secret_is_immutable(reissue, patched, listed):
+    key = "-----BEGIN PUBLIC KEY-----\nAAAA\n-----END PUBLIC KEY-----\n"
+    (key_id,) = key_ids.of_public_keys(key)
+    secrets = [token_secret("new", key_id), token_secret("old", "x"), token_secret("fixed", "x", immutable=True)]
+    names = []
+    kubectl = SimpleNamespace(list=lambda *_args, **_options: secrets, patch=lambda *args: names.append(args[1]))
+    steps, lines = move_tokens(kubectl, key, reissue)
+    assert (names, len(steps), [line.split()[1] for line in lines]) == (patched, len(patched), listed)
