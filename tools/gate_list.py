@@ -68,7 +68,8 @@ LONG = {
 
 #: Those on virtual machines, which begin with their group.
 MACHINES = {
-    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a kernel update and a reboot", 75),
+    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
+    "vagrant_worker": ("vm", "patch.yml drains a virtual machine and reboots it into a new kernel", 60),
     "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after a reboot", 90),
     "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }

@@ -1,4 +1,4 @@
-# One virtual machine with a kernel of its own that is control plane and worker, judged again after a kernel update and a restart.
+# One virtual machine with a kernel of its own that is control plane and worker, judged again after a restart.
 ---
 ansible:
   env:
@@ -18,7 +18,6 @@ scenario:
     - side_effect
     - idempotence
     - verify
-    - verify ../../tests/clusters/kernel_update
     - side_effect ../shared/restart_machine.yml
     - verify ../../tests/clusters/machine
     - destroy
