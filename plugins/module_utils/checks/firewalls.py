@@ -1,16 +1,18 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks of the firewall on new hosts. External firewalls cannot be tested until a service listens."""
+"""Checks of host firewalls. External firewalls cannot be tested until a service listens."""
 
 from __future__ import annotations
 
+import ipaddress
 from collections.abc import Iterator, Mapping
 
 from ..host.packet_filter import Chain, Packet, refused_by
-from ..inventory.model import IPNetwork
-from ..plan import cluster, ports, proxy
-from .common import Rule
-from .context import MAINTAIN, Context
+from ..inventory.model import Inventory, IPNetwork
+from ..kubeadm.host_state import NONE
+from ..plan import cluster, firewall, ports, proxy
+from .common import Rule, about
+from .context import BUILD, MAINTAIN, Context
 from .findings import Finding
 
 # For each tool: the command that opens a port, and the one that allows all traffic from a source.
@@ -36,13 +38,15 @@ def check_blocked_traffic(context: Context) -> Iterator[Finding]:
     """Check that a new host's firewall allows traffic from the other hosts and from pods."""
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
-    hosts_by_kind, flows = ports.host_groups(inventory), list(ports.flows(inventory))
+    hosts_by_kind, flows = ports.host_groups(inventory), [flow for flow in ports.flows(inventory) if not flow.optional]
     clients = {kind: _sample_addresses(hosts, addresses) for kind, hosts in hosts_by_kind.items()}
     for host, facts in context.found(inventory.hosts if context.purpose != MAINTAIN else ()):
         rules, link = facts.packet_filter, facts.interface_of(addresses[host])
         inbound = [flow for flow in flows if host in hosts_by_kind[flow.listen]]
         if not rules or link is None or any(str(flow.port) in (facts.ports or ()) for flow in inbound):
             continue  # the host has no firewall rules, or already serves cluster traffic
+        opened = firewall.managed_firewalls(inventory, host, facts)
+        rules = {name: chain for name, chain in rules.items() if _tool(name, chain) not in opened}
         blocked: dict[str, str] = {}
         for flow in inbound:
             for source in (one for kind in flow.connect for one in clients[kind] if one != addresses[host]):
@@ -54,6 +58,8 @@ def check_blocked_traffic(context: Context) -> Iterator[Finding]:
         if blocked:
             fix = "; ".join(dict.fromkeys(blocked.values()))
             fix += "; firewall-cmd --reload" if "firewall-cmd" in fix else ""
+            if facts.firewall and facts.firewall["active"] and not opened:
+                fix = f"set {firewall.VARIABLE}: open, or run: {fix}"
             problem = f"blocks traffic that the cluster needs: {', '.join(blocked)}"
             yield Finding("E0850", "firewall", "", problem, fix, host)
 
@@ -82,14 +88,18 @@ def _blocked_pod_traffic(context: Context, host: str, rules: Mapping[str, Chain]
     return {}
 
 
+def _tool(name: str, chain: Chain) -> str:
+    """The firewall tool that a base chain belongs to."""
+    if " firewalld " in name:
+        return "firewalld"
+    if not name.endswith(" filter INPUT"):
+        return "nft"
+    return "ufw" if " ufw" in str(chain) else "iptables"
+
+
 def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str) -> str:
     """The command that allows this packet, for the firewall tool that blocks it."""
-    if " firewalld " in chain:
-        tool = "firewalld"
-    elif not chain.endswith(" filter INPUT"):
-        tool = "nft"
-    else:
-        tool = "ufw" if " ufw" in str(rules) else "iptables"
+    tool = _tool(chain, rules[chain])
     by_source = not packet.port or packet.interface == "cni0"
     command = _COMMANDS[tool][by_source] + (f"; {_NFT_ALLOW_REPLIES}" if packet.out and tool == "nft" else "")
     ipv6_suffix = "6" if ":" in source else ""
@@ -98,4 +108,30 @@ def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, sourc
     )
 
 
-RULES = (Rule("E0850", check_blocked_traffic),)
+def check_api_clients(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the API clients are addresses or CIDRs."""
+    for client in inventory.strings(firewall.API_CLIENTS):
+        try:
+            ipaddress.ip_network(client)
+        except ValueError:
+            problem, fix = "is neither an IP address nor a CIDR", "list addresses, or CIDRs without host bits"
+            yield about(inventory, "E1270", firewall.API_CLIENTS, problem, fix, observed=client)
+
+
+def check_skipped_firewalls(context: Context) -> Iterator[Finding]:
+    """Check that the firewalls of the other hosts can be opened for new nodes."""
+    inventory = context.inventory
+    new = [host for host, facts in context.joining() if facts.state == NONE and host not in context.delegates]
+    if context.purpose != BUILD or not new or not context.existing():
+        return
+    for host in (host for host in inventory.hosts if firewall.is_enabled(inventory, host)):
+        if host not in context.facts:
+            problem = f"is skipped in this run, and may block the new node {new[0]}"
+            yield Finding("W1272", "firewall", "", problem, "run cluster.yml again with this host", host)
+        elif host in context.delegates and "quorum_firewall" in context.plan["hosts"][host]["groups"]:
+            problem = f"must be updated before {new[0]} joins, but --limit excludes this host"
+            yield Finding("E1271", "firewall", "", problem, "run without --limit", host)
+
+
+RULES = (Rule("E1270", check_api_clients),)
+HOST_RULES = (Rule("E0850", check_blocked_traffic), Rule("E1271", check_skipped_firewalls))

@@ -12,13 +12,15 @@ from ..inventory.model import Inventory
 from . import metrics
 
 CONTROL_PLANES, NODES, BALANCERS, ETCD = "control planes", "all nodes", "load balancers", "etcd hosts"
+CLIENTS = "API clients"
 
 
 class Flow(NamedTuple):
     """A port that must be open: `listen` is the host group that serves it, `connect` are the client groups.
 
     `port` is a number or the name of a variable; 0 for VRRP, which has no ports. If `addon` is set, the flow exists
-    only with that add-on. If `switch` is set, only if that variable is true.
+    only with that add-on. If `switch` is set, only if that variable is true. An `optional` flow is opened like the
+    others, but the preflight checks do not insist on it.
     """
 
     port: int | str
@@ -28,13 +30,20 @@ class Flow(NamedTuple):
     connect: tuple[str, ...]
     addon: str = ""
     switch: str = ""
+    optional: bool = False
 
 
+_DIRECT_API = Flow(
+    "kube_api_port", "tcp", "API server, without load balancer hosts", CONTROL_PLANES, (CLIENTS,), optional=True
+)
 FLOWS = (
     Flow("kube_api_port", "tcp", "API server", CONTROL_PLANES, (NODES, BALANCERS)),
+    _DIRECT_API,
     Flow("kube_load_balancer_port", "tcp", "haproxy", BALANCERS, (NODES,)),
+    Flow("kube_load_balancer_port", "tcp", "haproxy", BALANCERS, (BALANCERS, CLIENTS), optional=True),
     Flow(0, "vrrp", "keepalived, with `kube_api_vip`", BALANCERS, (BALANCERS,)),
     Flow(ETCD_CLIENT_PORT, "tcp", "etcd", ETCD, (CONTROL_PLANES,)),
+    Flow(ETCD_CLIENT_PORT, "tcp", "etcd, for health checks", ETCD, (ETCD,), optional=True),
     Flow(ETCD_PEER_PORT, "tcp", "etcd", ETCD, (ETCD,)),
     Flow(10250, "tcp", "kubelet", NODES, (CONTROL_PLANES,)),
     Flow(10250, "tcp", "kubelet, with the metrics-server add-on", NODES, (NODES,), "metrics-server"),
@@ -76,5 +85,7 @@ def flows(inventory: Inventory) -> Iterator[Flow]:
     if inventory.nested("kube_cluster_configuration", "proxy.disabled"):
         unused_ports.add(metrics.PROXY_PORT)
     for flow in (flow for flow in FLOWS if not flow.switch or inventory.flag(flow.switch)):
+        if flow is _DIRECT_API and inventory.load_balancers:
+            continue
         if flow.port not in unused_ports and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
             yield flow._replace(port=flow.port if isinstance(flow.port, int) else inventory.number(flow.port))

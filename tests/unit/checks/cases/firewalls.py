@@ -8,10 +8,19 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import packet_filter
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, fact, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    Case,
+    both,
+    changed,
+    fact,
+    joins,
+    repaired,
+    value,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, living, world
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import FIREWALLD, OWN, UFW
+from ansible_collections.quorum.kubernetes.tests.unit.plan.test_firewall import opened, with_ufw
 
 CLOSED = OWN.replace("@open", "443")
 PLAIN = "\n".join(line for line in UFW.splitlines() if "ufw" not in line)
@@ -25,6 +34,11 @@ def behind(rules: str, *hosts: str) -> Change:
 def ufw(*allowed: str) -> str:
     """ufw with more that it allows."""
     return UFW + "".join(f"add rule ip filter ufw-user-input {what} counter accept\n" for what in allowed)
+
+
+def delegates(*hosts: str) -> Change:
+    """--limit excludes these hosts, which are only queried."""
+    return lambda made: setattr(made, "delegates", frozenset(hosts))
 
 
 WRONG = [
@@ -57,6 +71,23 @@ WRONG = [
         "nft insert rule inet filter forward ip saddr 10.244.0.0/16 accept;"
         " nft insert rule inet filter forward ip daddr 10.244.0.0/16 accept",
     ),
+    Case("E0850", both(behind(UFW, "w1"), fact("w1", "firewall", {"active": ["ufw"]})), "w1", "kube_firewall: open"),
+    Case(
+        "E0850",
+        both(behind(FIREWALLD, "w1"), fact("w1", "firewall", {"active": ["firewalld"]})),
+        "w1",
+        "kube_firewall: open",
+    ),
+    Case("E0850", both(with_ufw, behind(UFW + CLOSED, "w1")), "w1 firewall", "Fix: nft insert"),
+    Case(
+        "E1270",
+        value("kube_firewall_api_clients", ["192.0.2.1/24"]),
+        "kube_firewall_api_clients",
+        "192.0.2.1/24",
+        fix=value("kube_firewall_api_clients", ["192.0.2.0/24"]),
+    ),
+    Case("E1271", both(joins("w3"), delegates("cp1", "cp2", "cp3")), "cp1", "w3", opened, fix=delegates()),
+    Case("W1272", both(joins("w3"), lambda made: made.facts.pop("w2")), "w2 firewall", "w3", opened, fix=repaired),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

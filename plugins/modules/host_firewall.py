@@ -1,0 +1,134 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: host_firewall
+short_description: Open the ports of a cluster in firewalld or ufw
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Adds rules to an active firewalld or ufw. They take effect at once, and survive a reload and a reboot.
+  - Records the rules that it adds in C(/var/lib/quorum-firewall.json), and never changes or removes any other.
+  - Never installs, starts or stops a firewall, and never adds a rule that denies traffic.
+options:
+  state:
+    description:
+      - V(present) adds the missing rules.
+      - V(pruned) removes the added rules that the other options no longer ask for.
+      - V(absent) removes all added rules, even if the firewall is stopped.
+    type: str
+    choices: [present, pruned, absent]
+    default: present
+  ports:
+    description: The ports to open.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      protocol:
+        description: The IP protocol.
+        type: str
+        choices: [tcp, udp, vrrp]
+        required: true
+      port:
+        description: The port, 0 for VRRP.
+        type: int
+        default: 0
+      clients:
+        description: Who may connect, as keys of O(sources).
+        type: list
+        elements: str
+        required: true
+  sources:
+    description: Lists of IP addresses and CIDRs, by name.
+    type: dict
+    default: {}
+  pod_cidrs:
+    description: CIDRs whose packets are forwarded, and may reach all ports of this host.
+    type: list
+    elements: str
+    default: []
+  interfaces:
+    description: The interfaces on which the traffic arrives. They select the zones of firewalld.
+    type: list
+    elements: str
+    default: []
+attributes:
+  check_mode:
+    support: full
+    description: Reports what would change.
+  diff_mode:
+    support: full
+    description: Shows a line for each rule.
+"""
+
+EXAMPLES = r"""
+- name: Let the control planes reach the kubelet
+  quorum.kubernetes.host_firewall:
+    ports:
+      - protocol: tcp
+        port: 10250
+        clients: [control planes]
+    sources:
+      control planes: [192.0.2.11, 192.0.2.12, 192.0.2.13]
+"""
+
+RETURN = r"""
+changes:
+  description: A line for each rule that was added or removed.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.host import firewall
+from ..module_utils.host.firewall_rules import Request
+
+
+def converge(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
+    params, known = module.params, firewall.firewalls(runner, disk)
+    request = Request(
+        ports=params["ports"], sources=params["sources"], pod_cidrs=params["pod_cidrs"], interfaces=params["interfaces"]
+    )
+    warnings = []
+    if params["state"] == "present":
+        steps = firewall.allow(known, disk, request, module.check_mode)
+        if steps and not module.check_mode and (blocked := firewall.still_blocked(runner, request)):
+            warnings.append(
+                f"W2953 other firewall rules still block cluster traffic, such as {', '.join(blocked[:3])}."
+                " Fix: remove or narrow the rules that deny it."
+            )
+    else:
+        steps = firewall.prune(known, disk, request if params["state"] == "pruned" else None, module.check_mode)
+    return {**changed(steps), "changes": steps, "warnings": warnings}
+
+
+def main() -> None:
+    port = {
+        "protocol": {"type": "str", "choices": ["tcp", "udp", "vrrp"], "required": True},
+        "port": {"type": "int", "default": 0},
+        "clients": {"type": "list", "elements": "str", "required": True},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            "state": {"type": "str", "choices": ["present", "pruned", "absent"], "default": "present"},
+            "ports": {"type": "list", "elements": "dict", "default": [], "options": port},
+            "sources": {"type": "dict", "default": {}},
+            "pod_cidrs": {"type": "list", "elements": "str", "default": []},
+            "interfaces": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    finish(module, lambda: converge(module, SubprocessRunner(), Disk()))
+
+
+if __name__ == "__main__":
+    main()
