@@ -33,6 +33,10 @@ KNOWN_DIGESTS: dict[str, str] = {
     "cilium-1.20.5.tgz": "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
+    "v1.38.0/kompose-linux-amd64": "65a6a720605bead3964e8b22d423a0763de451a236fe03de902e366cf3d9c147",
+    "v1.38.0/kompose-linux-arm64": "24faf6212ec34d325e4724118098d34b9dd321cda2d9ca22efa0f04cdb909894",
+    "kustomize_v5.8.1_linux_amd64.tar.gz": "029a7f0f4e1932c52a0476cf02a0fd855c0bb85694b82c338fc648dcb53a819d",
+    "kustomize_v5.8.1_linux_arm64.tar.gz": "0953ea3e476f66d6ddfcd911d750f5167b9365aa9491b2326398e289fef2c142",
 }
 #: Marks Secrets that Cilium's chart regenerates with a new CA unless Helm's `lookup` finds them in the cluster.
 _NON_IDEMPOTENT_LABEL = "cilium.io/helm-template-non-idempotent"
@@ -49,8 +53,13 @@ class Archive(NamedTuple):
 
 def helm(url: str, checksum: str) -> Archive:
     """The Helm release archive for this host's architecture."""
+    return for_this_host(url, checksum, "helm")
+
+
+def for_this_host(url: str, checksum: str, program: str = "") -> Archive:
+    """The download with this host's architecture in place of `{arch}`."""
     machine = platform.machine()
-    return Archive(url.replace("{arch}", ARCHITECTURES.get(machine, machine)), checksum, "helm")
+    return Archive(url.replace("{arch}", ARCHITECTURES.get(machine, machine)), checksum, program)
 
 
 def digest(archive: Archive) -> str:
@@ -109,7 +118,7 @@ def _extract(archive: str, program: str, directory: str) -> str:
             raise QuorumError(
                 "E2753",
                 f"the downloaded archive does not contain the {program} binary",
-                "set kube_helm_archive_url to an official Helm release archive, or to a mirror of it",
+                "set its URL in the inventory to an official release archive, or to a mirror of it",
             )
         path = os.path.join(directory, program)
         with source, open(path, "wb") as target:

@@ -1,63 +1,97 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Installs Helm, and bash completion for helm and kubectl, for administrators who log in to a host."""
+"""Installs command-line tools and their bash completion, for administrators who log in to a host."""
 
 from __future__ import annotations
 
 import os
+from collections.abc import Mapping
+from functools import partial
 
 from ..core.disk import Disk
 from ..core.paths import TOOLS
 from ..host import files
-from . import charts
+from . import charts, etcdctl
 
-LINK = "/usr/local/bin/helm"
+# In root's PATH, sbin comes first. So the wrapper is found before the plain etcdctl of an etcd host.
+LINKS = {
+    **{name: f"/usr/local/bin/{name}" for name in ("helm", "kompose", "kustomize")},
+    "etcdctl": "/usr/local/sbin/etcdctl",
+}
+WRAPPER = f"{TOOLS}/etcdctl.sh"
 # bash-completion loads these files on first use.
 COMPLETIONS = "/usr/local/share/bash-completion/completions"
-COMPLETION_FILES = {f"{COMPLETIONS}/{name}": f"source <({name} completion bash)\n" for name in ("helm", "kubectl")}
+_COMPLETION = "source <({} completion bash)\n"
 
 
-def is_unmanaged(disk: Disk) -> bool:
-    """Whether Helm was installed by something other than this collection."""
-    return disk.exists(LINK) and not _symlink_target(disk).startswith(f"{TOOLS}/")
+def unmanaged(disk: Disk) -> list[str]:
+    """The tools that were installed by something other than this collection."""
+    return [name for name, link in LINKS.items() if disk.exists(link) and not _is_managed(disk, link)]
 
 
-def install(disk: Disk, archive: charts.Archive, check_mode: bool) -> list[str]:
-    """Install this Helm release and remove other releases. Return the steps."""
-    binary = f"{TOOLS}/{charts.stored_name(archive)}"
-    steps = [f"write {path}" for path, text in COMPLETION_FILES.items() if disk.read(path) != text]
-    if not disk.exists(binary) or _symlink_target(disk) != binary:
-        steps.append(f"install {LINK}")
-    if steps and not check_mode:
-        files.make_directory(disk.path(TOOLS))
-        charts.obtain(archive, [disk.path(TOOLS)])
-        for path, text in COMPLETION_FILES.items():
-            files.replace(disk.path(path), text.encode(), lambda new: os.chmod(new, 0o644))
-        disk.remove(LINK)
-        os.symlink(binary, disk.path(LINK))
-        for name in disk.names(TOOLS):
-            if f"{TOOLS}/{name}" != binary:
-                disk.remove(f"{TOOLS}/{name}")
-    return steps
+def has_member_wrapper(disk: Disk) -> bool:
+    """Whether the host has exactly what an external etcd host gets."""
+    return disk.exists(TOOLS) and not install(disk, {"etcdctl": None}, check_mode=True)
+
+
+def install(disk: Disk, tools: Mapping[str, charts.Archive | None], check_mode: bool) -> list[str]:
+    """Install these releases, and remove other tools and releases. Return the steps.
+
+    Without an archive, etcdctl is only the wrapper for the binary of an etcd member.
+    """
+    tools = {name: archive for name, archive in tools.items() if name not in unmanaged(disk)}
+    binaries = {name: f"{TOOLS}/{charts.stored_name(archive)}" for name, archive in tools.items() if archive}
+    texts = {f"{COMPLETIONS}/{name}": _COMPLETION.format(name) for name in (*tools, *(["kubectl"] if binaries else []))}
+    if "etcdctl" in tools:
+        texts[WRAPPER] = etcdctl.wrapper(binaries.get("etcdctl", etcdctl.MEMBER_BINARY))
+    links = {LINKS[name]: WRAPPER if name == "etcdctl" else binaries[name] for name in tools}
+
+    downloads = {name: one for name, one in tools.items() if one and not os.access(disk.path(binaries[name]), os.X_OK)}
+    writes = [path for path, text in texts.items() if disk.read(path) != text]
+    relinks = [LINKS[name] for name in tools if name in downloads or _target(disk, LINKS[name]) != links[LINKS[name]]]
+    obsolete = [path for path in _managed_paths(disk) if path not in {*binaries.values(), *texts, *links}]
+    if not check_mode:
+        for archive in downloads.values():
+            files.make_directory(disk.path(TOOLS))
+            os.chmod(charts.obtain(archive, [disk.path(TOOLS)]), 0o755)  # noqa: S103 - a program for all users
+        for path in writes:
+            mode = 0o755 if path == WRAPPER else 0o644
+            files.replace(disk.path(path), texts[path].encode(), partial(os.chmod, mode=mode))
+        for link in relinks:
+            files.make_directory(os.path.dirname(disk.path(link)))
+            disk.remove(link)
+            os.symlink(links[link], disk.path(link))
+        for path in obsolete:
+            disk.clear(path)
+        disk.remove_if_empty(TOOLS)
+    steps = {"write": writes, "install": relinks, "remove": obsolete}
+    return [f"{verb} {path}" for verb, paths in steps.items() for path in paths]
 
 
 def remove(disk: Disk, check_mode: bool) -> list[str]:
     """Undo `install`. Return the steps."""
+    return install(disk, {}, check_mode)
+
+
+def _managed_paths(disk: Disk) -> list[str]:
+    """Binaries come last, so that the next run can finish an interrupted removal."""
     if not disk.exists(TOOLS):
         return []
-    # Binaries last, so that the next run can finish an interrupted removal.
-    paths = [LINK, *COMPLETION_FILES, *(f"{TOOLS}/{name}" for name in disk.names(TOOLS))]
-    existing = [path for path in paths if disk.exists(path)]
-    if not check_mode:
-        for path in existing:
-            disk.remove(path)
-        disk.remove_if_empty(TOOLS)
-    return [f"remove {path}" for path in existing]
+    completions = {f"{COMPLETIONS}/{name}": _COMPLETION.format(name) for name in (*LINKS, "kubectl")}
+    return [
+        *(link for link in LINKS.values() if _is_managed(disk, link)),
+        *(path for path, text in completions.items() if disk.read(path) == text),
+        *(f"{TOOLS}/{name}" for name in disk.names(TOOLS)),
+    ]
 
 
-def _symlink_target(disk: Disk) -> str:
+def _is_managed(disk: Disk, link: str) -> bool:
+    return _target(disk, link).startswith(f"{TOOLS}/")
+
+
+def _target(disk: Disk, link: str) -> str:
     try:
-        return os.readlink(disk.path(LINK))
+        return os.readlink(disk.path(link))
     except OSError:
         return ""

@@ -17,7 +17,7 @@ from . import quota
 from .client import ALARM, CHECK_LOGS, COMPACT, DEFRAGMENT, LEASE_GRANT, current_revision
 from .members import ClusterView, EndpointStatus, Member, decimal_id, disagreements
 from .membership import Membership
-from .quorum import NOSPACE, Step, decide
+from .quorum import LIST_MEMBERS, NOSPACE, Step, decide
 
 # Defragmentation is worth blocking a member only if it frees this much.
 MIN_UNUSED_BYTES, MIN_UNUSED_PERCENT = 8 * quota.MIB, 10
@@ -97,7 +97,7 @@ class Defragmenter:
         """Defragment the member with this name or ID as a follower, and wait until it has caught up."""
         member = self.wait(key).find(key)
         if member is None:
-            raise QuorumError("E2308", f"etcd has no member {key}", "check the name with etcdctl member list")
+            raise QuorumError("E2308", f"etcd has no member {key}", LIST_MEMBERS)
         steps = [*self._membership.follow(key).steps, f"defragment the etcd member {member.label}"]
         if not self._dry_run:
             self._gateway.call(member.client_urls[0], DEFRAGMENT, {})

@@ -19,7 +19,7 @@ from ..core.waiter import wait_until
 from . import client as etcd_client
 from .client import CHECK_LOGS, MEMBER_ADD, MEMBER_PROMOTE, MEMBER_REMOVE, MOVE_LEADER, Gateway
 from .members import ClusterView, Member, best_transferee, decimal_id, has_caught_up
-from .quorum import ControlPlane, Step, decide
+from .quorum import LIST_MEMBERS, ControlPlane, Step, decide
 
 State = TypeVar("State")
 
@@ -216,7 +216,7 @@ def _matching_members(view: ClusterView, keys: Sequence[str]) -> list[Member]:
 def _require_member(view: ClusterView, keys: Sequence[str]) -> Member:
     found = _matching_members(view, keys)
     if not found:
-        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", "check the name with etcdctl member list")
+        raise QuorumError("E2308", f"etcd has no member {' or '.join(keys)}", LIST_MEMBERS)
     return found[0]
 
 

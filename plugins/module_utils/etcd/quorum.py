@@ -32,6 +32,8 @@ Action = Literal["add", "promote", "remove", "restart"]
 
 ACTIONS: tuple[Action, ...] = ("add", "promote", "remove", "restart")
 
+LIST_MEMBERS = "check the name as root with etcdctl member list; this needs etcdctl in kube_tools"
+
 NOSPACE = "NOSPACE"
 NOSPACE_FIX = "run defrag.yml, which frees space in etcd and clears the NOSPACE alarm"
 
@@ -126,7 +128,7 @@ def _check_member_list(members: Sequence[MemberView], subject: MemberView | None
             reason = f"{step.member} is already an etcd member ({', '.join(subject.peer_urls) or subject.label})."
             return Decision(False, reason, "remove the old member first, then add its replacement")
     elif subject is None:
-        return Decision(False, f"etcd has no member {step.member}.", "check the name with etcdctl member list")
+        return Decision(False, f"etcd has no member {step.member}.", LIST_MEMBERS)
     elif step.action == "promote" and not subject.learner:
         return Decision(False, f"{subject.label} is already a voting member.", "skip the promotion")
     resolved_id = subject.member_id if subject is not None and step.action in ("promote", "remove") else ""

@@ -53,14 +53,22 @@ def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
 
 def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_first: bool) -> dict[str, bool]:
     """Whether the host belongs to each of the groups that install tools and add-ons, and approve kubelet CSRs."""
-    has_tools = bool(inventory.strings("kube_tools") or (host_facts and host_facts.tools))
     return {
-        "tools": has_tools and inventory.is_control_plane(host),
+        "tools": _needs_tools_play(inventory, host, host_facts),
         "addons": is_first
         and bool(inventory.strings("kube_addons") or (host_facts and host_facts.stored_config.addons)),
         "kubelet_certificates": inventory.is_control_plane(host)
         and (bool(host_facts and host_facts.kubelet_certificates) or requests_certificates(inventory)),
     }
+
+
+def _needs_tools_play(inventory: Inventory, host: str, host_facts: HostFacts | None) -> bool:
+    names, has_tools = inventory.strings("kube_tools"), bool(host_facts and host_facts.tools)
+    if inventory.is_control_plane(host):
+        return bool(names) or has_tools
+    if host not in inventory.etcd_hosts or host_facts is None:
+        return False
+    return not host_facts.etcdctl_wrapper if "etcdctl" in names else has_tools
 
 
 def allowed_kubelet_ips(

@@ -18,6 +18,7 @@ from . import images as plan_images
 
 _IMAGE = re.compile(r"""^[ -]*image: *["']?([^\s"'#]+)""", re.MULTILINE)
 _ARCHITECTURES = ("amd64", "arm64")
+_TOOL_VARIABLES = {"helm": "kube_helm_archive", "kompose": "kube_kompose", "kustomize": "kube_kustomize_archive"}
 
 
 class File(NamedTuple):
@@ -43,12 +44,11 @@ def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
 
 def files(inventory: Inventory) -> list[File]:
     """All archives, charts and manifests that hosts download."""
-    plugin, installs_helm = inventory.text("kube_network_plugin"), "helm" in inventory.strings("kube_tools")
+    plugin = inventory.text("kube_network_plugin")
     found = _etcd_archives(inventory)
-    if plugin == "cilium" or installs_helm:
-        url = inventory.text("kube_helm_archive_url").replace("{version}", inventory.text("kube_helm_version"))
-        checksum = inventory.text("kube_helm_archive_checksum")
-        found += _archives_per_architecture(url, checksum, lambda arch: _sha256(url.replace("{arch}", arch), ""))
+    for tool in _TOOL_VARIABLES:
+        if tool in inventory.strings("kube_tools") or (tool, plugin) == ("helm", "cilium"):
+            found += _tool_files(inventory, tool)
     variable_prefix = {"cilium": "kube_cilium_chart", "calico": "kube_calico_manifest"}.get(plugin)
     if variable_prefix:
         url = inventory.text(f"{variable_prefix}_url").replace("{version}", inventory.text(f"kube_{plugin}_version"))
@@ -58,6 +58,12 @@ def files(inventory: Inventory) -> list[File]:
             url = f"{inventory.text('kube_addons_mirror') or 'https:/'}/{addon['manifest']}"
             found.append(File(url, _sha256(url, str(addon["checksum"]))))
     return found
+
+
+def _tool_files(inventory: Inventory, tool: str) -> list[File]:
+    url = inventory.text(f"{_TOOL_VARIABLES[tool]}_url").replace("{version}", inventory.text(f"kube_{tool}_version"))
+    checksum = inventory.text(f"{_TOOL_VARIABLES[tool]}_checksum")
+    return _archives_per_architecture(url, checksum, lambda arch: _sha256(url.replace("{arch}", arch), ""))
 
 
 def _etcd_archives(inventory: Inventory) -> list[File]:

@@ -39,7 +39,7 @@ argument_specs:
       addons_tools:
         type: list
         elements: str
-        choices: [helm]
+        choices: [helm, kompose, kustomize, etcdctl]
         description: The tools to install.
       addons_helm_version:
         type: str
@@ -50,3 +50,30 @@ argument_specs:
       addons_helm_archive_checksum:
         type: str
         description: Checksum of that archive as C(sha256:HEX). Optional if the collection includes the checksum of this version.
+      addons_kompose_version:
+        type: str
+        description: Version of Kompose.
+      addons_kompose_url:
+        type: str
+        description: URL of the Kompose binary. C({version}) and C({arch}) are substituted.
+      addons_kompose_checksum:
+        type: str
+        description: Its checksum as C(sha256:HEX). Optional if the collection includes the checksum of this version.
+      addons_kustomize_version:
+        type: str
+        description: Version of Kustomize.
+      addons_kustomize_archive_url:
+        type: str
+        description: URL of the Kustomize release archive. C({version}) and C({arch}) are substituted.
+      addons_kustomize_archive_checksum:
+        type: str
+        description: Its checksum as C(sha256:HEX). Optional if the collection includes the checksum of this version.
+      addons_etcd_version:
+        type: str
+        description: Version of etcdctl.
+      addons_etcd_archive_url:
+        type: str
+        description: URL of the etcd release archive. C({version}) and C({arch}) are substituted.
+      addons_etcd_archive_checksum:
+        type: str
+        description: Its checksum as C(sha256:HEX). Optional if the collection includes the checksum of this version.

@@ -2,11 +2,16 @@
 # A list that is set in an INI file or with -e arrives as a comma-separated string.
 __addons_names: >-
   {{ addons_names | split(',') | map('trim') | select | list if addons_names is string else addons_names }}
+__addons_tools: >-
+  {{ addons_tools | split(',') | map('trim') | select | list if addons_tools is string else addons_tools }}
 __addons_addresses: >-
   {{ addons_load_balancer_addresses | split(',') | map('trim') | select | list
   if addons_load_balancer_addresses is string else addons_load_balancer_addresses }}
 # The names of the variables that define the selected add-ons. Each file in vars/known sets one.
 __addons_variables: "{{ __addons_names | map('replace', '-', '_') | map('regex_replace', '^', '__addons_') | list }}"
+
+# An external etcd host gets only the wrapper for the etcdctl that it already has.
+__addons_is_etcd_host: "{{ quorum_host.roles | default([]) | intersect(['etcd', 'control_plane']) | sort == ['etcd'] }}"
 
 # The systemd service that approves kubelet serving certificates.
 __addons_approver_name: quorum-kubelet-certificates

@@ -38,12 +38,12 @@ def test_everybody_may_run_helm_after_it_was_installed_and_replaced(tmp_path: Pa
     for text in ("old", "new"):
         release = released(tmp_path, text)
         before = host.files()
-        assert tools.install(host.disk, release, True)
+        assert tools.install(host.disk, {"helm": release}, True)
         assert host.files() == before
-        assert tools.install(host.disk, release, False)
-        assert tools.install(host.disk, release, False) == []
+        assert tools.install(host.disk, {"helm": release}, False)
+        assert tools.install(host.disk, {"helm": release}, False) == []
         (program,) = host.disk.names(TOOLS)
-        assert os.readlink(host.disk.path(tools.LINK)) == f"{TOOLS}/{program}"
+        assert os.readlink(host.disk.path(tools.LINKS["helm"])) == f"{TOOLS}/{program}"
         path = Path(host.disk.path(f"{TOOLS}/{program}"))
         assert (path.read_text(encoding="utf-8"), path.stat().st_mode & 0o777) == (text, 0o755)
         assert path.parent.stat().st_mode & 0o777 == 0o755
@@ -51,9 +51,9 @@ def test_everybody_may_run_helm_after_it_was_installed_and_replaced(tmp_path: Pa
 
 
 def test_nothing_is_left_after_a_removal(tmp_path: Path, host: Host) -> None:
-    tools.install(host.disk, released(tmp_path, "helm"), False)
+    tools.install(host.disk, {"helm": released(tmp_path, "helm")}, False)
     there = tools.remove(host.disk, True)
     assert len(there) == 4 and host.disk.exists(TOOLS)
     assert tools.remove(host.disk, False) == there
     assert tools.remove(host.disk, False) == []
-    assert not host.files() and not host.disk.exists(tools.LINK) and not host.disk.exists(TOOLS)
+    assert not host.files() and not host.disk.exists(tools.LINKS["helm"]) and not host.disk.exists(TOOLS)

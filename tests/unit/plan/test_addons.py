@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
 
 GROUPS = {"quorum_addons", "quorum_tools", "quorum_kubelet_certificates"}
@@ -36,6 +37,13 @@ def test_tools_are_for_control_planes_and_go_again() -> None:
     made = living()
     made.facts["cp3"]["tools"] = True
     assert groups(made) == {"cp3": {"quorum_tools"}}
+
+
+def test_etcd_hosts_are_selected_only_if_their_etcdctl_wrapper_must_change() -> None:
+    made = external_etcd()
+    made.facts["etcd1"].update(tools=True, etcdctl_wrapper=True)
+    for tool, hosts in (("etcdctl", {"etcd2", "etcd3"}), ("helm", {"etcd1"})):
+        assert set(groups(made.set("kube_tools", [tool]))) == {*hosts, *made.inventory.control_planes}
 
 
 def test_metrics_need_certificates_of_all_kubelets_and_control_planes_that_approve_them() -> None:

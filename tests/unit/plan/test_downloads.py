@@ -97,3 +97,8 @@ def test_manifests_of_add_ons_come_from_their_mirror() -> None:
     assert f"https://{addon['manifest']}" in {
         file.url for file in downloads.files(made.unset("kube_addons_mirror").inventory)
     }
+
+
+def test_the_default_releases_of_kompose_and_kustomize_are_pinned() -> None:
+    found = files(world().set("kube_tools", ["kompose", "kustomize"]))
+    assert {found[url] for url in found.keys() - files(world()).keys()} == {"65a6", "24fa", "029a", "0953"}

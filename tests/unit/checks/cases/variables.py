@@ -47,7 +47,7 @@ WRONG = [
         "E0902",
         value("kube_tools", ["helm", "k9s"]),
         "kube_tools",
-        "'k9s' is not one of helm. Fix: use a supported value",
+        "'k9s' is not one of helm, kompose, kustomize, etcdctl. Fix: use a supported value",
         fix=value("kube_tools", ["helm"]),
     ),
     Case(
