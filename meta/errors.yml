@@ -645,8 +645,8 @@ Networking, components and operating system:
   E0850:
     title: The firewall of a new host blocks cluster traffic
     explanation: >-
-      Its rules drop packets from other nodes or from pods. The playbooks do not open ports; the message lists those that are
-      needed.
+      Its rules drop packets from other nodes or from pods. With `kube_firewall: open` the playbooks open firewalld and ufw. For
+      other firewalls, run the commands in the message.
   W0851:
     title: A list omits defaults that the cluster needs
     explanation: The defaults are kept in addition to your entries. Add them to the list to silence the warning.
@@ -1125,6 +1125,17 @@ Before a key rotation:
     explanation: >-
       kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
       upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+
+Firewall settings:
+  E1270:
+    title: Invalid API client address
+    explanation: Each entry of `kube_firewall_api_clients` is an IP address, or a CIDR such as `192.0.2.0/24`.
+  E1271:
+    title: A firewall outside the limit would block a new node
+    explanation: Ports are opened for each host's address, so a new node needs rules on the existing hosts.
+  W1272:
+    title: The firewall of a skipped host is not updated
+    explanation: Pods on the new node may be unable to reach pods on this host until cluster.yml has run on it.
 
 The API server and kubectl:
   E2011:
@@ -1785,20 +1796,20 @@ Checking a cluster:
     title: A probe of check.yml failed
     explanation: The condition ProbesSucceed reports the reason. Correct it and run check.yml again.
 
-Helm charts:
+Helm charts and tools:
   E2750:
-    title: Invalid checksum for helm or a chart
+    title: Invalid checksum for a tool or a chart
     explanation: Set it in the inventory as `sha256:HEX`, from a source that you trust.
   E2751:
-    title: helm or a chart cannot be downloaded
+    title: A tool or a chart cannot be downloaded
     explanation: Check its URL in the inventory and the host's proxy settings.
   E2752:
-    title: helm or a chart has the wrong checksum
+    title: A tool or a chart has the wrong checksum
     explanation: The archive is corrupt, is another version, or was tampered with. Do not use it until you know why.
   E2753:
-    title: The helm archive does not contain the helm binary
+    title: The archive does not contain the tool
     explanation: >-
-      `kube_helm_archive_url` must point to a helm release archive.
+      Its URL, such as `kube_helm_archive_url`, must point to a release archive of that tool.
   E2754:
     title: helm template failed
     explanation: Correct the chart's values in the inventory.
@@ -2013,3 +2024,17 @@ Rotating keys:
     explanation: >-
       A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
       keys.
+
+Firewall rules:
+  E2950:
+    title: Invalid firewall rule
+    explanation: An option of host_firewall has an invalid address or port, or names a source that is not defined.
+  E2951:
+    title: firewalld or ufw failed
+    explanation: Correct the error that it reports. The next run continues where this one stopped.
+  E2952:
+    title: The list of added firewall rules is corrupt
+    explanation: Without it, the collection cannot tell its rules from yours. If you delete it, all existing rules stay.
+  W2953:
+    title: Other firewall rules block cluster traffic
+    explanation: Your own deny rules, and other nftables tables, take precedence over the rules that the collection adds.

@@ -11,6 +11,9 @@
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
 
+- name: Open the firewalls
+  ansible.builtin.import_playbook: steps/firewall.yml
+
 - name: Restore deleted kubeadm objects
   ansible.builtin.import_playbook: steps/repair.yml
 
@@ -116,6 +119,9 @@
 
 - name: Install and remove add-ons
   ansible.builtin.import_playbook: steps/addons.yml
+
+- name: Remove obsolete firewall rules
+  ansible.builtin.import_playbook: steps/firewall_prune.yml
 
 - name: Turn encryption at rest on or off
   ansible.builtin.import_playbook: steps/encryption.yml

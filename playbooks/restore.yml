@@ -48,6 +48,9 @@
       restore_data_directory: "{{ __etcd_data if inventory_hostname in groups['etcd'] | default([]) else '/var/lib/etcd' }}"
       restore_can_keep_etcd: "{{ quorum_plan.etcd.external and not quorum_plan.initialized }}"
 
+- name: Open the firewalls
+  ansible.builtin.import_playbook: steps/firewall.yml
+
 - name: Check that etcd is healthy if its data is kept
   hosts: "{{ (groups['etcd'] | default([]))[:1] if __keeps_etcd else [] }}"
   gather_facts: false

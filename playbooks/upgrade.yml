@@ -43,6 +43,9 @@
         name: quorum.kubernetes.upgrade
         tasks_from: group
 
+- name: Open the firewalls
+  ansible.builtin.import_playbook: steps/firewall.yml
+
 # Download in advance, so that no host waits for downloads while it is out of service. Control planes download one at a time,
 # because unpacking competes with etcd for disk I/O. Then all workers download in parallel.
 - name: Download packages and images

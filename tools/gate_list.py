@@ -58,6 +58,7 @@ LONG = {
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),
+    "firewalls": ("a cluster works behind firewalld and ufw, and a reset leaves their rules as before", 30),
     "dns": ("DNS settings survive an upgrade, and a cloud controller from kube_manifests initializes nodes", 30),
     "released": ("a cluster and a backup of the first release work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),

@@ -216,6 +216,14 @@ host:
     tools:
       description: Whether M(quorum.kubernetes.host_tools) has installed any tools.
       type: bool
+    etcdctl_wrapper:
+      description: Whether the etcdctl wrapper of an external etcd host is installed and up to date.
+      type: bool
+    firewall:
+      description: >-
+        The names of the C(active) firewalls; whether M(quorum.kubernetes.host_firewall) has C(managed) them; the
+        C(fingerprint) of its last options, empty if a rule is missing; and whether any of its rules is C(obsolete).
+      type: dict
     kubelet_certificates:
       description: Whether this host approves kubelet serving certificates.
       type: bool

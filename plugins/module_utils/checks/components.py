@@ -41,6 +41,8 @@ _URL_VARIABLES = (
     "kube_calico_manifest_url",
     "kube_cilium_chart_url",
     "kube_helm_archive_url",
+    "kube_kompose_url",
+    "kube_kustomize_archive_url",
 )
 
 

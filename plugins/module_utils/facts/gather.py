@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import TypedDict, TypeVar, cast
 
-from ..api import coredns, nodes, runtime_classes, user_manifests
+from ..api import coredns, nodes, runtime_classes, tools, user_manifests
 from ..api.direct import DirectKubectl
 from ..api.kubectl import Kubectl
 from ..core import long_command, paths
@@ -21,7 +21,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.threads import parallel
 from ..etcd import data_directory, data_guard
-from ..host import balancer_files, baseline, haproxy, images, network, packet_filter, system, timers
+from ..host import balancer_files, baseline, firewall, haproxy, images, network, packet_filter, system, timers
 from ..host.kernel import KernelView
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
@@ -116,6 +116,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             packet_filter=probe(
                 "packet_filter", lambda: {} if disk.has_content(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
             ),
+            firewall=probe("firewall", lambda: firewall.state(firewall.firewalls(runner, disk), disk)),
             disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),
@@ -133,6 +134,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
             timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
+            etcdctl_wrapper=probe("etcdctl_wrapper", lambda: tools.has_member_wrapper(disk)),
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
             files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),

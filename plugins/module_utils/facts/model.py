@@ -18,6 +18,7 @@ from ..etcd.data_directory import DataFacts
 from ..etcd.members import ClusterStatus, MemberStatus
 from ..host.apt import Installed
 from ..host.balancer_files import Listeners
+from ..host.firewall import State as Firewall
 from ..host.network import Listener
 from ..host.packet_filter import Chain
 from ..host.system import DiskSpace, Machine, OperatingSystem, PackageState
@@ -203,6 +204,7 @@ class HostFacts(KubeadmState):
     resolved: Mapping[str, Sequence[str]] | Unknown = NOT_REPORTED
     ports: Mapping[str, Listener] | Unknown = NOT_REPORTED
     packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED
+    firewall: Firewall | Unknown = NOT_REPORTED
     disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
     missing_baseline: Sequence[str] | Unknown = NOT_REPORTED
@@ -216,6 +218,7 @@ class HostFacts(KubeadmState):
     snapshot_timer: bool | Unknown = NOT_REPORTED
     timers: Mapping[str, str] | Unknown = NOT_REPORTED
     tools: bool | Unknown = NOT_REPORTED
+    etcdctl_wrapper: bool | Unknown = NOT_REPORTED
     kubelet_certificates: bool | Unknown = NOT_REPORTED
     files: Mapping[str, FileState] | Unknown = NOT_REPORTED
     encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key

@@ -17,6 +17,11 @@ Default = Union[str, int, bool, None, list[str], dict[str, object]]
 
 _CALICO = "https://raw.githubusercontent.com/projectcalico/calico/v{version}/manifests/calico-vxlan.yaml"
 _HELM = "https://get.helm.sh/helm-v{version}-linux-{arch}.tar.gz"
+_KOMPOSE = "https://github.com/kubernetes/kompose/releases/download/v{version}/kompose-linux-{arch}"
+_KUSTOMIZE = (
+    "https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}"
+    "/kustomize_v{version}_linux_{arch}.tar.gz"
+)
 _LEADER_ELECTED = ("kube-controller-manager", "kube-scheduler")
 CLUSTER = "cluster"
 HOST = "host"
@@ -223,7 +228,26 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "With `external`, a [cloud-controller-manager](manifests.md#external-cloud-provider) initializes nodes.",
             choices=("none", "external"),
         ),
-        Variable("kube_tools", "list", [], "Command line tools to install on control planes.", choices=("helm",)),
+        Variable(
+            "kube_tools",
+            "list",
+            [],
+            "[Command-line tools](addons.md#command-line-tools) to install on control planes.",
+            choices=("helm", "kompose", "kustomize", "etcdctl"),
+        ),
+        Variable("kube_kompose_version", "str", "1.38.0", "Version of Kompose."),
+        Variable("kube_kompose_url", "str", _KOMPOSE, "Kompose binary. `{version}` and `{arch}` are substituted."),
+        Variable("kube_kompose_checksum", "str", "", "The binary's `sha256:HEX`, for a non-default version."),
+        Variable("kube_kustomize_version", "str", "5.8.1", "Version of Kustomize."),
+        Variable(
+            "kube_kustomize_archive_url",
+            "str",
+            _KUSTOMIZE,
+            "Kustomize archive. `{version}` and `{arch}` are substituted.",
+        ),
+        Variable(
+            "kube_kustomize_archive_checksum", "str", "", "The archive's `sha256:HEX`, for a non-default version."
+        ),
     ),
     "API endpoint": (
         Variable(
@@ -416,6 +440,21 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "[Packages](nodes.md#install-packages) for nodes and load balancers, such as `[open-iscsi, nfs-common]`.",
             scope=HOST,
+        ),
+        Variable(
+            "kube_firewall",
+            "str",
+            "check",
+            "With `open`, the cluster's ports are [opened](hosts.md#firewall) in an active firewalld or ufw.",
+            scope=HOST,
+            choices=("check", "open"),
+        ),
+        Variable(
+            "kube_firewall_api_clients",
+            "list",
+            ["0.0.0.0/0", "::/0"],
+            "Addresses and CIDRs outside the cluster for which `kube_firewall: open` opens the API.",
+            needed_by="control_planes",
         ),
         Variable("kube_time_sync", "bool", True, "Install chrony on a host that has no time daemon.", scope=HOST),
         Variable(

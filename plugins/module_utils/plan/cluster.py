@@ -45,6 +45,7 @@ from . import changes as plan_changes
 from . import documents as plan_documents
 from . import endpoint as plan_endpoint
 from . import images as plan_images
+from .firewall import Firewalls
 from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan
 from .rollout import Rollout
 
@@ -301,6 +302,9 @@ class _Planner:
         can_move = initialized and not self.replaced
         self.stale_kubeconfigs = endpoint_move.kubeconfigs(inventory, facts, self.configuration) if can_move else []
         self.stale_listeners = set() if self.replaced or keeps_old else {*unneeded_services, *previous_listeners}
+        self.firewalls = Firewalls(inventory, facts, facts[first] if initialized else None, self._node_ips)
+        # Postponed changes and nodes that were not inspected may still use old ports.
+        self.may_close_ports = builds and not (self.replaced or keeps_old or cannot_store)
 
     def plan(self) -> Plan:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
@@ -333,6 +337,7 @@ class _Planner:
             "related_ca_hashes": authorities.of_cluster(facts, self.first_host),
             "images": self.images,
             "load_balancer": self.load_balancer,
+            "firewall_sources": self.firewalls.sources,
             "flannel_interface": flannel.interface(inventory, self.addresses, first),
             "flannel_selector": dict(installed.selector) if (installed := flannel.installed(first)) else {},
             "calico_autodetection": calico.autodetection(inventory, first),
@@ -399,6 +404,7 @@ class _Planner:
             "allow_downgrade": packages.allows_downgrade(host_facts),
             "sysctls": packages.sysctls(inventory, self.facts, host),
             "baseline": node_settings.baseline_steps(inventory, host, host_facts),
+            "firewall": self.firewalls.options(host),
             "runtimes": runtimes.handlers(inventory, host),
             "kubelet_patch": node_settings.patch(inventory, host),
             "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
@@ -440,6 +446,7 @@ class _Planner:
             "manifests": applies_manifests,
             "dns": is_first and dns.is_pending(self.inventory, host_facts, applies_manifests or not self.is_build),
             "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
+            **self.firewalls.groups(host, self.may_close_ports),
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),

@@ -215,6 +215,7 @@ class HostPlan(TypedDict):
     allow_downgrade: bool  # Whether packages may be downgraded.
     sysctls: dict[str, int]  # Additional kernel parameters.
     baseline: list[str]  # The steps of host_baseline that the host needs.
+    firewall: dict[str, object]  # Options of host_firewall, empty unless the host has a firewall to open.
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
     kubelet_files: KubeletFiles  # The patch of a new node, and the drop-in for graceful shutdown.
@@ -248,6 +249,7 @@ class Plan(TypedDict):
     related_ca_hashes: list[str]  # Hashes of the cluster CA and of all CAs that rotations have replaced.
     images: Images  # Images that are pulled before kubeadm runs.
     load_balancer: LoadBalancer  # haproxy and keepalived settings.
+    firewall_sources: dict[str, list[str]]  # The addresses that firewalls allow, by host group.
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).

@@ -58,6 +58,17 @@
     schedule: ""
   when: reset_node | bool
 
+- name: Remove the etcdctl wrapper
+  quorum.kubernetes.host_tools:
+    tools: []
+  when: reset_etcd_member | bool
+
+# A removed node that remains an external etcd member still needs its ports.
+- name: Remove the firewall rules that were added for the cluster
+  quorum.kubernetes.host_firewall:
+    state: absent
+  when: reset_etcd_member | bool or 'etcd' not in quorum_host.roles | default([])
+
 - name: Remove the administrator's kubeconfig
   ansible.builtin.file:
     path: "{{ reset_kubeconfig_path }}"

@@ -1,0 +1,13 @@
+---
+# This only allows traffic, so it needs no rollout.
+
+- name: Open the firewalls
+  hosts: "{{ groups['quorum_firewall'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Add the missing firewall rules
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.host
+        tasks_from: firewall
