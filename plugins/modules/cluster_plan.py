@@ -122,6 +122,7 @@ plan:
             binds: {type: list, elements: str, description: "haproxy's bind addresses."}
             addresses: {type: list, elements: str, description: "keepalived's virtual IPs."}
         unneeded: {type: dict, description: "Services that only an old endpoint needed, by host."}
+    firewall_sources: {type: dict, description: "The addresses that firewalls allow, by host group."}
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
@@ -237,6 +238,7 @@ plan:
         allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
         sysctls: {type: dict, description: "Additional kernel parameters."}
         baseline: {type: list, elements: str, description: "The steps of host_baseline that the host needs."}
+        firewall: {type: dict, description: "Options of host_firewall, empty unless the host has a firewall to open."}
         runtimes: {type: dict, description: "containerd's tables of additional runtimes, by name."}
         kubelet_patch: {type: dict, description: "Kubelet settings that override those of the cluster."}
         kubelet_files:

@@ -1,5 +1,6 @@
 # Written by `make docs` from the table of public variables; do not edit.
 ---
+# yamllint disable rule:line-length
 quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
 quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
 kube_cluster_name: kubernetes
@@ -42,6 +43,12 @@ kube_addons_mirror: ''
 kube_manifests: []
 kube_cloud_provider: none
 kube_tools: []
+kube_kompose_version: 1.38.0
+kube_kompose_url: https://github.com/kubernetes/kompose/releases/download/v{version}/kompose-linux-{arch}
+kube_kompose_checksum: ''
+kube_kustomize_version: 5.8.1
+kube_kustomize_archive_url: https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/kustomize_v{version}_linux_{arch}.tar.gz
+kube_kustomize_archive_checksum: ''
 kube_api_port: 6443
 kube_api_endpoint: ''
 kube_api_vip: ''
@@ -77,6 +84,10 @@ kube_node_labels: {}
 kube_node_taints: []
 kube_swap_off: true
 kube_host_packages: []
+kube_firewall: check
+kube_firewall_api_clients:
+  - 0.0.0.0/0
+  - ::/0
 kube_time_sync: true
 kube_runtimes: {}
 kube_node_kubelet_config: {}
