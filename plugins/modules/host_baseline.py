@@ -51,7 +51,6 @@ changes:
 """
 
 import os
-import time
 from collections.abc import Collection
 
 from ansible.module_utils.basic import AnsibleModule
@@ -59,8 +58,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import baseline, inotify, proxy
-from ..module_utils.host.apt_manager import Apt
+from ..module_utils.host import baseline, inotify, os_family, package_backends, proxy
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.host.package_manager import Package, PackageManager
@@ -84,7 +82,8 @@ def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: K
             if step == baseline.INOTIFY:
                 inotify.raise_limits(host, kernel)
             else:
-                install_time_daemon(host, Apt(runner, check_mode, LOCK_SECONDS, time.time()))
+                packages = package_backends.of_host(runner, kernel, check_mode, LOCK_SECONDS)
+                install_time_daemon(host, packages, os_family.of_host(kernel.disk).time_service)
         except (QuorumError, OSError) as error:
             problem, fix = PROBLEMS[step]
             reason = error.problem if isinstance(error, QuorumError) else error
@@ -92,11 +91,11 @@ def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: K
     return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff, "warnings": warnings}
 
 
-def install_time_daemon(host: HostConfig, packages: PackageManager) -> None:
+def install_time_daemon(host: HostConfig, packages: PackageManager, service: str) -> None:
     packages.reconcile([], [Package(baseline.TIME_PACKAGE)], [])
     host.changes += packages.changes
     host.diff += packages.diff
-    host.apply_services([DesiredService(baseline.TIME_SERVICE, "started", enabled=True)])
+    host.apply_services([DesiredService(service, "started", enabled=True)])
 
 
 def main() -> None:

@@ -94,6 +94,11 @@ options:
     type: list
     elements: str
     default: []
+  selinux_booleans:
+    description: SELinux booleans to turn on permanently. Those that the host does not have are skipped.
+    type: list
+    elements: str
+    default: []
   sysctls:
     description: Sysctls to apply now, by name.
     type: dict

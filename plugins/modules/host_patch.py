@@ -11,7 +11,8 @@ version_added: 0.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.
-  - Never updates Kubernetes or other held packages, never removes a package, and keeps configuration files.
+  - Never updates Kubernetes or other held packages, and keeps configuration files.
+  - apt removes no package. dnf removes obsolete packages and, above its limit, the oldest kernel.
 extends_documentation_fragment:
   - quorum.kubernetes.proxy
 options:
@@ -85,7 +86,6 @@ reboot:
 """
 
 import os
-import time
 from functools import partial
 from typing import TypedDict
 
@@ -99,9 +99,9 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import failover, options, patch_progress, probes, proxy
-from ..module_utils.host.apt_manager import TRANSACTION_TIMEOUT, Apt
+from ..module_utils.host import failover, options, package_backends, patch_progress, probes, proxy
 from ..module_utils.host.kernel import KernelView
+from ..module_utils.host.package_manager import TRANSACTION_TIMEOUT
 from ..module_utils.host.patching import REBOOT_POLICIES, Patch
 from ..module_utils.host.rollout import Rollout
 from ..module_utils.host.runtime import CONTAINERD
@@ -223,7 +223,7 @@ def main() -> None:
     if validation.error_messages:
         module.fail_json(msg=validation.errors.msg)
     params["probes"] = validation.validated_parameters
-    manager = Apt(runner, module.check_mode, params["timeout"], time.time())
+    manager = package_backends.of_host(runner, KernelView(), module.check_mode, params["timeout"])
     patch = Patch(manager, Disk(), params["containerd_version"], params["reboot"], params["controller_boot_id"])
     finish(module, lambda: run(params, patch, runner, module.check_mode))
 

@@ -9,14 +9,14 @@ module: host_setup
 short_description: Install packages, configure a host and pull images in one call
 version_added: 0.1.0
 description:
-  - Combines M(quorum.kubernetes.apt_packages), M(quorum.kubernetes.host_config) and
+  - Combines M(quorum.kubernetes.host_packages), M(quorum.kubernetes.host_config) and
     M(quorum.kubernetes.container_images), in this order. Hosts do not wait for each other between the steps.
   - Validates all options before the first change, and stops at the first step that fails.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   packages:
     description: >-
-      C(repositories), C(packages), C(fetch), C(hold) and C(lock_timeout) as for M(quorum.kubernetes.apt_packages).
+      C(repositories), C(packages), C(fetch), C(hold) and C(lock_timeout) as for M(quorum.kubernetes.host_packages).
     type: dict
     default: {}
   configurations:

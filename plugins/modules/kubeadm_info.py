@@ -200,7 +200,7 @@ host:
         and of retired CAs.
       type: dict
     kubelet_extra_args:
-      description: The arguments in C(KUBELET_EXTRA_ARGS) in C(/etc/default/kubelet), without credentials.
+      description: The arguments in C(KUBELET_EXTRA_ARGS) in the kubelet's environment file, without credentials.
       type: list
       elements: str
     missing_baseline:

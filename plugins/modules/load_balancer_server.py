@@ -44,7 +44,7 @@ options:
     type: float
     default: 120
   socket:
-    description: haproxy's admin socket.
+    description: The admin socket of haproxy. On the Red Hat family, the default stands for C(/run/haproxy.sock).
     type: path
     default: /run/haproxy/admin.sock
   master_socket:
@@ -83,9 +83,12 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish, require
-from ..module_utils.host import haproxy
+from ..module_utils.host import haproxy, os_family
+
+DEFAULT_SOCKET = "/run/haproxy/admin.sock"
 
 
 class Options(TypedDict):
@@ -108,9 +111,9 @@ def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
     return {"changed": changed, "serves": server.states()[0].serves}
 
 
-def stop_old_workers(master: str) -> None:
+def stop_old_workers(master: str, fallback: Callable[[], list[int]] = list) -> None:
     """Terminate the haproxy workers that are left from before a reload, so that their clients reconnect."""
-    for pid in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else ():
+    for pid in haproxy.old_workers(haproxy.connect(master)) if os.path.exists(master) else fallback():
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
 
@@ -128,10 +131,14 @@ def run_all(params: Options, check_mode: bool, send: haproxy.Socket, stop: Calla
 
 def connect_and_run(params: Options, check_mode: bool) -> Result:
     """Apply the options to the running haproxy."""
+    family = os_family.of_host(Disk())
+    send = haproxy.connect(family.haproxy_socket if params["socket"] == DEFAULT_SOCKET else params["socket"])
+
+    def without_master() -> list[int]:
+        return [] if family.has_haproxy_master_socket else haproxy.older_siblings(send, Disk())
+
     try:
-        return run_all(
-            params, check_mode, haproxy.connect(params["socket"]), lambda: stop_old_workers(params["master_socket"])
-        )
+        return run_all(params, check_mode, send, lambda: stop_old_workers(params["master_socket"], without_master))
     except QuorumError:
         if not check_mode:
             raise
@@ -147,7 +154,7 @@ def main() -> None:
             "grace": {"type": "float", "default": 3},
             "cut": {"type": "bool", "default": True, "aliases": ["close_connections"]},
             "timeout": {"type": "float", "default": 120},
-            "socket": {"type": "path", "default": haproxy.SOCKET},
+            "socket": {"type": "path", "default": DEFAULT_SOCKET},
             "master_socket": {"type": "path", "default": "/run/haproxy-master.sock"},
         },
         supports_check_mode=True,

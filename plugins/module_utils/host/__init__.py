@@ -3,7 +3,7 @@
 
 """A single host: its packages, files, services, kernel and network, and the file formats that configure it.
 
-x509.py, openpgp.py, toml.py, dns.py and the apt code reimplement parts of existing tools, because managed hosts may
+x509.py, openpgp.py, toml.py, dns.py and the package code reimplement parts of existing tools, because hosts may
 have only Python's standard library (no cryptography, gpg, dig or python3-apt). This also saves SSH round trips: one
 module call replaces a dozen ansible.builtin tasks.
 """

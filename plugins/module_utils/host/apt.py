@@ -7,21 +7,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
-from .package_manager import Package, Repository
+from .package_manager import HEADER, PREINSTALLED, UNTRUSTED_CERTIFICATE, Installed, Package, Repository
 
 _QUERY_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
 
 ALLOW_HELD = "--allow-change-held-packages"
-
-HEADER = "# Ansible managed (quorum.kubernetes)"
-"""The first line of a repository's sources file."""
-
-PREINSTALLED = "# There before: "
-"""The prefix of the line that lists packages installed before the repository was added. They are never removed."""
 
 
 def sources_path(name: str) -> str:
@@ -47,46 +40,9 @@ def sources(repository: Repository, preinstalled: Sequence[str] = ()) -> str:
     return "\n".join(lines) + "\n"
 
 
-def preinstalled(text: str) -> list[str]:
-    """The packages that a sources file lists as installed before the repository was added."""
-    return [
-        name
-        for line in text.splitlines()
-        if line.startswith(PREINSTALLED)
-        for name in line[len(PREINSTALLED) :].split()
-    ]
-
-
 def argument(package: Package) -> str:
     """The package as an argument of apt-get."""
-    return f"{package.name}={package.version}" if package.version else package.name
-
-
-class Installed(NamedTuple):
-    """A package in dpkg's database. `status` is dpkg's abbreviation, such as ``ii`` or ``hi``."""
-
-    status: str
-    version: str
-
-    @property
-    def complete(self) -> bool:
-        """Whether it is fully installed."""
-        return self.status[1:].strip() == "i"
-
-    @property
-    def unpacked(self) -> bool:
-        """Whether any of its files, other than configuration files, may be on the host."""
-        return self.status[1:2] not in ("n", "c")
-
-    @property
-    def needs_purge(self) -> bool:
-        """Whether it is installed, or was removed without being purged."""
-        return self.status[1:2] != "n"
-
-    @property
-    def held(self) -> bool:
-        """Whether apt holds it at its version."""
-        return self.status.startswith("h")
+    return str(package)
 
 
 def installed(runner: Runner, names: Sequence[str]) -> dict[str, Installed]:
@@ -136,7 +92,6 @@ _EXPIRED_KEY_FIX = (
     "the repository's signing key has expired: set kube_package_key_url to a URL with the renewed key, such as the "
     "Release.key of the newest Kubernetes minor version (for containerd.io, set kube_containerd_key_url)"
 )
-UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 _WRONG_KEY_FIX = (
     "the repository is not signed with the expected key: correct its URL, or the URL and fingerprint of its key"
 )

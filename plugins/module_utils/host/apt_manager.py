@@ -14,19 +14,28 @@ from contextlib import ExitStack, contextmanager
 
 from ..core.disk import Disk
 from ..core.runner import Result, Runner
-from . import apt, apt_keys, apt_sources, apt_updates, writeback
+from . import apt, apt_sources, apt_updates, signing_keys, writeback
 from . import files as host_files
-from .apt import Installed
 from .apt_locks import retry_while_locked, wait_for_locks
-from .apt_removal import PackageToRemove, Removal
+from .apt_removal import Removal
 from .configuration import HostConfig
 from .files import DesiredFile
 from .kernel import KernelView
-from .package_manager import Package, Repository, Update, missing
+from .package_manager import (
+    HEADER,
+    TRANSACTION_TIMEOUT,
+    Installed,
+    Package,
+    PackageToRemove,
+    Repository,
+    Update,
+    installation_diff,
+    missing,
+    preinstalled,
+)
 
 JOURNAL = "/var/lib/dpkg/updates"
 INDEXES = "/var/lib/apt/lists"
-TRANSACTION_TIMEOUT = 1800.0
 
 ENVIRONMENT = {
     "DEBIAN_FRONTEND": "noninteractive",
@@ -132,17 +141,20 @@ class Apt:
     def reboot_reason(self, disk: Disk) -> str:
         return apt_updates.reboot_reason(disk, platform.release())
 
+    def module_packages(self, modules: Sequence[str]) -> list[Package]:
+        return []  # the kernel's own package has all modules that a node needs
+
+    def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
+        self.remove(Removal(self._runner, Disk()), unwanted, repositories)
+
     def remove(self, removal: Removal, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
-        """Purge the packages that this collection installed, then remove their leftover files and repositories."""
         plan = removal.plan(unwanted, repositories)
         if plan.packages and not self._check_mode:
             wait_for_locks(self._lock_timeout)
             self._configure_pending()
             plan = removal.plan(unwanted, repositories)
-        steps = plan.steps()
-        self.changes.extend(steps)
-        if steps:
-            self.diff.append({"before": "".join(f"{line}\n" for line in steps), "after": ""})
+        self.changes.extend(plan.steps())
+        self.diff.extend(plan.diff())
         if not self._check_mode:
             removal.apply(plan, self._apt_get)
 
@@ -152,34 +164,27 @@ class Apt:
             path = apt.sources_path(repository.name)
             text = host_files.read(path).content or ""
             # Without a managed sources file, the packages that are present were not installed by this collection.
-            preinstalled = apt.preinstalled(text) if apt.HEADER in text.splitlines() else present
+            kept = preinstalled(text) if HEADER in text.splitlines() else present
             source_files = [file for file in map(host_files.read, apt_sources.files(Disk())) if file.content]
             files = [
                 old.edited(apt_sources.disable_entries(old.path, old.content or "", repository)) for old in source_files
             ]
             self._host.write_files(files)
-            self._host.write_files([DesiredFile(path, apt.sources(repository, preinstalled))])
+            self._host.write_files([DesiredFile(path, apt.sources(repository, kept))])
 
     def _write_key(self, repository: Repository, refresh: bool) -> None:
         text = host_files.read(apt.key_path(repository.name)).content or ""
-        if self._check_mode and not apt_keys.pinned_key(text, repository.key_fingerprint):
+        if self._check_mode and not signing_keys.pinned_key(text, repository.key_fingerprint):
             self.changes.append(f"write {apt.key_path(repository.name)}")
             return
-        text, warnings = apt_keys.renew(repository, text, refresh and not self._check_mode, self._now)
+        text, warnings = signing_keys.renew(repository, text, refresh and not self._check_mode, self._now)
         self.warnings += warnings
         self._host.write_files([DesiredFile(apt.key_path(repository.name), text)])
 
     def _install(self, packages: list[Package]) -> None:
         current = self.installed([package.name for package in packages])
         self.changes.extend(f"install {apt.argument(package)}" for package in packages)
-        self.diff.append(
-            {
-                "before_header": "installed packages",
-                "after_header": "installed packages",
-                "before": "".join(f"{name} {old.version} ({old.status})\n" for name, old in current.items()),
-                "after": "".join(f"{package.name} {package.version or '(newest)'}\n" for package in packages),
-            }
-        )
+        self.diff.append(installation_diff(packages, current))
         if self._check_mode:
             return
         self._configure_pending()

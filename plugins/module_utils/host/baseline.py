@@ -10,7 +10,7 @@ from .kernel import KernelView
 
 TIME_SYNC, INOTIFY = "time_sync", "inotify"
 # Not systemd-timesyncd: it depends on one exact version of systemd, so installing it can upgrade systemd.
-TIME_PACKAGE, TIME_SERVICE = "chrony", "chrony"
+TIME_PACKAGE = "chrony"
 _TIME_DAEMONS = (
     "chronyd",
     "systemd-timesyncd",

@@ -54,6 +54,15 @@ class HostConfig:
                 fix = f"install the kernel modules package, or a kernel that includes {name}"
                 run_checked(self._runner, ["modprobe", name], "E2403", fix, timeout=30)
 
+    def enable_booleans(self, names: list[str]) -> None:
+        """Turn SELinux booleans on permanently. A host without SELinux has none."""
+        for name in names:
+            if self._kernel.disk.read(f"/sys/fs/selinux/booleans/{name}").startswith("0"):
+                self.changes.append(f"turn on the SELinux boolean {name}")
+                if not self._check_mode:
+                    fix = "install policycoreutils, then run again"
+                    run_checked(self._runner, ["setsebool", "-P", name, "on"], "E2942", fix, timeout=300)
+
     def write_files(self, desired: list[DesiredFile]) -> None:
         """Validate all files that differ, then write them."""
         pairs = [(file, host_files.read(file.path)) for file in desired]
@@ -192,6 +201,7 @@ def configure(host: HostConfig, options: ConfigurationOptions) -> None:
                 "E2420", f"{entry['path']} contains unmanaged configuration that would be overwritten", fix
             )
     host.load_modules(options["kernel_modules"])
+    host.enable_booleans(options["selinux_booleans"])
     host.write_files(files)
     paths = {file.path for file in files}
     stale = [

@@ -9,14 +9,15 @@ A reload or restart of haproxy clears the state. That is harmless, because the h
 
 from __future__ import annotations
 
+import re
 import socket
 import time
 from dataclasses import dataclass
 from typing import Callable
 
+from ..core.disk import Disk
 from ..core.errors import QuorumError
 
-SOCKET = "/run/haproxy/admin.sock"
 BACKEND = "kube_api"
 TIMEOUT_SECONDS = 5.0
 POLL_SECONDS = 0.2
@@ -57,6 +58,17 @@ def old_workers(master: Socket) -> list[int]:
     """
     old = master("show proc").partition("# old workers")[2].partition("\n#")[0]
     return [int(line.split()[0]) for line in old.splitlines() if line.strip()]
+
+
+def older_siblings(send: Socket, disk: Disk) -> list[int]:
+    """Like `old_workers` without a master socket: the master's children that are older than the current worker."""
+    found = re.search(r"^Pid: (\d+)", send("show info"), re.MULTILINE)
+    stats = {pid: disk.read(f"/proc/{pid}/stat").split() for pid in disk.names("/proc") if pid.isdigit()}
+    # The parent and the start time of each haproxy process; see proc_pid_stat(5).
+    processes = {pid: (stat[3], int(stat[21])) for pid, stat in stats.items() if stat[1:2] == ["(haproxy)"]}
+    master, started = processes.get(found[1] if found else "", ("", 0))
+    older = [int(pid) for pid, (parent, start) in processes.items() if parent == master and start < started]
+    return older if master in processes else []
 
 
 @dataclass(frozen=True)

@@ -3,7 +3,7 @@
 
 """Extracts one public key from an OpenPGP key file (RFC 9580) by its fingerprint.
 
-All other keys are dropped, because apt would trust them too.
+All other keys are dropped, because the package manager would trust them too.
 """
 
 from __future__ import annotations
@@ -47,9 +47,7 @@ def dearmor(data: bytes) -> bytes:
         return data
     blocks = [match["body"] for match in _ARMOR.finditer(data.decode("ascii", errors="replace"))]
     if not blocks:
-        raise QuorumError(
-            "E2411", "the apt repository's signing key file has no OpenPGP public key block", _KEY_URL_FIX
-        )
+        raise QuorumError("E2411", "the repository's signing key file has no OpenPGP public key block", _KEY_URL_FIX)
     return b"".join(_decode(block) for block in blocks)
 
 
@@ -59,12 +57,10 @@ def _decode(body: str) -> bytes:
     try:
         octets = base64.b64decode("".join(lines), validate=True)
     except binascii.Error as error:
-        raise QuorumError(
-            "E2411", f"the apt repository's signing key file is corrupt: {error}", _KEY_URL_FIX
-        ) from error
+        raise QuorumError("E2411", f"the repository's signing key file is corrupt: {error}", _KEY_URL_FIX) from error
     if checksum and checksum[1:] != base64.b64encode(crc24(octets)).decode():
         raise QuorumError(
-            "E2411", "the apt repository's signing key file is corrupt: its checksum does not match", _KEY_URL_FIX
+            "E2411", "the repository's signing key file is corrupt: its checksum does not match", _KEY_URL_FIX
         )
     return octets
 
@@ -82,7 +78,7 @@ def crc24(octets: bytes) -> bytes:
 
 
 def armor(octets: bytes) -> str:
-    """A public key as text that apt reads from a file named .asc."""
+    """A public key in ASCII armor."""
     text = base64.b64encode(octets).decode()
     lines = [text[start : start + 64] for start in range(0, len(text), 64)]
     checksum = "=" + base64.b64encode(crc24(octets)).decode()
@@ -98,7 +94,7 @@ def packets(octets: bytes) -> Iterator[Packet]:
         tag, length, position = _read_header(octets, position)
         end = position + length
         if end > len(octets):
-            raise QuorumError("E2411", "the apt repository's signing key file is truncated", _KEY_URL_FIX)
+            raise QuorumError("E2411", "the repository's signing key file is truncated", _KEY_URL_FIX)
         yield Packet(tag, octets[position:end], octets[start:end])
         position = end
 
@@ -107,7 +103,7 @@ def _read_header(octets: bytes, position: int) -> tuple[int, int, int]:
     """Type and length of the packet at `position`, and where its content begins."""
     first = octets[position]
     if not first & 0x80:
-        raise QuorumError("E2411", "the apt repository's signing key file is not OpenPGP data", _KEY_URL_FIX)
+        raise QuorumError("E2411", "the repository's signing key file is not OpenPGP data", _KEY_URL_FIX)
     try:
         if first & 0x40:
             length, position = _read_new_format_length(octets, position + 1)
@@ -116,7 +112,7 @@ def _read_header(octets: bytes, position: int) -> tuple[int, int, int]:
         return first >> 2 & 0x0F, _read_integer(octets, position + 1, size), position + 1 + size
     except (KeyError, IndexError) as error:
         raise QuorumError(
-            "E2411", "the apt repository's signing key file has a packet of unknown length", _KEY_URL_FIX
+            "E2411", "the repository's signing key file has a packet of unknown length", _KEY_URL_FIX
         ) from error
 
 
@@ -140,7 +136,7 @@ def _read_integer(octets: bytes, position: int, size: int) -> int:
 def fingerprint(body: bytes) -> str:
     """The fingerprint of a public key packet (RFC 9580, section 5.5.4): SHA-1 for version 4, SHA-256 for version 6."""
     if body[:1] == b"\x04":
-        # Version 4 defines SHA-1. The fingerprint is only a name here: apt checks the signatures.
+        # Version 4 defines SHA-1. The fingerprint is only a name here, and verifies no signature.
         return hashlib.sha1(b"\x99" + len(body).to_bytes(2, "big") + body, usedforsecurity=False).hexdigest().upper()
     if body[:1] == b"\x06":
         return hashlib.sha256(b"\x9b" + len(body).to_bytes(4, "big") + body).hexdigest().upper()
@@ -166,7 +162,7 @@ def extract(data: bytes, expected: str) -> bytes:
     if key is None:
         raise QuorumError(
             "E2412",
-            f"the apt repository's key file should contain the signing key {normalize_fingerprint(expected)}, "
+            f"the repository's key file should contain the signing key {normalize_fingerprint(expected)}, "
             f"but contains {', '.join(all_keys) or 'no key'}",
             "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
         )
@@ -177,7 +173,7 @@ def expiry(key: bytes) -> float:
     """When a version 4 primary key expires, as a Unix timestamp; infinity if it never does.
 
     The newest self-signature decides (RFC 9580, section 5.2.3.13): the owner renews a key by adding one. Signatures are
-    not verified here, because apt does that.
+    not verified here, because the package manager does that.
     """
     primary, *rest = packets(dearmor(key))
     key_id = bytes.fromhex(fingerprint(primary.body))[-8:]
@@ -205,9 +201,7 @@ def _subpackets(signature: bytes) -> dict[int, bytes]:
             [*_split_subpackets(signature[hashed_end + 2 : unhashed_end]), *_split_subpackets(signature[6:hashed_end])]
         )
     except (KeyError, IndexError) as error:
-        raise QuorumError(
-            "E2411", "the apt repository's signing key file has a corrupt signature", _KEY_URL_FIX
-        ) from error
+        raise QuorumError("E2411", "the repository's signing key file has a corrupt signature", _KEY_URL_FIX) from error
 
 
 def _split_subpackets(area: bytes) -> Iterator[tuple[int, bytes]]:

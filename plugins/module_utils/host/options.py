@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The argument specs of apt_packages, host_config and container_images, which host_setup combines, and their types."""
+"""The argument specs of host_packages, host_config and container_images, which host_setup combines, and their types."""
 
 from __future__ import annotations
 
@@ -64,6 +64,7 @@ CONFIGURATION = {
         "aliases": ["unmanaged_patterns"],
     },
     "kernel_modules": STRING_LIST,
+    "selinux_booleans": STRING_LIST,
     "sysctls": {"type": "dict", "default": {}},
     "swap_off": {"type": "bool"},
     "services": {**DICT_LIST, "options": _SERVICE},
@@ -107,7 +108,7 @@ STEPS = {
 
 
 class PackageOptions(TypedDict):
-    """The options of apt_packages. List items are keyword arguments for Repository or Package."""
+    """The options of host_packages. List items are keyword arguments for Repository or Package."""
 
     repositories: list[Json]
     packages: list[Json]
@@ -137,6 +138,7 @@ class ConfigurationOptions(TypedDict):
     purge: list[PurgeRule]
     theirs: list[UnmanagedConfigPattern]
     kernel_modules: list[str]
+    selinux_booleans: list[str]
     sysctls: dict[str, object]
     swap_off: bool | None
     services: list[Json]

@@ -1,12 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The interface to a host's package manager. apt is the only implementation."""
+"""The interface to a host's package manager. package_backends.py selects the implementation."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import NamedTuple, Protocol
 
@@ -14,9 +15,18 @@ from ..core.disk import Disk
 from .options import PackageOptions
 from .proxy import environment
 
+HEADER = "# Ansible managed (quorum.kubernetes)"
+"""The first line of a repository's file."""
+
+PREINSTALLED = "# There before: "
+"""The prefix of the line that lists packages installed before the repository was added. They are never removed."""
+
+TRANSACTION_TIMEOUT = 1800.0
+UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
+
 
 class Repository(NamedTuple):
-    """A signed repository. `name` is the base name of its files. Only apt has `suites` and `components`."""
+    """A signed repository. `name` is the base name of its files."""
 
     name: str
     uris: Sequence[str]
@@ -33,6 +43,9 @@ class Package(NamedTuple):
     version: str = ""
     allow_downgrade: bool = False
 
+    def __str__(self) -> str:
+        return f"{self.name}={self.version}" if self.version else self.name
+
 
 class Update(NamedTuple):
     """A pending update. `old` is empty for a new dependency, such as the package of a new kernel."""
@@ -46,15 +59,52 @@ class Update(NamedTuple):
         return f"{self.name} {self.old} -> {self.new}" if self.old else f"{self.name} {self.new} (new)"
 
 
-class InstalledPackage(Protocol):
-    """A package in the host's database. It is `complete` if its installation has finished."""
+class Installed(NamedTuple):
+    """A package in the host's database. `status` is in dpkg's notation on all hosts, such as ``ii`` or ``hi``."""
+
+    status: str
+    version: str
 
     @property
-    def version(self) -> str: ...
+    def complete(self) -> bool:
+        """Whether it is fully installed."""
+        return self.status[1:].strip() == "i"
+
     @property
-    def complete(self) -> bool: ...
+    def unpacked(self) -> bool:
+        """Whether any of its files, other than configuration files, may be on the host."""
+        return self.status[1:2] not in ("n", "c")
+
     @property
-    def held(self) -> bool: ...
+    def needs_purge(self) -> bool:
+        """Whether it is installed, or was removed without being purged."""
+        return self.status[1:2] != "n"
+
+    @property
+    def held(self) -> bool:
+        """Whether it is held at its version."""
+        return self.status.startswith("h")
+
+
+@dataclass(frozen=True)
+class PackageToRemove:
+    """A package to remove, but only if this collection installed it.
+
+    - `marker_file`: the path of the marker file
+    - `marker_line`: the line in the marker file that marks the package as managed
+    - `service`: the service to stop before the removal
+    - `leftovers`: the paths that the package created at run time, which are removed too
+    - `unmanaged_pattern`: a regular expression; if the marker file matches, the package is kept
+    - `repository`: the repository whose file is the marker file, if `marker_file` is empty
+    """
+
+    name: str
+    marker_file: str
+    marker_line: str
+    service: str = ""
+    leftovers: Sequence[str] = ()
+    unmanaged_pattern: str = ""
+    repository: str = ""
 
 
 class PackageManager(Protocol):
@@ -64,16 +114,22 @@ class PackageManager(Protocol):
     diff: list[dict[str, str]]
     warnings: list[str]
 
-    def installed(self, names: Sequence[str]) -> Mapping[str, InstalledPackage]:
+    def installed(self, names: Sequence[str]) -> Mapping[str, Installed]:
         """Look up these packages in the database. Unknown ones are omitted."""
 
     def reconcile(
         self, repositories: list[Repository], packages: list[Package], hold: list[str], fetch: Sequence[Package] = ()
-    ) -> Mapping[str, InstalledPackage]:
+    ) -> Mapping[str, Installed]:
         """Configure the repositories, install `packages`, and return what is installed.
 
         The packages in `fetch` are only downloaded. The packages in `hold` are held at their installed version.
         """
+
+    def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
+        """Purge the packages that this collection installed, then remove their leftover files and repositories."""
+
+    def module_packages(self, modules: Sequence[str]) -> list[Package]:
+        """The packages that the running kernel needs before it can load these modules."""
 
     def repository_urls(self) -> list[str]:
         """URLs of all repositories that the host uses."""
@@ -97,7 +153,27 @@ class PackageManager(Protocol):
         """Why installed updates need a reboot, or "" if they do not."""
 
 
-def missing(desired: Iterable[Package], installed: Mapping[str, InstalledPackage]) -> list[Package]:
+def preinstalled(text: str) -> list[str]:
+    """The packages that a repository's file lists as installed before the repository was added."""
+    return [
+        name
+        for line in text.splitlines()
+        if line.startswith(PREINSTALLED)
+        for name in line[len(PREINSTALLED) :].split()
+    ]
+
+
+def installation_diff(packages: Sequence[Package], current: Mapping[str, Installed]) -> dict[str, str]:
+    names = {package.name for package in packages}
+    return {
+        "before_header": "installed packages",
+        "after_header": "installed packages",
+        "before": "".join(f"{name} {old.version} ({old.status})\n" for name, old in current.items() if name in names),
+        "after": "".join(f"{package.name} {package.version or '(newest)'}\n" for package in packages),
+    }
+
+
+def missing(desired: Iterable[Package], installed: Mapping[str, Installed]) -> list[Package]:
     """The packages that are not fully installed in the desired version."""
     versions = {name: package.version for name, package in installed.items() if package.complete}
     return [

@@ -12,7 +12,7 @@ from typing import TypedDict
 
 from ..core.disk import Disk
 from ..core.waiter import wait_until
-from . import patch_progress, updates
+from . import os_family, patch_progress, updates
 from .package_manager import Package, PackageManager
 from .patch_progress import Progress
 from .rollout import INTERVAL, Rollout
@@ -47,7 +47,7 @@ class Patch:
             target = updates.runtime_target(self.manager, self.runtime_pattern)
             runtime = [target] if target and target.old != target.new else []
             pending = [*runtime, *(update for update in self.manager.updates() if update.name not in held)]
-            updates.require_pins(pending, pins or {})
+            updates.require_pins(pending, pins or {}, os_family.of_host(self.disk))
             if pending and not unfinished:  # an interrupted installation blocks downloads until it is finished
                 self.manager.download_updates([Package(update.name, update.new) for update in runtime])
         has_kernel = any(update.is_kernel for update in pending)

@@ -17,7 +17,7 @@ from http import HTTPStatus
 from ..core import log_lines
 from ..core.errors import QuorumError
 from . import files, registry_client
-from .apt import HEADER
+from .package_manager import HEADER
 from .proxy import environment
 from .registry_access import Access
 

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from ..core.disk import Disk
 from . import toml
-from .apt import HEADER
+from .package_manager import HEADER
 from .registry_access import Access, for_url, registry_url
 from .runtime import CONTAINERD
 

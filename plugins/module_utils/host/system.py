@@ -13,7 +13,7 @@ from typing import TypedDict
 
 from ..core.disk import Disk
 from ..core.runner import RC_TIMEOUT, Runner
-from . import apparmor, apt
+from . import apparmor, os_family
 from .kernel import swap_devices
 from .runtime import CONTAINERD
 
@@ -77,7 +77,7 @@ class DiskSpace(TypedDict):
 
 
 class PackageState(TypedDict):
-    """`status` is dpkg's abbreviation: ``ii`` for a fully installed package, whether or not it is held."""
+    """`status` is in dpkg's notation: ``ii`` for a fully installed package, whether or not it is held."""
 
     version: str
     status: str
@@ -154,11 +154,11 @@ def unmounted(disk: Disk) -> list[str]:
     return sorted(path for path in missing if os.path.realpath(disk.path(path)) not in targets)
 
 
-def packages(runner: Runner) -> dict[str, PackageState]:
-    """The state of each of PACKAGES that dpkg has a version of."""
+def packages(runner: Runner, disk: Disk) -> dict[str, PackageState]:
+    """The state of each of PACKAGES that the package database has a version of."""
     return {
         name: {"version": found.version, "status": re.sub("^h", "i", found.status.strip()), "hold": found.held}
-        for name, found in apt.installed(runner, PACKAGES).items()
+        for name, found in os_family.of_host(disk).installed(runner, disk, PACKAGES).items()
         if found.version
     }
 

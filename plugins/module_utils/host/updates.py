@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from ..core.errors import QuorumError
+from .os_family import Family
 from .package_manager import PackageManager, Update
 from .runtime import CONTAINERD
 
@@ -51,14 +52,14 @@ def runtime_target(manager: PackageManager, pattern: str) -> Update | None:
     return Update(CONTAINERD.package, found.installed, found.newest(pattern))
 
 
-def require_pins(pending: Sequence[Update], pins: Mapping[str, object]) -> None:
+def require_pins(pending: Sequence[Update], pins: Mapping[str, object], family: Family) -> None:
     """Raise QuorumError if an update does not match its package's pin. cluster.yml could not downgrade it again."""
     if unwanted := [one for one in pending if not fnmatchcase(one.new, str(pins.get(one.name) or "*"))]:
         names = " ".join(one.name for one in unwanted)
         raise QuorumError(
             "E2808",
             f"these updates do not match the pinned versions: {', '.join(map(str, unwanted))}",
-            f"change the version in kube_packages_more, or run apt-mark hold {names} on this host",
+            f"change the version in kube_packages_more, or {family.hold_advice.format(names)} on this host",
         )
 
 

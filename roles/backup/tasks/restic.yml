@@ -1,6 +1,6 @@
 ---
 - name: Restic | Install restic
-  quorum.kubernetes.apt_packages:
+  quorum.kubernetes.host_packages:
     packages:
       - name: restic
       - name: "{{ 'openssh-client' if (quorum_backup_repository | from_json).url is match('sftp:') else 'ca-certificates' }}"

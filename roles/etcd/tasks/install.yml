@@ -11,6 +11,6 @@
   register: __etcd_release
 
 - name: Install | Install openssl
-  quorum.kubernetes.apt_packages:
+  quorum.kubernetes.host_packages:
     packages: "{{ __etcd_packages }}"
     proxy: "{{ quorum_proxy }}"

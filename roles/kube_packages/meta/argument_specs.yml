@@ -35,11 +35,13 @@ argument_specs:
       kube_packages_os:
         type: dict
         default: {}
-        description: Distribution of the host as C(id) and C(codename). They replace C({os}) and C({codename}) in URLs.
+        description: >-
+          Distribution of the host as C(id) and C(codename), which replace C({os}) and C({codename}) in URLs, and as C(family):
+          C(debian), the default, or C(redhat).
       kube_packages_lock_timeout: &lock_timeout
         type: int
         default: 300
-        description: Seconds to wait for the dpkg lock. On hosts that are not nodes yet, the playbooks wait 900 seconds.
+        description: Seconds to wait for the package manager's lock. On hosts that are not nodes yet, the playbooks wait 900 seconds.
       kube_packages_version:
         type: str
         description: Version of kubeadm, kubelet and kubectl, such as C(1.37.1).
@@ -74,7 +76,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Additional packages to remove, in the format of O(absent) of M(quorum.kubernetes.apt_packages).
+        description: Additional packages to remove, in the format of O(absent) of M(quorum.kubernetes.host_packages).
       kube_packages_lock_timeout: *lock_timeout
   absent:
     short_description: Purge the packages, their leftovers and their repositories

@@ -4,7 +4,12 @@
 # A kubelet that is older than the cluster keeps its version, because upgrading it requires the drain in upgrade.yml.
 __kube_packages_version: "{{ quorum_host.version | default('') or kube_packages_version }}"
 __kube_packages_minor: "{{ __kube_packages_version.split('.')[:2] | join('.') }}"
-__kube_packages_os_id: "{{ kube_packages_os.id | default('debian') }}"
+# `os` replaces {os} in URLs instead of the distribution's ID. Every node needs the `packages`.
+__kube_packages_families:
+  debian: {os: "", packages: []}
+  redhat: {os: rhel, packages: [{name: iptables-nft}, {name: openssl}]}
+__kube_packages_family: "{{ __kube_packages_families[kube_packages_os.family | default('debian')] }}"
+__kube_packages_os_id: "{{ __kube_packages_family.os or kube_packages_os.id | default('debian') }}"
 
 __kube_packages_node_repositories: >-
   {{ [{'name': 'kubernetes',
@@ -27,7 +32,8 @@ __kube_packages_node_packages: >-
      | map('combine', {'allow_downgrade': kube_packages_allow_downgrade | bool}) | list
      + [{'name': 'kubernetes-cni'}, {'name': 'cri-tools'}] }}
 __kube_packages_distribution: >-
-  {{ kube_packages_required | rejectattr('name', 'in', kube_packages_more | map(attribute='name') | list) | list + kube_packages_more }}
+  {{ (kube_packages_required + (__kube_packages_family.packages if kube_packages_node | bool else []))
+     | rejectattr('name', 'in', kube_packages_more | map(attribute='name') | list) | list + kube_packages_more }}
 # The node packages to install now. With kube_packages_fetch, the others are downloaded.
 __kube_packages_selected: "{{ kube_packages_only or __kube_packages_held }}"
 __kube_packages_desired: >-
@@ -40,26 +46,24 @@ __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"
 __kube_packages_settings: "{{ __kube_packages_desired | combine(__kube_packages_timeouts) }}"
 
-# A package is removed only if its sources file exists. This marker file shows that this role installed it.
+# A package is removed only if its repository's file exists. This marker file shows that this role installed it.
 # The file also lists the packages that were installed beforehand; those are never removed.
-__kube_packages_kubernetes_sources: /etc/apt/sources.list.d/kubernetes.sources
-__kube_packages_containerd_sources: /etc/apt/sources.list.d/containerd.sources
 __kube_packages_node_absent:
   - name: kubelet
-    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    repository: kubernetes
     service: kubelet
   - name: kubeadm
-    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    repository: kubernetes
     leftovers: [/usr/local/bin/etcdutl]  # installed by upgrades and backups
   - name: kubectl
-    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    repository: kubernetes
   - name: kubernetes-cni
-    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    repository: kubernetes
   - name: cri-tools
-    marker_file: "{{ __kube_packages_kubernetes_sources }}"
+    repository: kubernetes
     leftovers: [/etc/crictl.yaml]
   - name: containerd.io
-    marker_file: "{{ __kube_packages_containerd_sources }}"
+    repository: containerd
     service: containerd
     leftovers: "{{ __kube_packages_containerd_leftovers }}"
 __kube_packages_containerd_leftovers:

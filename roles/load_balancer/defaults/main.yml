@@ -2,6 +2,7 @@
 # quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
 load_balancer_backends: "{{ quorum_plan.load_balancer.backends | default([]) }}"
 load_balancer_bind_addresses: "{{ [quorum_plan.load_balancer.bind_address | default('')] | select }}"
+load_balancer_os_family: "{{ quorum_host.os.family | default('debian') }}"
 load_balancer_port: "{{ quorum_plan.load_balancer.bind_port | default(kube_load_balancer_port) }}"
 load_balancer_stats_port: "{{ 0 if quorum_host.is_node | default(false) and not load_balancer_vip else 8404 }}"
 load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vrrp_settings else '' }}"

@@ -15,6 +15,11 @@ argument_specs:
         description: >-
           Addresses on which haproxy listens. If empty, it listens on all IPv4 addresses, and also on all IPv6 addresses
           if an API server has an IPv6 address.
+      load_balancer_os_family:
+        type: str
+        choices: [debian, redhat]
+        default: debian
+        description: Family of the host's operating system. The playbooks set this variable.
       load_balancer_port:
         type: int
         description: Port on which haproxy listens.

@@ -1,4 +1,17 @@
 ---
+__load_balancer_families:
+  debian:
+    socket: /run/haproxy/admin.sock
+    script: /etc/keepalived/check-haproxy
+    script_group: nogroup
+    selinux_booleans: []
+  # The SELinux policy labels this socket, runs scripts in this directory unconfined, and limits haproxy to web ports.
+  redhat:
+    socket: /run/haproxy.sock
+    script: /usr/libexec/keepalived/check-haproxy
+    script_group: nobody
+    selinux_booleans: [haproxy_connect_any]
+__load_balancer_family: "{{ __load_balancer_families[load_balancer_os_family] }}"
 # This host's keepalived settings, if there is a virtual IP.
 __load_balancer_vrrp_settings: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
@@ -15,7 +28,7 @@ __load_balancer_haproxy_services:
     enabled: true
     reload_on: [/etc/haproxy/haproxy.cfg]
 __load_balancer_keepalived_files:
-  - path: /etc/keepalived/check-haproxy
+  - path: "{{ __load_balancer_family.script }}"
     content: "{{ lookup('ansible.builtin.template', __load_balancer_templates ~ '/check-haproxy.j2') }}"
     mode: "0755"
   - path: /etc/keepalived/keepalived.conf
@@ -43,6 +56,7 @@ __load_balancer_settings:
   files: "{{ __load_balancer_files }}"
   # The playbooks rely on the preflight check E1052 instead, because unmanaged sections may also serve this cluster's API.
   unmanaged_patterns: "{{ [] if quorum_plan.hosts is defined else __load_balancer_unmanaged_patterns }}"
+  selinux_booleans: "{{ __load_balancer_family.selinux_booleans }}"
   services: "{{ __load_balancer_services }}"
 __load_balancer_by_service:
   haproxy:

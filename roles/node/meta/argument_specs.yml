@@ -8,6 +8,11 @@ argument_specs:
         elements: str
         default: [overlay, br_netfilter]
         description: Kernel modules that are loaded now and at boot. The IPVS modules are added if kube-proxy runs in ipvs mode.
+      node_os_family:
+        type: str
+        choices: [debian, redhat]
+        default: debian
+        description: Family of the host's operating system. The playbooks set this variable.
       node_sysctls:
         type: dict
         default: {}

@@ -1,6 +1,19 @@
 ---
+__node_families:
+  debian: {modules: [], files: [], services: []}
+  redhat:
+    modules: [nf_conntrack]
+    files:
+      - path: &network_manager /etc/NetworkManager/conf.d/90-kubernetes.conf
+        content: |
+          # Ansible managed (quorum.kubernetes)
+          [keyfile]
+          unmanaged-devices+=interface-name:{{ __node_pod_interfaces | join(';interface-name:') }}
+    services: [{name: NetworkManager, reload_on: [*network_manager]}]
+__node_family: "{{ __node_families[node_os_family] }}"
+__node_pod_interfaces: [cni0, flannel*, cali*, tunl*, "*.calico", "*.cali", cilium_*, lxc*, kube-ipvs0, nodelocaldns]
 __node_ipvs_modules: [ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh, nf_conntrack]
-__node_modules: "{{ node_kernel_modules + (__node_ipvs_modules if node_proxy_mode == 'ipvs' else []) }}"
+__node_modules: "{{ node_kernel_modules + __node_family.modules + (__node_ipvs_modules if node_proxy_mode == 'ipvs' else []) }}"
 __node_ipv4_sysctls:
   net.ipv4.ip_forward: 1
   net.bridge.bridge-nf-call-iptables: 1
@@ -64,7 +77,7 @@ __node_settings:
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
-    {{ __node_files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
+    {{ __node_files + __node_family.files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
        + (__node_permissions_files if node_file_permissions | bool else []) }}
   absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
-  services: "{{ [{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else [] }}"
+  services: "{{ __node_family.services + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}"

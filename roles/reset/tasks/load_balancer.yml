@@ -2,7 +2,7 @@
 ---
 - name: Load balancer | Stop keepalived and remove its configuration
   quorum.kubernetes.host_config:
-    absent: [/etc/keepalived/keepalived.conf, /etc/keepalived/check-haproxy]
+    absent: [/etc/keepalived/keepalived.conf, /etc/keepalived/check-haproxy, /usr/libexec/keepalived/check-haproxy]
     unmanaged_patterns: "{{ __reset_keepalived_unmanaged_patterns }}"
     services: [{name: keepalived, state: stopped, enabled: false}]
   when: reset_vip | length > 0  # without a VIP, this collection does not manage keepalived

@@ -16,7 +16,7 @@ __reset_haproxy_packages:
     marker_line: backend kube_api
     unmanaged_pattern: "{{ (__reset_haproxy_unmanaged_patterns | first).pattern }}"
     service: haproxy
-    leftovers: [/run/haproxy-master.sock, /run/haproxy.pid, /run/haproxy, /var/lib/haproxy/dev]
+    leftovers: [/run/haproxy-master.sock, /run/haproxy.pid, /run/haproxy.sock, /run/haproxy, /var/lib/haproxy/dev]
 __reset_keepalived_packages:
   - name: keepalived
     marker_file: /etc/keepalived/keepalived.conf

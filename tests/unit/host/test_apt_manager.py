@@ -10,19 +10,19 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import (
     apt,
-    apt_keys,
     apt_locks,
     apt_manager,
     apt_sources,
     openpgp,
+    signing_keys,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host import test_openpgp
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_apt_keys import DECEMBER, FEBRUARY, OCTOBER
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_openpgp import FIRST, SECOND, TWO_KEYS
+from ansible_collections.quorum.kubernetes.tests.unit.host.test_signing_keys import DECEMBER, FEBRUARY, OCTOBER
 
 REPOSITORY = Repository("kubernetes", ("https://example.com/",), ("/",), (), "https://example.com/key", FIRST)
 KUBEADM = Package("kubeadm", "1.37.1-*")
@@ -59,7 +59,7 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> Disk:
     monkeypatch.setattr(apt_locks, "LOCKS", ())
     monkeypatch.setattr(apt_manager, "JOURNAL", "/proc/nonexistent")
     monkeypatch.setattr(apt_locks, "INTERVAL", 0.0)
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: TWO_KEYS)
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: TWO_KEYS)
     return fake
 
 
@@ -94,7 +94,7 @@ def test_nothing_is_downloaded_when_everything_is_there(disk: Disk, monkeypatch:
         apt.key_path(REPOSITORY.name): openpgp.armor(openpgp.extract(TWO_KEYS, FIRST)),
         apt.sources_path(REPOSITORY.name): apt.sources(REPOSITORY),
     }
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", HELD)
     host = _apt(runner)
     host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
@@ -162,12 +162,12 @@ def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
 def test_expiring_key_is_renewed_without_an_installation(
     disk: Disk, monkeypatch: pytest.MonkeyPatch, now: float
 ) -> None:
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: test_openpgp.ENDS_IN_2029)
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: test_openpgp.ENDS_IN_2029)
     planned = _settle_ending(disk, now, check_mode=True)
     host = _settle_ending(disk, now)
     assert planned.changes == host.changes == ["write /etc/apt/keyrings/kubernetes.asc"]
     assert openpgp.expiry(disk.files[apt.key_path(ENDING.name)].encode()) == openpgp.expiry(test_openpgp.ENDS_IN_2029)
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     again = _settle_ending(disk, now)
     assert (host.warnings, again.changes, again.warnings) == ([], [], [])
 
@@ -178,7 +178,7 @@ def test_failed_key_download_is_not_an_error_unless_required(disk: Disk, monkeyp
         raise QuorumError("E2413", f"{url} cannot be downloaded: connection refused")
 
     waited_for: list[bool] = []
-    monkeypatch.setattr(apt_keys, "download", refuse)
+    monkeypatch.setattr(signing_keys, "download", refuse)
     host = _settle_ending(disk, DECEMBER)
     assert (host.changes, ["connection refused" in warning for warning in host.warnings]) == ([], [True])
     with pytest.raises(QuorumError, match="E2413"):
@@ -187,7 +187,7 @@ def test_failed_key_download_is_not_an_error_unless_required(disk: Disk, monkeyp
 
 
 def test_a_wrong_key_stops_before_anything_is_installed(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: openpgp.extract(TWO_KEYS, SECOND))
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: openpgp.extract(TWO_KEYS, SECOND))
     runner = FakeRunner().on("dpkg-query", OLD)
     with pytest.raises(QuorumError, match="E2412"):
         _apt(runner).reconcile([REPOSITORY], [KUBEADM], [])
@@ -195,7 +195,7 @@ def test_a_wrong_key_stops_before_anything_is_installed(disk: Disk, monkeypatch:
 
 
 def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
     runner = FakeRunner().on("dpkg-query", OLD)
     host = _apt(runner, check_mode=True)
     host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import haproxy
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
@@ -107,3 +108,11 @@ def test_rejected_command_is_an_error() -> None:
 def test_unreachable_socket_is_an_error() -> None:
     with pytest.raises(QuorumError, match="E2530"):
         haproxy.connect("/nonexistent/admin.sock")("show servers state")
+
+
+@pytest.mark.parametrize(("current", "old"), [(12, [11]), (11, []), (20, []), (99, [])])
+def test_old_workers_are_found_without_a_master_socket(tmp_path, current: int, old: list[int]) -> None:
+    for pid, parent in {5: 1, 6: 5, 10: 1, 11: 10, 12: 10, 13: 10, 20: 1}.items():
+        (tmp_path / f"proc/{pid}").mkdir(parents=True)
+        (tmp_path / f"proc/{pid}/stat").write_text(f"{pid} (haproxy) S {parent}{' 0' * 17} {pid}")
+    assert haproxy.older_siblings(lambda _command: f"Name: HAProxy\nPid: {current}\n", Disk(str(tmp_path))) == old

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import socket
 import time
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
@@ -43,7 +43,7 @@ def test_a_sandbox_that_does_not_start_fails():
 
 @pytest.mark.parametrize(("age", "changed", "passes"), [(1, 5, True), (5, 1, False), (5, 1e9, True), (60, 1e9, False)])
 def test_a_lease_counts_if_it_is_newer_than_the_change_and_has_not_expired(age, changed, passes):
-    renewed = datetime.fromtimestamp(time.time() - age, UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+    renewed = datetime.fromtimestamp(time.time() - age, timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
     runner = FakeRunner().on("get lease w1", Result(0, renewed))
     assert (probes.lease(runner, "w1", time.time() - changed) == "") is passes
 

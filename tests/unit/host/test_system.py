@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import kernel, system
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
@@ -68,7 +69,9 @@ def test_missing_directory_uses_the_space_of_its_parent(tmp_path: Path) -> None:
 )
 def test_packages(abbreviation: str, status: str, hold: bool) -> None:
     runner = FakeRunner().on("dpkg-query", Result(1, f"kubelet\t{abbreviation}\t1.37.1-1.1\nkubectl\tun \t\n"))
-    assert system.packages(runner) == {"kubelet": {"version": "1.37.1-1.1", "status": status, "hold": hold}}
+    assert system.packages(runner, Disk("/nonexistent")) == {
+        "kubelet": {"version": "1.37.1-1.1", "status": status, "hold": hold}
+    }
 
 
 @pytest.mark.parametrize(

@@ -79,8 +79,7 @@ class Host:
             "state": state,
             "name": "etcd3",
             "members": [
-                {"name": name, "peer_url": url(n, 2380), "client_url": url(n, 2379)}
-                for name, n in zip(NAMES, numbers, strict=True)
+                {"name": name, "peer_url": url(n, 2380), "client_url": url(n, 2379)} for name, n in zip(NAMES, numbers)
             ],
             "nobody_has_data": False,
             "in_use": False,

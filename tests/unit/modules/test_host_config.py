@@ -38,6 +38,7 @@ def _service(name: str, **more: Any) -> dict[str, Any]:
 
 def _run(tmp_path: Path, runner: FakeRunner, check_mode: bool = False, **parameters: Any) -> host_config.HostConfig:
     lists: dict[str, Any] = {name: [] for name in ("files", "absent", "purge", "theirs", "kernel_modules", "services")}
+    lists["selinux_booleans"] = []
     defaults = {**lists, "sysctls": {}, "swap_off": None}
     host = host_config.HostConfig(runner, KernelView(str(tmp_path)), check_mode)
     host_config.configure(host, defaults | parameters)

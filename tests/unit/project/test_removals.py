@@ -98,8 +98,13 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "Packages that came with this collection, by its own list of repositories; dpkg refuses what others need.": (
         "module_utils/host/apt_removal.py Removal._orphaned_dependencies: purge",
         "module_utils/host/apt_removal.py Removal._purge: purge",
-        "module_utils/host/apt_removal.py Removal.apply: clear, open, remove",
-        "modules/apt_packages.py main: remove",
+        "module_utils/host/apt_removal.py Removal.apply: open",
+        "module_utils/host/apt_manager.py Apt.purge: remove",
+        "module_utils/host/package_removal.py PackageRemoval.apply: clear, remove",
+        "module_utils/host/dnf_removal.py DnfRemoval._purge: remove",
+    ),
+    "A sample configuration that did not exist before this call installed its package.": (
+        "module_utils/host/dnf_manager.py Dnf._install: remove",
     ),
     "The admin kubeconfig that the inventory names, or a file with the user's personal kubeconfig.": (
         "plugin_utils/kubeconfig_files.py write: os.replace, os.unlink",

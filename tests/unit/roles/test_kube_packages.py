@@ -63,3 +63,10 @@ def test_sysctls_of_the_plan_are_set_unless_the_user_sets_them() -> None:
     given = {"quorum_host": {"sysctls": {"kernel.a": 0, "kernel.b": 0}}, "node_sysctls": {"kernel.b": 1}}
     found = render("node", "__node_settings.sysctls", **given)
     assert (found["kernel.a"], found["kernel.b"]) == (0, 1)
+
+
+def test_the_red_hat_family_shares_the_repository_of_rhel_and_needs_more_packages() -> None:
+    host = {"os": {"id": "rocky", "codename": "9", "family": "redhat"}}
+    found = render("kube_packages", "__kube_packages_node_repositories[1]", kube_version="1.37.1", quorum_host=host)
+    assert (found["uris"], found["suites"]) == (["https://download.docker.com/linux/rhel"], ["9"])
+    assert set(packages(quorum_host=host)) - set(packages()) == {"iptables-nft", "openssl"}

@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
@@ -60,7 +59,7 @@ def test_every_package_of_a_node_goes_with_the_repository_it_came_from() -> None
     assert sorted(each["name"] for each in absent) == sorted(render("kube_packages", "__kube_packages_held", **given))
     names = [repository["name"] for repository in repositories]
     assert render("kube_packages", "__kube_packages_absent_repositories", **given) == names
-    assert {each["marker_file"] for each in absent} == {apt.sources_path(name) for name in names}
+    assert {each["repository"] for each in absent} == set(names)
 
 
 @pytest.mark.parametrize(("vip", "names"), [("", ["haproxy"]), ("192.0.2.10", ["keepalived", "haproxy"])])

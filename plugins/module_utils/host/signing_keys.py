@@ -15,7 +15,7 @@ from .package_manager import Repository
 RENEW_BEFORE_SECONDS = 60 * 86400
 """Renewal of a key starts this many seconds before it expires."""
 
-_EXPIRY_IMPACT = "apt may reject a repository with an expired key, which prevents adding or upgrading hosts."
+_EXPIRY_IMPACT = "A repository with an expired key may be rejected, which prevents adding or upgrading hosts."
 
 
 def pinned_key(text: str, fingerprint: str) -> bytes:

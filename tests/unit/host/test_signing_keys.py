@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_keys, openpgp
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import openpgp, signing_keys
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Repository
 from ansible_collections.quorum.kubernetes.tests.unit.host import test_openpgp
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_openpgp import (
@@ -27,8 +27,8 @@ def renewed(
     """The key that a host with this one has when the repository offers another, and warnings."""
     fingerprint = FIRST if offered == TWO_KEYS else test_openpgp.REPOSITORY
     repository = Repository("kubernetes", ("https://example.com/",), ("/",), (), "https://example.com/key", fingerprint)
-    monkeypatch.setattr(apt_keys, "download", lambda _url, _patient: offered or pytest.fail("downloaded"))
-    text, warnings = apt_keys.renew(repository, seen.decode(), is_needed, now)
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: offered or pytest.fail("downloaded"))
+    text, warnings = signing_keys.renew(repository, seen.decode(), is_needed, now)
     return text.encode(), warnings
 
 
