@@ -1126,6 +1126,13 @@ Before a key rotation:
       kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
       upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
 
+The Red Hat family:
+  W1250:
+    title: This operating system was tested only on stand-ins
+    explanation: >-
+      The tests for RHEL, Rocky Linux and AlmaLinux use real dnf and rpm on Debian. They have never run with Red Hat's kernel,
+      SELinux policy or packages.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -1532,7 +1539,7 @@ Packages and images:
     title: The package database is locked
     explanation: Another process, such as unattended-upgrades, held the lock until the timeout. Wait for it to finish and run again.
   E2416:
-    title: apt or dpkg failed
+    title: The package manager failed
     explanation: The message has the error lines, and a fix for known causes. Run the same command on the host to see its full output.
   E2417:
     title: Other packages depend on the packages to be removed
@@ -2013,3 +2020,18 @@ Rotating keys:
     explanation: >-
       A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
       keys.
+
+dnf and SELinux:
+  W2940:
+    title: An unmanaged repository offers held packages
+    explanation: >-
+      `patch.yml` leaves them alone, but a manual `dnf upgrade` or dnf-automatic could upgrade them without a drain. Exclude
+      them in that repository, or disable it.
+  E2941:
+    title: No repository has the modules of the running kernel
+    explanation: >-
+      A kernel module is missing, and kernel-modules-extra is not available for this kernel. Check the names in
+      `node_kernel_modules`, or update the kernel and reboot.
+  E2942:
+    title: An SELinux boolean could not be set
+    explanation: haproxy needs `haproxy_connect_any` to reach the API servers. Run `setsebool` on the host to see its full output.

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
-from ..module_utils.checks.machines import SYSTEMS
-from ..module_utils.host import baseline
+from ..module_utils.host import baseline, os_family
+from ..module_utils.host.package_manager import Repository
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import endpoint, load_balancer
 from ..module_utils.plan import packages as plan_packages
@@ -26,25 +26,28 @@ _HOST_VARS = (
 
 
 class Packages(NamedTuple):
-    """Packages as (name, version), where "" means any version, and repositories as (apt source line, key URL)."""
+    """Packages as (name, version), where "" means any version, and repositories as (source line, key URL)."""
 
     versions: list[tuple[str, str]]
     repositories: list[tuple[str, str]]
 
 
 def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: DataLoader) -> Packages:
-    """The packages of all hosts. No facts are gathered, so each supported OS is listed and `{codename}` is kept."""
+    """The packages of all hosts. No facts are gathered, so a whole OS family is listed and `{codename}` is kept."""
     versions: list[tuple[str, str]] = []
     repositories: list[tuple[str, str]] = []
+    family = os_family.FAMILIES[inventory.text("kube_downloads_os_family")]
     for host in _distinct_nodes(inventory):
-        for system in SYSTEMS:
-            overrides = {"inventory_hostname": host, "kube_packages_os": {"id": system, "codename": "{codename}"}}
+        for system in family.versions:
+            os = {"id": system, "codename": "{codename}", "family": family.name}
+            overrides = {"inventory_hostname": host, "kube_packages_os": os}
             role_variables = _role_variables("kube_packages", {**hostvars.raw_get(host), **overrides}, loader)
             renderer = templar.copy_with_new_env(available_variables=role_variables)
             versions += _names_and_versions(renderer.template(role_variables["__kube_packages_node_packages"]))
-            for repo in renderer.template(role_variables["__kube_packages_node_repositories"]):
-                line = " ".join([*repo["uris"], *repo.get("suites", "/"), *repo.get("components", ())])
-                repositories.append((line, str(repo["key_url"])))
+            versions += _names_and_versions(renderer.template(role_variables["__kube_packages_family"])["packages"])
+            for entry in renderer.template(role_variables["__kube_packages_node_repositories"]):
+                repo = family.repository(Repository(**{"suites": ["/"], "components": [], **entry}))
+                repositories.append((" ".join([*repo.uris, *repo.suites, *repo.components]), str(repo.key_url)))
     balancers = load_balancer.hosts(inventory, endpoint.kind_of(inventory))
     for host in inventory.hosts:
         versions += _names_and_versions(plan_packages.extra_packages(inventory, balancers, host))
@@ -53,6 +56,7 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
         versions.append((baseline.TIME_PACKAGE, ""))
     if url := inventory.text("kube_backup_repository"):
         versions += [("restic", ""), ("openssh-client" if url.startswith("sftp:") else "ca-certificates", "")]
+    versions = [(family.package_names.get(name, name), version) for name, version in versions]
     return Packages(list(dict.fromkeys(versions)), list(dict.fromkeys(repositories)))
 
 

@@ -312,20 +312,20 @@ def check_component_settings(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.nodes:
         for problem in _problems(settings.kubelet_settings(inventory, host)):
             if problem.code == _INCOMPLETE:
-                fix = f"{problem.fix}, unless it is set in {kubelet_environment.PATH}"
+                fix = f"{problem.fix}, unless it is set in KUBELET_EXTRA_ARGS on the host"
                 yield _finding(inventory, problem, _INCOMPLETE, fix)
             else:
                 yield _finding(inventory, problem)
 
 
 def check_host_kubelet_flags(context: Context) -> Iterator[Finding]:
-    """Check the settings of a kubelet that is about to be installed or upgraded, including /etc/default/kubelet."""
+    """Check the settings of a kubelet that is about to be installed or upgraded, including KUBELET_EXTRA_ARGS."""
     inventory = context.inventory
     for host, facts in context.found(inventory.nodes):
         if context.purpose != (UPGRADE if facts.state == COMPLETE else BUILD):
             continue
         found = kubelet_environment.flags(tuple(facts.kubelet_extra_args or ()))
-        host_flags = [Setting(KUBELET, *flag, kubelet_environment.PATH, host) for flag in found]
+        host_flags = [Setting(KUBELET, *flag, facts.family.kubelet_environment, host) for flag in found]
         for flag in host_flags:
             yield from flags.accepted(inventory, flag)
         configured = settings.kubelet_settings(inventory, host, host_flags)

@@ -269,13 +269,13 @@ def _differs(setting: Setting, needed: object) -> bool:
 def check_reservations(inventory: Inventory) -> Iterator[Finding]:
     """Check that the CPU manager policy and enforceNodeAllocatable have the resource reservations that they require.
 
-    These are warnings, because /etc/default/kubelet on the host may have the missing flags.
+    These are warnings, because KUBELET_EXTRA_ARGS on the host may have the missing flags.
     """
     for host in inventory.nodes:
         configured = node_settings.kubelet_config(inventory, host)
         args = dict(flags(inventory.records("kube_kubelet_extra_args", host)))
         for key, problem, fix in _missing_reservations(configured, args):
-            fix = f"set {fix}, unless it is already set in /etc/default/kubelet"
+            fix = f"set {fix}, unless it is already set in KUBELET_EXTRA_ARGS on the host"
             observed = f"{key} {show(configured[key])}"
             yield about(
                 inventory, "W0838", settings.kubelet_variable(inventory, host, key), problem, fix, host, observed

@@ -27,9 +27,8 @@ from .endpoints import NODE_PORTS
 from .findings import Finding
 from .releases import target
 
-SYSTEMS = {"debian": ("12", "13"), "ubuntu": ("22.04", "24.04", "26.04")}
 ARCHITECTURES = ("amd64", "arm64")
-_SUPPORTED_SYSTEMS_TEXT = "Debian 12-13, Ubuntu 22.04-26.04; amd64, arm64"
+_SUPPORTED_SYSTEMS_TEXT = "Debian 12-13, Ubuntu 22.04-26.04, RHEL, Rocky Linux or AlmaLinux 9-10; amd64, arm64"
 
 _CONTROL_PLANE_MIB = 1700  # kubeadm's preflight check Mem
 _CONTROL_PLANE_CPUS = 2  # kubeadm's preflight check NumCPU
@@ -45,7 +44,7 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
     """Check that the operating system and the architecture are supported."""
     for host, facts in context.found(context.inventory.hosts):
         os, arch = facts.os, facts.machine["arch"] if facts.machine else ""
-        if os and os["id"] and not (os["version_id"] in SYSTEMS.get(os["id"], ()) and arch in ARCHITECTURES):
+        if os and os["id"] and not (facts.family.supports(os["id"], os["version_id"]) and arch in ARCHITECTURES):
             observed = f"{os['pretty'] or os['id']} on {arch}"
             yield Finding(
                 "E0809",
@@ -55,6 +54,14 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
                 f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})",
                 host,
             )
+
+
+def check_simulated_system(context: Context) -> Iterator[Finding]:
+    """Warn of systems that tests only simulate. The findings are identical, so they are printed as one line."""
+    for host, facts in context.found(context.inventory.hosts):
+        if facts.family.is_simulated:
+            problem = "support for this OS was tested only on stand-ins, without its kernel, SELinux policy or packages"
+            yield Finding("W1250", "", "", problem, "try each operation on a test cluster first", host)
 
 
 def check_control_plane_size(context: Context) -> Iterator[Finding]:
@@ -265,6 +272,7 @@ def check_containerd_version(context: Context) -> Iterator[Finding]:
 
 RULES = (
     Rule("E0809", check_operating_system),
+    Rule("W1250", check_simulated_system),
     Rule("E0810", check_control_plane_size),
     Rule("E0813", check_reserved_memory),
     Rule("E0814", check_swap),

@@ -18,7 +18,7 @@ from .findings import Finding
 from .releases import accepted_by
 
 # apt would read a trailing hyphen as a request to remove the package.
-_PACKAGE = re.compile(r"[a-z0-9][a-z0-9+.-]*[a-z0-9+]")
+_PACKAGE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_+.-]*[A-Za-z0-9+]")
 _MANAGED_PACKAGES = ("kubeadm", "kubelet", "kubectl", CONTAINERD.package, "containerd", "runc")
 _RUNTIME_FIELDS = {
     "binary": records.Field("an absolute path", records.matching(r"/\S+")),

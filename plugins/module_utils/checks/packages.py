@@ -31,7 +31,7 @@ def _nodes_to_install(context: Context) -> Iterator[tuple[str, HostFacts]]:
 
 
 def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
-    """Check that no node has a newer kubeadm, kubelet or kubectl than the run installs. apt would not downgrade it."""
+    """Check that no node has a newer kubeadm, kubelet or kubectl than the run installs."""
     inventory, first = context.inventory, context.first_control_plane()
     desired = target(inventory)
     running = versions.parse(first.cluster_version) if first else None
@@ -48,8 +48,8 @@ def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
         if not newer or packages.allows_downgrade(facts):
             continue
         newest = max(newer.values())
-        arguments = " ".join(f"'{name}={planned}-*'" for name in newer)
-        downgrade = f"apt-get install --allow-downgrades --allow-change-held-packages {arguments}"
+        arguments = " ".join(f"'{name}{facts.family.version_separator}{planned}-*'" for name in newer)
+        downgrade = f"{facts.family.downgrade_command} {arguments}"
         if newest <= desired:
             fix = "finish the upgrade with upgrade.yml"
         else:
@@ -93,7 +93,7 @@ def check_runc_conflict(context: Context) -> Iterator[Finding]:
         from_docker = not context.inventory.has(host, "kube_containerd_repository")
         if from_docker and "runc" in facts.packages and not {CONTAINERD, "containerd"} & set(facts.packages):
             drain = "drain the node, " if facts.state == COMPLETE else ""
-            fix = f"{drain}remove the package (apt-get remove runc), and run again"
+            fix = f"{drain}remove the package ({facts.family.remove_command} runc), and run again"
             problem = f"conflicts with {CONTAINERD}, which contains its own runc"
             yield Finding("E1054", "runc", facts.packages["runc"], problem, fix, host)
 

@@ -70,7 +70,7 @@ def _is_supported(text: str) -> bool:
 
 
 def check_containerd_version(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the containerd version is an apt version pattern, and works with this Kubernetes version."""
+    """Check that the containerd version is a version pattern, and works with this Kubernetes version."""
     name = "kube_containerd_version"
     for host in inventory.holders(name):
         pattern = inventory.text(name, host)
@@ -78,14 +78,14 @@ def check_containerd_version(inventory: Inventory) -> Iterator[Finding]:
             stripped = re.sub(r"^v(?=[0-9])|\.$", "", pattern.strip(" '\""))
             candidates = (stripped, f"{stripped}{'*' if stripped.count('.') == 2 else '.*'}")
             fix = f"set it to '{next((one for one in candidates if _is_package_version(one)), default_of(name))}'"
-            problem = "is neither a full apt package version nor a pattern that ends in *"
+            problem = "is neither a full package version nor a pattern that ends in *"
             yield about(inventory, "E0515", name, problem, fix, host=host)
         else:
             yield from _check_containerd_release(inventory, host, pattern)
 
 
 def _is_package_version(pattern: str) -> bool:
-    """Whether apt can match the pattern: it has a wildcard, or a package revision after a dash."""
+    """Whether a version can match the pattern: it has a wildcard, or a package revision after a dash."""
     return bool(_PACKAGE_PATTERN.fullmatch(pattern)) and any(sign in pattern for sign in "*?[-")
 
 

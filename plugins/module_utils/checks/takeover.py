@@ -235,7 +235,7 @@ def check_containerd_package(context: Context) -> Iterator[Finding]:
             vendor = (facts.os and facts.os["id"]) or "the distribution"
             problem = f"is the package from {vendor}, which conflicts with containerd.io"
             drain_step = "drain the node, " if facts.state == COMPLETE else ""
-            fix = f"{drain_step}remove the package (apt-get remove containerd), and run again"
+            fix = f"{drain_step}remove the package ({facts.family.remove_command} containerd), and run again"
             yield Finding("E1054", "containerd", str(found), problem, fix, host)
 
 

@@ -51,7 +51,7 @@ def mixed_versions(cluster: Cluster) -> Iterator[Fault]:
     newest = max(control_plane_versions or by_version, key=lambda version: parsed[version], default="")
     for version, hosts in by_version.items():
         if parsed[version] > parsed[newest]:
-            fix = f"reinstall kubelet {newest}, find out what upgraded it, and pin it (apt-mark hold kubelet)"
+            fix = f"reinstall kubelet {newest}, find out what upgraded it, and run cluster.yml to hold it again"
             yield Fault(f"kubelet {version} is newer than the control plane ({newest})", hosts, WARNING, fix=fix)
         elif version != newest:
             yield Fault(f"kubelet {version} is older than the kubelet on other nodes ({newest})", hosts, WARNING)

@@ -8,8 +8,9 @@ from __future__ import annotations
 import re
 
 from ..core.disk import Disk
-from ..host import apt, containerd_edits
+from ..host import containerd_edits, os_family
 from ..host.balancer_files import HAPROXY, KEEPALIVED
+from ..host.package_manager import HEADER
 from ..host.runtime import CONTAINERD
 from .model import ExistingSetup, HaproxySection
 
@@ -34,7 +35,7 @@ _VIRTUAL_IPS = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
 def read(disk: Disk) -> ExistingSetup:
     containerd_config = disk.read(CONTAINERD.config)
     return ExistingSetup(
-        managed=apt.HEADER in disk.read(apt.sources_path("kubernetes")).splitlines(),
+        managed=HEADER in disk.read(os_family.of_host(disk).repository_file("kubernetes")).splitlines(),
         distribution=distribution(disk),
         # The container runtime reads only files with these extensions, and uses the first.
         networks=[name for name in disk.names(CNI_DIRECTORY) if name.endswith((".conf", ".conflist", ".json"))],

@@ -21,7 +21,7 @@ from ..core.errors import QuorumError
 from ..core.runner import Runner
 from ..core.threads import parallel
 from ..etcd import data_directory, data_guard
-from ..host import balancer_files, baseline, haproxy, images, network, packet_filter, system, timers
+from ..host import balancer_files, baseline, haproxy, images, network, os_family, packet_filter, system, timers
 from ..host.kernel import KernelView
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
@@ -119,7 +119,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),
-            package_states=probe("packages", lambda: system.packages(runner)),
+            package_states=probe("packages", lambda: system.packages(runner, disk)),
             images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
             versions=probe("versions", lambda: system.versions(runner, strict=True)),
             running_commands=probe(
@@ -128,7 +128,8 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             configuration=probe("configuration", lambda: configuration(runner, disk)),
             etcd_data=probe("etcd_data", lambda: data_directory.facts(disk)),
             kubelet_extra_args=probe(
-                "kubelet_extra_args", lambda: kubelet_environment.extra_args(disk.read(kubelet_environment.PATH))
+                "kubelet_extra_args",
+                lambda: kubelet_environment.extra_args(disk.read(os_family.of_host(disk).kubelet_environment)),
             ),
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
             timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
@@ -166,7 +167,7 @@ def _images(runner: Runner) -> list[str] | Unknown:
 
 
 def _load_balancer(disk: Disk) -> LoadBalancer:
-    return {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(haproxy.SOCKET))}
+    return {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(os_family.of_host(disk).haproxy_socket))}
 
 
 def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:

@@ -29,7 +29,9 @@ from ..host import (
     dns,
     haproxy,
     network,
+    os_family,
     overlay,
+    package_backends,
     pod_probe,
     registry_mirrors,
     services,
@@ -37,7 +39,7 @@ from ..host import (
     updates,
     x509,
 )
-from ..host.apt_manager import Apt
+from ..host.kernel import KernelView
 from ..host.runtime import CONTAINERD
 from ..kubeadm import (
     certificates,
@@ -106,7 +108,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     config_text = disk.read(paths.KUBELET_CONFIG)
     config = kubelet_config.parse(config_text)
     addresses = lru_cache(partial(host_addresses, runner))
-    packages = Apt(runner, check_mode=True, lock_timeout=0, now=started)
+    packages = package_backends.of_host(runner, KernelView(disk.path("/")), check_mode=True, lock_timeout=0)
     is_node = disk.has_content(paths.KUBELET_CONFIG)
     node_probe, control_plane_probe = _only_if(is_node, probe), _only_if(on_disk.api, probe)
     etcd_probe = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
@@ -292,11 +294,10 @@ def containers(runner: Runner, disk: Disk) -> crashes.Containers:
 
 def haproxy_servers(disk: Disk) -> dict[str, bool]:
     """Whether HAProxy sends connections to each API server. Empty on a host without HAProxy."""
-    if not disk.exists(haproxy.SOCKET):
+    path = os_family.of_host(disk).haproxy_socket
+    if not disk.exists(path):
         return {}
-    return {
-        one.name: one.serves for one in haproxy.parse(haproxy.connect(haproxy.SOCKET)("show servers state kube_api"))
-    }
+    return {one.name: one.serves for one in haproxy.parse(haproxy.connect(path)("show servers state kube_api"))}
 
 
 def forwarding(disk: Disk) -> dict[str, str]:

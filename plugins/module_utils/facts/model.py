@@ -16,9 +16,10 @@ from ..core.module import Json
 from ..core.paths import API_SERVER
 from ..etcd.data_directory import DataFacts
 from ..etcd.members import ClusterStatus, MemberStatus
-from ..host.apt import Installed
+from ..host import os_family
 from ..host.balancer_files import Listeners
 from ..host.network import Listener
+from ..host.package_manager import Installed
 from ..host.packet_filter import Chain
 from ..host.system import DiskSpace, Machine, OperatingSystem, PackageState
 from ..kubeadm import secret_encryption
@@ -245,6 +246,10 @@ class HostFacts(KubeadmState):
     def managed(self) -> bool:
         """Whether this collection has prepared the host before."""
         return (self.existing_setup or ExistingSetup()).managed
+
+    @property
+    def family(self) -> os_family.Family:
+        return os_family.of(self.os["id"] if self.os else "")
 
     @property
     def packages(self) -> dict[str, str]:

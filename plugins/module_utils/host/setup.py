@@ -7,7 +7,6 @@ A new host is changed directly. On a cluster node, the change is verified and ro
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -15,8 +14,7 @@ from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from . import checkpoint, images, probes, registry_login, rollout, runtime_handlers
-from .apt_manager import Apt
+from . import checkpoint, images, package_backends, probes, registry_login, rollout, runtime_handlers
 from .configuration import HostConfig, configure
 from .kernel import KernelView
 from .options import ConfigurationOptions, ImageOptions, PackageOptions
@@ -53,6 +51,9 @@ class Setup:
         self._runner, self._kernel, self._steps, self._proxy = runner, kernel, steps, proxy
         self._check_mode, self._registries = check_mode, registries
         self._packages: PackageManager = self._package_manager(check_mode)
+        modules = [name for step in steps["configurations"] for name in step["kernel_modules"]]
+        needed = [package._asdict() for package in self._packages.module_packages(modules)]
+        self._steps = {**steps, "packages": {**steps["packages"], "packages": steps["packages"]["packages"] + needed}}
         self._to_install = self._missing_packages()
         self._host = self._new_host_config(check_mode)
         self._other_changes: list[str] = []
@@ -174,7 +175,7 @@ class Setup:
         return rollout.Rollout(host_probes, peers, options["timeout"])
 
     def _package_manager(self, check_mode: bool) -> PackageManager:
-        return Apt(self._runner, check_mode, self._steps["packages"]["lock_timeout"], time.time())
+        return package_backends.of_host(self._runner, self._kernel, check_mode, self._steps["packages"]["lock_timeout"])
 
     def _new_host_config(self, check_mode: bool) -> HostConfig:
         # The installed containerd may reject a configuration that is meant for the version to be installed.

@@ -331,7 +331,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_package_repository",
             "str",
             "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/",
-            "Kubernetes package repository. `{minor}` is substituted.",
+            "Kubernetes package repository. `{minor}` is substituted. [For rpms](red-hat.md#mirrors) too.",
             scope=HOST,
         ),
         Variable(
@@ -378,6 +378,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             scope=HOST,
         ),
         Variable("kube_downloads_directory", "str", "", "Directory on the controller for the output of downloads.yml."),
+        Variable(
+            "kube_downloads_os_family",
+            "str",
+            "debian",
+            "The hosts whose packages downloads.yml lists.",
+            choices=("debian", "redhat"),
+        ),
     ),
     "HTTP proxy": (
         Variable("kube_http_proxy", "str", "", "Proxy for all downloads, as a URL with its port.", scope=HOST),

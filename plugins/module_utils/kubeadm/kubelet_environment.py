@@ -1,13 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Read the kubelet flags that an administrator set in /etc/default/kubelet. They override all other settings."""
+"""Read the kubelet flags that an administrator set in its environment file. They override all other settings."""
 
 from __future__ import annotations
 
 import re
-
-PATH = "/etc/default/kubelet"
 
 # An assignment in a systemd EnvironmentFile: in quotes, or up to a line break without a backslash.
 _ASSIGNMENT = re.compile(

@@ -387,12 +387,7 @@ class _Planner:
             "forget_member": self.initialized and host_facts is not None and (clean or host_facts.state == NONE),
             "schedulable": inventory.takes_pods(host),
             "version": older_kubelet(inventory, host_facts) if self.is_build else "",
-            "os": {
-                "id": host_facts.os["id"] if host_facts.os else "",
-                "codename": host_facts.os["codename"] if host_facts.os else "",
-            }
-            if host_facts
-            else {},
+            "os": packages.operating_system(host_facts) if host_facts else {},
             "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
             "packages": packages.extra_packages(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),

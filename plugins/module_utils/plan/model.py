@@ -129,7 +129,8 @@ class OperatingSystem(TypedDict, total=False):
     """Fields of /etc/os-release."""
 
     id: str  # Distribution, such as C(debian).
-    codename: str  # Release codename.
+    codename: str  # Release codename, or the major version on the Red Hat family.
+    family: str  # C(debian) or C(redhat).
 
 
 class Package(TypedDict):
@@ -211,7 +212,7 @@ class HostPlan(TypedDict):
     os: OperatingSystem  # Operating system, empty for an unreachable host.
     router_interfaces: list[str]  # Interfaces that rely on IPv6 router advertisements.
     packages: list[Package]  # Additional packages to install.
-    containerd_version: str  # apt version pattern that overrides the default of kube_containerd_version, or empty.
+    containerd_version: str  # Version pattern that overrides the default of kube_containerd_version, or empty.
     allow_downgrade: bool  # Whether packages may be downgraded.
     sysctls: dict[str, int]  # Additional kernel parameters.
     baseline: list[str]  # The steps of host_baseline that the host needs.

@@ -12,10 +12,16 @@ from ..facts.model import HostFacts
 from ..host import apparmor, runtime
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE, NONE
-from .model import Package
+from .model import OperatingSystem, Package
 
 CONTAINERD = runtime.CONTAINERD.package
 CONTAINERD_VARIABLE = "kube_containerd_version"
+
+
+def operating_system(host_facts: HostFacts) -> OperatingSystem:
+    os, family = host_facts.os, host_facts.family
+    codename = family.codename(os["codename"], os["version_id"]) if os else ""
+    return {"id": os["id"] if os else "", "codename": codename, "family": family.name}
 
 
 def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> dict[str, int]:
@@ -46,7 +52,7 @@ def allows_downgrade(host_facts: HostFacts | None) -> bool:
 
 
 def containerd_pattern(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> str:
-    """The apt pattern that the host's containerd.io has to match."""
+    """The pattern that the host's containerd.io has to match."""
     return containerd_line(inventory, facts, host) or inventory.text(CONTAINERD_VARIABLE, host)
 
 
@@ -72,7 +78,7 @@ def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], ho
     """The installed containerd.io, if the inventory pins no version and the desired Kubernetes supports it."""
     host_facts, kubernetes = facts.get(host), versions.parse(inventory.text("kube_version"))
     found = installed(host_facts, CONTAINERD)
-    if host_facts and host_facts.state == COMPLETE and not host_facts.packages:  # dpkg-query failed
+    if host_facts and host_facts.state == COMPLETE and not host_facts.packages:  # the query failed
         found = versions.parse_package((host_facts.versions or {}).get("containerd", ""))
     if found is None or kubernetes is None or inventory.has(host, CONTAINERD_VARIABLE):
         return None

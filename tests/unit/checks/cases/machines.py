@@ -45,6 +45,7 @@ WRONG = [
     ),
     Case("E0809", fact("w1", "os", "id", "alpine"), "w1", "set kube_allow_untested_os: true"),
     Case("E0809", fact("lb1", "arch", "riscv64"), "lb1", "amd64, arm64", behind_a_vip),
+    Case("W1250", fact("w1", "os", {"id": "rocky", "version_id": "9.7"}), "w1", "stand-ins", fix=repaired),
     Case("E0810", fact("cp1", "memory_mib", 1024), "cp1 memory", "add Mem to kube_ignore_preflight_errors"),
     Case("E0812", fact("cp1", "cpus", 1), "cp1 CPU count", "add NumCPU to kube_ignore_preflight_errors"),
     Case(
