@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
@@ -20,6 +20,7 @@ class Debian:
     number: int
     codename: str
     legacy_cgroups: tuple[str, ...] = ()
+    redhat: int = 0  # the major version of the Red Hat family that it stands in for (redhat.py)
 
 
 DEBIAN_12 = Debian(12, "bookworm")
@@ -29,6 +30,7 @@ DEBIANS = (DEBIAN_12, DEBIAN_13)
 
 #: What `--os` may be: the releases that the nodes of a topology get in turn.
 SYSTEMS = {"debian12": (DEBIAN_12,), "debian13": (DEBIAN_13,), "mixed": (DEBIAN_13, DEBIAN_12)}
+SYSTEMS["redhat"] = (replace(DEBIAN_12, redhat=9),)
 DEFAULT_SYSTEM = "debian12"
 
 _CGROUP_V2 = Path("/sys/fs/cgroup/cgroup.controllers")

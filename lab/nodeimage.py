@@ -7,6 +7,7 @@ from __future__ import annotations
 import shlex
 from pathlib import Path
 
+from lab import redhat
 from lab.cache import CACHE, SSH_KEY, fingerprint, locked, scratch_directory
 from lab.debian import Debian, apt_settings, sources_list
 from lab.podman import podman, try_podman
@@ -58,8 +59,10 @@ MASKED_UNITS = ("apt-daily.timer", "apt-daily-upgrade.timer", "console-getty.ser
 
 def ensure(debian: Debian) -> str:
     """Return the name of the release's node image, making it if it is not there."""
-    hooks = _hooks(ensure_ssh_key())
-    tag = fingerprint(repr((HOST_PACKAGES, hooks)), sources_list(debian), apt_settings(), *map(_content, host_files()))
+    hooks = _hooks(ensure_ssh_key()) + (redhat.image_hooks(debian.redhat) if debian.redhat else ())
+    tag = fingerprint(
+        repr((_packages(debian), hooks)), sources_list(debian), apt_settings(), *map(_content, host_files())
+    )
     name = f"{REPOSITORY}:{tag}"
     with locked("node-image"):
         if try_podman("image", "exists", name).returncode != 0:
@@ -72,8 +75,12 @@ def ensure(debian: Debian) -> str:
     return name
 
 
+def _packages(debian: Debian) -> tuple[str, ...]:
+    return HOST_PACKAGES + (redhat.IMAGE_PACKAGES if debian.redhat else ())
+
+
 def _make(debian: Debian, archive: Path, hooks: tuple[str, ...]) -> None:
-    argv = ["mmdebstrap", "--quiet", "--variant=apt", f"--include={','.join(HOST_PACKAGES)}"]
+    argv = ["mmdebstrap", "--quiet", "--variant=apt", f"--include={','.join(_packages(debian))}"]
     # With package lists in the image, `apt-get update` on a node only asks whether they are still current.
     argv += ["--skip=cleanup/apt/lists"]
     argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]

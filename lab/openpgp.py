@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 
 from lab.cache import KEYS
@@ -41,6 +42,12 @@ class SigningKey:
         """Write Release.gpg: the signature alone."""
         self._sign("--detach-sign", source, target)
 
+    def sign_rpm(self, package: Path) -> None:
+        """Add a signature to an rpm package."""
+        macros = (f"_gpg_name {self.fingerprint()}", f"_gpg_path {self._home}", f"__gpg {shutil.which('gpg')}")
+        run(["rpmsign", *(f"--define={macro}" for macro in macros), "--addsign", str(package)])
+        self._stop_agent()
+
     def _sign(self, how: str, source: Path, target: Path) -> None:
         options = ["--local-user", self.fingerprint(), "--armor", "--digest-algo", "SHA512", "--yes"]
         self._gpg(*options, "--output", str(target), how, str(source))
@@ -52,9 +59,12 @@ class SigningKey:
 
     def _gpg(self, *arguments: str) -> str:
         output = run([*self._command(), *arguments])
+        self._stop_agent()
+        return output
+
+    def _stop_agent(self) -> None:
         # The agent would stay behind as a process that nobody asked for.
         attempt(["gpgconf", "--homedir", str(self._home), "--kill", "all"])
-        return output
 
     def _command(self) -> list[str]:
         return ["gpg", "--homedir", str(self._home), "--batch", "--quiet", "--pinentry-mode", "loopback"]
