@@ -8,8 +8,8 @@ import contextlib
 import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
-from typing import cast
+from datetime import datetime, timedelta, timezone
+from typing import Union, cast
 
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.kubeadm import secret_encryption
@@ -23,8 +23,8 @@ with contextlib.suppress(ImportError):
     from cryptography.hazmat.primitives import hashes, serialization
     from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
-    PrivateKey = ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey
-    PublicKey = ec.EllipticCurvePublicKey | rsa.RSAPublicKey
+    PrivateKey = Union[ec.EllipticCurvePrivateKey, rsa.RSAPrivateKey]
+    PublicKey = Union[ec.EllipticCurvePublicKey, rsa.RSAPublicKey]
 
 CA_LIFETIME = timedelta(days=3650)
 BACKDATE = timedelta(minutes=5)
@@ -154,4 +154,4 @@ def _lifetime(certificate: x509.Certificate) -> timedelta:
 def _validity(certificate: x509.Certificate, end: str) -> datetime:
     """cryptography 42 deprecated the attributes without _utc, which are all that older versions have."""
     value: datetime = getattr(certificate, f"not_valid_{end}_utc", None) or getattr(certificate, f"not_valid_{end}")
-    return value.replace(tzinfo=UTC)
+    return value.replace(tzinfo=timezone.utc)

@@ -52,7 +52,7 @@ def serve(address: str) -> Iterator[Issuer]:
 
     ca, signer = issue("ca"), issue("signer")
     server, point = issue("issuer", ca, address), signer.key.public_key().public_numbers()
-    x, y = (token_service.base64url(number.to_bytes(32)) for number in (point.x, point.y))
+    x, y = (token_service.base64url(number.to_bytes(32, "big")) for number in (point.x, point.y))
     with tempfile.NamedTemporaryFile() as file:
         Path(file.name).write_text(server.certificate_pem + server.key_pem)
         with token_service.serve(address, Handler, Path(file.name)) as url:

@@ -78,7 +78,7 @@ def signed(signer: Identity, header: Mapping[str, object], claims: Mapping[str, 
     """A JSON Web Token."""
     text = ".".join(base64url(json.dumps(part).encode()) for part in ({"alg": "ES256", **header}, claims))
     numbers = utils.decode_dss_signature(signer.key.sign(text.encode(), ec.ECDSA(hashes.SHA256())))
-    return f"{text}.{base64url(b''.join(number.to_bytes(32) for number in numbers))}"
+    return f"{text}.{base64url(b''.join(number.to_bytes(32, 'big') for number in numbers))}"
 
 
 def base64url(data: bytes) -> str:

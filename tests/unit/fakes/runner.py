@@ -8,12 +8,13 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Optional, Union
 
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, Runner
 
-Answer = Result | Callable[[list[str], str | None], Result]
+Answer = Union[Result, Callable[[list[str], Optional[str]], Result]]
 
 
 @dataclass(frozen=True)

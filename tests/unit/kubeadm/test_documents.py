@@ -249,7 +249,7 @@ def test_a_duration_is_read_as_go_writes_it(text: object, seconds: float | None)
 
 def flag_values(line: str, section: str, in_document: bool) -> str:
     """Return the flags that kubeadm gets for these, which come from a variable or from ClusterConfiguration."""
-    given = [dict(zip(("name", "value"), word.split("="), strict=True)) for word in line.split()]
+    given = [dict(zip(("name", "value"), word.split("="))) for word in line.split()]
     variable = {"apiServer": "apiserver_extra_args", "controllerManager": "controller_manager_extra_args"}[section]
     more = {"cluster_configuration": {section: {"extraArgs": given}}} if in_document else {variable: given}
     found = by_kind(SETTINGS | more)["ClusterConfiguration"][section]["extraArgs"]

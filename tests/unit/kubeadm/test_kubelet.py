@@ -46,7 +46,8 @@ OTHERS = {**OLD_ETCD, "labels": {**OLD_ETCD["labels"], "io.kubernetes.pod.name":
 def test_what_does_not_run_as_the_kubelet_wants_it(wanted: list[Json], running: list[Json], lacking: list[str]) -> None:
     found = kubelet.pending_restarts(wanted, running, MANIFESTS)
     assert len(found) == len(lacking)
-    assert all(words in line for words, line in zip(lacking, found, strict=True))
+    assert len(found) == len(lacking)
+    assert all(words in line for words, line in zip(lacking, found))
 
 
 @pytest.mark.parametrize(

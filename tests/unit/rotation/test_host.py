@@ -5,7 +5,7 @@
 import base64
 import os
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
@@ -50,7 +50,7 @@ def host(tmp_path, monkeypatch):
     monkeypatch.setattr(proof, "require_rewritten", lambda *_arguments: None)
     ca, disk = issue("kubernetes"), Disk(str(tmp_path))
     fields = ("certificate-authority-data", "client-certificate-data", "client-key-data")
-    embedded = zip(fields, (pems(ca)[0], *pems(issue("admin", ca))), strict=True)
+    embedded = zip(fields, (pems(ca)[0], *pems(issue("admin", ca))))
     files = {
         paths.ADMIN_CONF: "".join(f"  {name}: {base64.b64encode(text.encode()).decode()}\n" for name, text in embedded),
         f"{paths.KUBELET}/pki/kubelet-client-1.pem": "".join(pems(issue("forged-admin", ca))),
@@ -70,7 +70,7 @@ def host(tmp_path, monkeypatch):
 
 def advance(host, *steps):
     applicant = new_keys.Applicant(host.request(NAMES), True, node_name="cp1")
-    host.prepare(stages.Journal("1", NAMES), new_keys.issue({"cp1": applicant}, {}, datetime.now(UTC))["cp1"])
+    host.prepare(stages.Journal("1", NAMES), new_keys.issue({"cp1": applicant}, {}, datetime.now(timezone.utc))["cp1"])
     for stage in steps:
         host.apply(stage)
     return applicant
@@ -148,7 +148,7 @@ def test_no_stage_is_skipped_and_no_key_in_use_is_discarded(host):
 def test_a_worker_gets_no_key_of_a_control_plane(host):
     server = advance(host)
     with pytest.raises(QuorumError, match="E2919"):
-        new_keys.issue({"cp1": server, "w1": replace(server, is_control_plane=False)}, {}, datetime.now(UTC))
+        new_keys.issue({"cp1": server, "w1": replace(server, is_control_plane=False)}, {}, datetime.now(timezone.utc))
 
 
 @pytest.mark.parametrize("path", [MANIFEST, paths.CA_CERTIFICATE])

@@ -1,0 +1,66 @@
+"""Run the unit tests of everything that runs on managed hosts with Python 3.9, which RHEL 9 has.
+
+Arguments replace the default test directories.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import ansible
+
+from tools.collection_link import ROOT
+
+WORK = ROOT / "build" / "python39"
+REQUIREMENTS = ("pytest==8.4.2", "hypothesis==6.141.1", "PyYAML==6.0.3", "cryptography==43.0.3")
+PACKAGES = ("core", "host", "etcd", "api", "kubeadm", "rotation", "facts", "modules")
+#: These tests import Ansible's controller or tomllib, which need a newer Python.
+EXCLUDED = (
+    *("host/test_apparmor", "host/test_balancer_files", "host/test_containerd_edits", "host/test_toml"),
+    *("host/test_registry_access", "host/test_registry_mirrors", "kubeadm/test_kubelet_certificates"),
+    *("modules/test_admin_kubeconfig", "modules/test_cluster_manifests", "modules/test_kube_health"),
+)
+#: These decode facts, which only the controller does.
+DESELECTED = (
+    *("facts/test_model.py", "facts/test_health_model.py", "facts/test_records.py"),
+    "facts/test_gather.py::test_a_bare_host_without_any_program",
+    "facts/test_gather.py::test_the_cluster_completes_what_the_disk_says",
+    "facts/test_gather.py::test_a_probe_of_the_host_that_fails_has_its_reason",
+    "modules/test_kubeadm_certs_timer.py::test_install_and_remove",
+)
+
+
+def interpreter() -> str:
+    """Find Python 3.9 in PATH or pyenv, or install it from conda-forge."""
+    conda = WORK / "conda/bin/python3.9"
+    for candidate in map(str, ("python3.9", *Path.home().glob(".pyenv/versions/3.9*/bin/python3.9"), conda)):
+        if shutil.which(candidate) and not subprocess.run([candidate, "-V"], capture_output=True).returncode:
+            return candidate
+    if not shutil.which("micromamba"):
+        raise SystemExit("Python 3.9 was not found: put python3.9 or micromamba in PATH")
+    options = ["--yes", "--quiet", "--channel=conda-forge", f"--prefix={WORK / 'conda'}"]
+    subprocess.run(["micromamba", "create", *options, "python=3.9"], check=True)
+    return str(conda)
+
+
+def main(arguments: list[str]) -> int:
+    python, link = WORK / "venv/bin/python", WORK / "venv/lib/python3.9/site-packages/ansible"
+    if not link.exists():
+        subprocess.run([interpreter(), "-m", "venv", "--clear", WORK / "venv"], check=True)
+        # pip would refuse this ansible-core, but its module_utils are what a managed host gets.
+        link.symlink_to(ansible.__path__[0])
+    subprocess.run([python, "-m", "pip", "install", "-q", "--disable-pip-version-check", *REQUIREMENTS], check=True)
+    tests = arguments or [f"tests/unit/{package}" for package in PACKAGES]
+    # The settings in pyproject.toml require pytest 9, which needs a newer Python.
+    options = ["-q", f"--config-file={os.devnull}", "--rootdir=.", "--confcutdir=.", "--import-mode=importlib"]
+    options += [f"--ignore=tests/unit/{name}.py" for name in EXCLUDED]
+    options += [f"--deselect=tests/unit/{name}" for name in DESELECTED]
+    return subprocess.run([python, "-m", "pytest", *options, *tests], cwd=ROOT).returncode
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
