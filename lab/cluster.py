@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
-from lab import addons, build, cilium, isolation, mirror, networks, nodeimage, nodes, sources, system
+from lab import addons, build, cilium, isolation, mirror, networks, nodeimage, nodes, redhat, sources, system
 from lab.cache import CLUSTERS, locked, read_state, write_file
 from lab.debian import SYSTEMS, Debian
 from lab.errors import INSTALL, LabError
@@ -51,6 +51,7 @@ def up(
         gateway = address(cluster.network, GATEWAY_HOST)
         more = cilium.ensure(served, gateway) if pod_network == CILIUM else {}
         more |= addons.ensure(served, gateway) if with_addons else {}
+        more |= redhat.ensure(images, release, f"http://{gateway}:{served.files_port}")
         return write(cluster, release, served, more)
 
 

@@ -89,6 +89,12 @@ TOPOLOGIES = {
             _nodes("lb", 1, LOAD_BALANCER, ETCD) + _nodes("cp", 1, CONTROL_PLANE, WORKER),
         ),
         Topology(
+            "balanced",
+            "two load balancers with a keepalived address, a control plane, a worker",
+            _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 1, WORKER),
+            virtual_ip=True,
+        ),
+        Topology(
             "ha",
             "two load balancers with a keepalived address, three control planes, two workers",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 3, CONTROL_PLANE) + _nodes("w", 2, WORKER),

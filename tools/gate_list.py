@@ -30,6 +30,7 @@ LONG = {
     "rotate_external": ("the CA of external etcd and the encryption key are rotated under load", 30),
     "rotate_single": ("a rotation is abandoned, another moves to intermediate CAs, and a restore undoes it", 45),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
+    "rpm": ("stand-ins for Red Hat hosts are built, upgraded and reset with real dnf", 30),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
@@ -161,6 +162,15 @@ GATES: tuple[Gate, ...] = (
         10,
         expensive=True,
     ),
+    Gate(
+        "dnf",
+        "long",
+        "packages are installed, held, patched and removed with real dnf",
+        (PYTHON, "-m", "pytest", "tests/dnf", "-q"),
+        20,
+        expensive=True,
+    ),
+    Gate("python39", "long", "the modules' tests pass on Python 3.9", (PYTHON, "-m", "tools.python39"), 15),
     *(_scenario(name, "long", *about) for name, about in LONG.items()),
     Gate(
         "releases",

@@ -15,7 +15,7 @@ from lab.topology import TOPOLOGIES
 from lab.vm import machines
 
 # One box for all machines: a cluster of several releases is the lab's in containers.
-_SYSTEMS = {name: debians[0] for name, debians in SYSTEMS.items() if len(debians) == 1}
+_SYSTEMS = {name: debians[0] for name, debians in SYSTEMS.items() if len(debians) == 1 and not debians[0].redhat}
 
 
 def parser() -> argparse.ArgumentParser:

@@ -125,7 +125,7 @@ def test_every_scenario_is_a_gate_and_has_its_folder() -> None:
 
 def test_what_takes_long_or_wants_other_machines_or_tools_runs_only_when_it_is_named() -> None:
     usual = {one.name for one in gates.select([])}
-    asked_for = {"control-plane", "controller", "newest", "registries", "releases"}
+    asked_for = {"control-plane", "controller", "dnf", "newest", "python39", "registries", "releases"}
     asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES)}
     assert {one.name for one in GATES} - usual == asked_for
     assert {one.name for one in gates.select(ASKED_FOR)} == asked_for
