@@ -223,7 +223,8 @@ plan:
           description: "Operating system, empty for an unreachable host."
           contains:
             id: {type: str, description: "Distribution, such as C(debian)."}
-            codename: {type: str, description: "Release codename."}
+            codename: {type: str, description: "Release codename, or the major version on the Red Hat family."}
+            family: {type: str, description: "C(debian) or C(redhat)."}
         router_interfaces: {type: list, elements: str, description: "Interfaces that rely on IPv6 router
           advertisements."}
         packages:
@@ -232,7 +233,7 @@ plan:
           description: "Additional packages to install."
           contains:
             name: {type: str, description: "Package name."}
-        containerd_version: {type: str, description: "apt version pattern that overrides the default of
+        containerd_version: {type: str, description: "Version pattern that overrides the default of
           kube_containerd_version, or empty."}
         allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
         sysctls: {type: dict, description: "Additional kernel parameters."}

@@ -68,6 +68,7 @@ kube_containerd_repository:
 kube_containerd_key_url: https://download.docker.com/linux/{os}/gpg
 kube_containerd_key_fingerprint: 9DC858229FC7DD38854AE2D88D81803C0EBFCD88
 kube_downloads_directory: ''
+kube_downloads_os_family: debian
 kube_http_proxy: ''
 kube_https_proxy: ''
 kube_no_proxy: ''
