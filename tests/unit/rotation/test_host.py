@@ -163,7 +163,7 @@ def test_a_token_is_signed_with_an_ecdsa_key(host):
     signer = issue("signer")
     signed, _dot, encoded = host.openssl.signed_token("a.claims.b", pems(signer)[1]).rpartition(".")
     raw = base64.urlsafe_b64decode(encoded + "==")
-    signature = utils.encode_dss_signature(int.from_bytes(raw[:32]), int.from_bytes(raw[32:]))
+    signature = utils.encode_dss_signature(int.from_bytes(raw[:32], "big"), int.from_bytes(raw[32:], "big"))
     signer.key.public_key().verify(signature, signed.encode(), ec.ECDSA(hashes.SHA256()))
     assert signed.endswith(".claims")
 
