@@ -73,6 +73,9 @@ MACHINES = {
     "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }
 
+#: Scenarios that need files which the lab cannot build -> the `module:function` that gets them (lab/supplied.py).
+SUPPLIED: dict[str, str] = {}
+
 #: Groups that `make test` leaves out: they run when they are named.
 ASKED_FOR = ("long", "newest", "vm", "vm-ha")
 
@@ -89,6 +92,7 @@ class Gate:
     expensive: bool = False
     environment: tuple[tuple[str, str], ...] = ()
     attempts: int = 1
+    supplier: str = ""
 
 
 def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int = 2) -> Gate:
@@ -102,6 +106,7 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
         expensive=True,
         environment=(("MOLECULE_COMMAND_BORDERS", "false"),),
         attempts=attempts,
+        supplier=SUPPLIED.get(name, ""),
     )
 
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 import argparse
 import math
 import os
+import pkgutil
 import signal
 import subprocess
 import sys
@@ -22,6 +23,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from lab.errors import LabError
+from lab.supplied import NotSuppliedError
 from tools.gate_list import ASKED_FOR, GATES, GROUPS, Gate
 from tools.tool_versions import print_versions
 
@@ -30,7 +33,7 @@ LOGS = ROOT / "build" / "logs"
 BUDGET = 87.0  # minutes; `make test` ends within 70 on two quiet cores, and slower machines need more
 TAIL_LINES = 80
 FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # how pytest and Ansible begin the lines that say what is wrong
-PASSED, PASSED_AGAIN, TIMEOUT = "passed", "passed at a second attempt", "timeout"
+PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
 KILL_AFTER = 30.0  # seconds between asking a gate's processes to end and ending them
 
 
@@ -39,7 +42,7 @@ class Outcome:
     """What came of one gate; `seconds` is its elapsed time, 0 when it was not run."""
 
     gate: Gate
-    verdict: str  # PASSED, PASSED_AGAIN, TIMEOUT, failed or not run
+    verdict: str  # PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED, failed or not run
     seconds: float
 
     @property
@@ -49,7 +52,7 @@ class Outcome:
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the gates that were asked for and return 0 only if all of them passed."""
+    """Run the gates that were asked for and return 0 only if each passed or was skipped."""
     options = parse(arguments)
     gates = select(options.gates)
     deadline = time.monotonic() + options.budget * 60
@@ -60,8 +63,20 @@ def main(arguments: Sequence[str] | None = None) -> int:
         if gate.expensive and any(not outcome.passed for outcome in outcomes if not outcome.gate.expensive):
             outcomes.append(Outcome(gate, "not run", 0.0))
         else:
-            outcomes.append(attempt(gate, deadline))
+            outcomes.append(unsupplied(gate) or attempt(gate, deadline))
     return report(outcomes)
+
+
+def unsupplied(gate: Gate) -> Outcome | None:
+    """Get the files that the lab cannot build; return an outcome only if the gate cannot run."""
+    try:
+        if gate.supplier:
+            pkgutil.resolve_name(gate.supplier)()
+    except LabError as error:
+        verdict = SKIPPED if isinstance(error, NotSuppliedError) else "failed"
+        print(f"\n=== {gate.name}: {gate.proves}\n    {verdict}: {error.seen}. {error.fix}.", flush=True)
+        return Outcome(gate, verdict, 0.0)
+    return None
 
 
 def attempt(gate: Gate, deadline: float) -> Outcome:
@@ -172,8 +187,10 @@ def report(outcomes: Sequence[Outcome]) -> int:
         print(f"{outcome.gate.name:<{width}}  {outcome.seconds:>8.1f}  {outcome.verdict}")
     print(f"{'total':<{width}}  {sum(outcome.seconds for outcome in outcomes):>8.1f}")
     passed = sum(outcome.passed for outcome in outcomes)
-    print(f"\n{passed} passed, {len(outcomes) - passed} failed")
-    return 0 if passed == len(outcomes) else 1
+    skipped = sum(outcome.verdict == SKIPPED for outcome in outcomes)
+    failed = len(outcomes) - passed - skipped
+    print(f"\n{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":
