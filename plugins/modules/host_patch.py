@@ -106,6 +106,7 @@ from ..module_utils.host.patching import REBOOT_POLICIES, Patch
 from ..module_utils.host.rollout import Rollout
 from ..module_utils.host.runtime import CONTAINERD
 from ..module_utils.host.setup import Setup
+from ..module_utils.kubeadm import disk_facts
 from ..module_utils.kubeadm.static_pods import Containers
 
 
@@ -218,7 +219,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     params, runner = module.params, SubprocessRunner()
-    socket = CONTAINERD.cri_socket if params["probes"].get("node_name") else ""
+    socket = disk_facts.runtime(Disk()).cri_socket if params["probes"].get("node_name") else ""
     validation = ArgumentSpecValidator(options.ROLLOUT).validate({"cri_socket": socket, **params["probes"]})
     if validation.error_messages:
         module.fail_json(msg=validation.errors.msg)

@@ -52,6 +52,14 @@ options:
       configuration change.
     type: dict
     default: {}
+  backend:
+    description:
+      - The container runtime that is set up after O(configurations). Its C(name) is V(containerd), which needs nothing
+        more, or V(docker).
+      - For Docker Engine, C(config) has keys of C(daemon.json), and C(mirrors) the mirror URLs by registry. C(version),
+        C(url) and C(checksum) select the archive of cri-dockerd, and C(sandbox_image) is its pause image.
+    type: dict
+    default: {}
   registries:
     description:
       - The private registries that O(configurations) has files for, from P(quorum.kubernetes.registry_logins#filter).
@@ -203,6 +211,7 @@ def main() -> None:
             "images": {"type": "dict", "default": {}},
             "rollout": {"type": "dict", "default": {}},
             "runtimes": {"type": "dict", "default": {}},
+            "backend": {"type": "dict", "default": {}},
             "registries": {**options.DICT_LIST, "options": options.REGISTRY},
             "hidden": {**options.STRING_LIST, "no_log": True},
             "proxy": {"type": "dict", "default": {}, "options": proxy},

@@ -61,7 +61,10 @@ def upload_config(kubectl: Kubectl, disk: Disk, key: str) -> str:
         fix = "check that the cluster was created with kubeadm"
         raise QuorumError("E2155", "the ConfigMap kube-system/kubeadm-config has no ClusterConfiguration", fix)
     on_disk = disk_facts.read(disk)
-    init_config = {**documents.node_init_configuration(on_disk.node_name, on_disk.api), "certificateKey": key}
+    init_config = {
+        **documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime),
+        "certificateKey": key,
+    }
     return f"{documents.to_text([init_config])}---\n{cluster_config}"
 
 

@@ -173,7 +173,7 @@ host:
       description: The versions that C(kubeadm), C(kubelet) and C(containerd) print.
       type: dict
     images:
-      description: Tags and digests of the images in containerd; null if it does not respond.
+      description: Tags and digests of the images in the container runtime; null if it does not respond.
       type: list
       elements: str
     running:
@@ -192,7 +192,8 @@ host:
         C(state) (C(none), C(partial), C(complete)), C(role) (C(control_plane), C(worker) or null), C(reasons) why it is
         not complete, C(leftovers) that only have to be removed after a finished join, C(data_loss) (why the etcd
         data of a formerly complete control plane is unusable), C(ca_sha256), C(node_name), C(server),
-        C(cri_socket) of the kubelet's container runtime, C(manifests) and C(unknown_manifests).
+        C(cri_socket) of the kubelet's container runtime, the name of the host's C(runtime), C(manifests)
+        and C(unknown_manifests).
       type: dict
     authorities:
       description: >-

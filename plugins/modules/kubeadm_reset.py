@@ -14,7 +14,8 @@ description:
   - Then removes what kubeadm leaves behind, namely CNI configuration and state, network interfaces, iptables, nftables
     and IPVS rules, pod mounts, cgroups and logs, and etcd's data. Unrelated firewall rules and files are preserved.
   - Re-enables swap if M(quorum.kubernetes.host_config) disabled it.
-  - Starts containerd first if it is down, because its containers keep running. Fails without deleting etcd's data if a
+  - Removes cri-dockerd if M(quorum.kubernetes.host_setup) installed it. Docker's other containers keep running.
+  - Starts the runtime first if it is down, because its containers keep running. Fails without deleting etcd's data if a
     process still uses it. Also fails if a pod still listens on a port at the end.
   - Does not change the cluster. First remove the etcd member with M(quorum.kubernetes.etcd_member) and the Node object
     with C(kubectl).
@@ -64,7 +65,7 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.long_command import LongCommand
 from ..module_utils.core.module import Result
 from ..module_utils.core.runner import Runner
-from ..module_utils.host import inotify
+from ..module_utils.host import inotify, runtime_backends
 from ..module_utils.host.configuration import HostConfig
 from ..module_utils.host.kernel import KernelView
 from ..module_utils.kubeadm import cleanup, control_plane_files, kubelet_certificates, kubelet_patch, kubelet_shutdown
@@ -93,6 +94,7 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
             disk.remove_if_empty(os.path.dirname(path))
     host.remove_files([disk.path(inotify.FILE)])
     host.restore_swap()
+    runtime_backends.uninstall(host, disk, check_mode)
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
     removed += control_plane_files.remove_all(disk, check_mode)
     removed += host.changes + tools.remove(disk, check_mode)

@@ -85,7 +85,9 @@ def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
         containers.stop(names, params["grace"])
         remaining = static_pods.start_times(containers.running(), params["components"])
         if remaining:
-            raise QuorumError("E2361", f"could not stop {', '.join(sorted(remaining))}", static_pods.FIX)
+            raise QuorumError(
+                "E2361", f"could not stop {', '.join(sorted(remaining))}", static_pods.fix(containers.runtime)
+            )
     return steps + [f"stop {name}" for name in names]
 
 

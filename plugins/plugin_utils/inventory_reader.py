@@ -185,7 +185,7 @@ def _exposed_secrets(variables: Mapping[str, object], origins: Origins, files: d
     modes: dict[str, str] = {}
     embedded = [
         (name, secret)
-        for name in ("kube_containerd_config", "kube_registries")
+        for name in ("kube_containerd_config", "kube_docker_config", "kube_registries")
         for secret in credentials.find(variables.get(name))
     ]
     entries = variables.get(authority.VARIABLE)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents, kubeconfigs
 
 from tests.etcd.cluster import free_port
@@ -69,7 +70,9 @@ class ControlPlane:
             "certificateValidityPeriod": validity,
             "encryptionAlgorithm": "ECDSA-P256",
         }
-        text = documents.to_text([documents.node_init_configuration("cp1", ("127.0.0.1", str(self.port))), cluster])
+        text = documents.to_text(
+            [documents.node_init_configuration("cp1", ("127.0.0.1", str(self.port)), CONTAINERD), cluster]
+        )
         result = self.run(["kubeadm", *command.split(), "--config=/dev/stdin"], text)
         assert result.ok, result.stderr
 

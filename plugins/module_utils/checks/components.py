@@ -37,6 +37,7 @@ _URL_VARIABLES = (
     "kube_package_key_url",
     "kube_containerd_repository",
     "kube_containerd_key_url",
+    "kube_cri_dockerd_archive_url",
     "kube_etcd_archive_url",
     "kube_calico_manifest_url",
     "kube_cilium_chart_url",

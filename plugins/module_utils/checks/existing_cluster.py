@@ -13,12 +13,13 @@ from ..core.paths import API_SERVER, ETCD_DATA
 from ..etcd import data_guard
 from ..facts import predicates
 from ..facts.model import HostFacts
+from ..host.runtime import RUNTIMES
 from ..inventory.model import parse_networks
 from ..inventory.values import show
-from ..kubeadm.documents import CRI_SOCKET, DUAL_STACK_MASKS, find
+from ..kubeadm.documents import DUAL_STACK_MASKS, find
 from ..kubeadm.drift import flag_value
 from ..kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, WORKER
-from ..plan import authorities, changes, cluster, documents
+from ..plan import authorities, changes, cluster, container_runtime, documents
 from ..plan import images as plan_images
 from .common import Rule, about, flags, nested, socket_path
 from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
@@ -162,11 +163,15 @@ def check_name_unchanged(context: Context) -> Iterator[Finding]:
 def check_runtime_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its container runtime. A new runtime would not find the running pods."""
     for host, facts in context.found(context.inventory.nodes):
-        if facts.state == COMPLETE and facts.cri_socket and socket_path(facts.cri_socket) != socket_path(CRI_SOCKET):
+        desired, socket = container_runtime.desired(context.inventory, host), socket_path(facts.cri_socket)
+        if facts.state == COMPLETE and socket and socket != socket_path(desired.cri_socket):
             problem = (
-                f"is not containerd's socket ({CRI_SOCKET}), and the runtime of an existing node cannot be changed"
+                f"is not {desired.name}'s socket ({desired.cri_socket}), "
+                "and the runtime of an existing node cannot be changed"
             )
-            fix = "remove the node (remove_node.yml) and add it again"
+            names = (name for name, one in RUNTIMES.items() if socket_path(one.cri_socket) == socket)
+            keep = "".join(f"set {container_runtime.VARIABLE}: {name} for this host, or " for name in names)
+            fix = f"{keep}remove the node (remove_node.yml) and add it again"
             yield Finding("E1028", "container runtime", facts.cri_socket, problem, fix, host)
 
 

@@ -11,6 +11,7 @@ from ..inventory.model import Inventory, parse_networks
 from ..inventory.other_tools import UNAMBIGUOUS_IMMUTABLE, Setting, chooses_runtime, replacement, settings
 from ..inventory.values import show
 from ..inventory.variables import CIDR_VARIABLES, CLUSTER, VARIABLES
+from ..plan import container_runtime
 from ..plan.endpoint import is_loopback, split_host_port
 from .common import Rule
 from .findings import Finding
@@ -51,12 +52,13 @@ def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> boo
 
 
 def check_foreign_runtime(inventory: Inventory) -> Iterator[Finding]:
-    """Check that no variable selects Docker or CRI-O."""
+    """Check that no variable of another tool selects a different container runtime."""
     for host, variables in _foreign_variables(inventory):
         for name in filter(chooses_runtime, variables):
-            if isinstance(variables[name], str) and "containerd" not in str(variables[name]):
-                problem, file = "has no effect: containerd is always used", inventory.origin(name, host)
-                fix = "remove it (containerd runs the same images), or list it in kube_own_variables"
+            used = container_runtime.desired(inventory, host).name
+            if isinstance(variables[name], str) and used not in str(variables[name]):
+                problem, file = f"has no effect: {used} is used", inventory.origin(name, host)
+                fix = f"remove it ({container_runtime.VARIABLE} selects the runtime), or list it in kube_own_variables"
                 yield Finding("W0942", name, show(variables[name]), problem, fix, host, file)
 
 

@@ -11,7 +11,9 @@ from itertools import chain
 
 from ..core.paths import RENEWAL_UNIT
 from ..facts import predicates
+from ..facts.health_model import HealthFacts
 from ..facts.records import Unknown
+from ..host import runtime
 from ..kubeadm import disk_limits
 from .model import WARNING, Cluster, Condition, Fault
 
@@ -159,30 +161,47 @@ def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
 def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
     """Hosts on which a required or enabled systemd service is missing, stopped or unhealthy."""
     required_hosts = {
-        "containerd": cluster.nodes,
         "kubelet": cluster.nodes,
         "haproxy": cluster.load_balancers,
         "keepalived": cluster.load_balancers if cluster.vip else (),
         "etcd": cluster.etcd_hosts,
     }[name]
     for host, facts in cluster.facts_of(cluster.hosts):
-        if isinstance(facts.services, Unknown):
-            continue
-        unit = facts.services.get(name)
-        error = {"kubelet": facts.kubelet_error, "containerd": (facts.containers or {}).get("error")}.get(name)
-        if unit is None:
-            if host in required_hosts:
-                yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")
-        elif not unit.ready and (host in required_hosts or unit.enabled):
-            when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
-            detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
-            yield Fault(f"{name} is not running", (host,), detail=detail)
-        elif error:
-            fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}"
-            yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error), fix=fix)
-        elif host in required_hosts and not unit.enabled:
-            fix = f"run systemctl enable {name}"
-            yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
+        error = facts.kubelet_error if name == "kubelet" else None
+        yield from _service_faults(name, host, facts, host in required_hosts, error)
+
+
+def stopped_runtime(cluster: Cluster) -> Iterator[Fault]:
+    """The fault of each host's container runtime. The lowest service that has failed is the cause."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        found = runtime.by_name(facts.kubeadm.runtime if facts.kubeadm else "")
+        faults: list[Fault] = []
+        for name in found.services:
+            error = (facts.containers or {}).get("error") if name == found.service else None
+            start = f"run systemctl start {name}, and check journalctl -u {name}"
+            faults += _service_faults(name, host, facts, host in cluster.nodes, error, start)
+        yield from sorted(faults, key=lambda fault: fault.harmless)[:1]
+
+
+def _service_faults(
+    name: str, host: str, facts: HealthFacts, is_required: bool, error: object, start: str = ""
+) -> Iterator[Fault]:
+    if isinstance(facts.services, Unknown):
+        return
+    unit = facts.services.get(name)
+    if unit is None:
+        if is_required:
+            yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")
+    elif not unit.ready and (is_required or unit.enabled):
+        when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
+        detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
+        yield Fault(f"{name} is not running", (host,), detail=detail, fix=start)
+    elif error:
+        fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}"
+        yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error), fix=fix)
+    elif is_required and not unit.enabled:
+        fix = f"run systemctl enable {name}"
+        yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
 
 
 def failed_renewals(cluster: Cluster) -> Iterator[Fault]:
@@ -274,7 +293,7 @@ CONDITIONS = (
         "ContainerdRuns",
         "No container starts or restarts on this host.",
         "run systemctl start containerd, and check journalctl -u containerd",
-        partial(stopped_service, "containerd"),
+        stopped_runtime,
         MACHINE_CAUSES,
     ),
     Condition(

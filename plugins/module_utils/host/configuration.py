@@ -152,7 +152,7 @@ class HostConfig:
         """Start, stop, restart, reload, enable and disable services where needed."""
         self.known_services += desired
         current = {service.name: self._service_status(service.name) for service in desired}
-        if any(state.needs_daemon_reload for state in current.values()):
+        if any(services.needs_daemon_reload(one, current[one.name], self._changed_paths) for one in desired):
             self.changes.append("reload systemd")
             if not self._check_mode:
                 run_checked(self._runner, ["systemctl", "daemon-reload"], "E2407", timeout=60)

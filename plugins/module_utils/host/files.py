@@ -30,6 +30,7 @@ _CREDENTIAL = re.compile(
     r"""(?:\[[^\]]*\]|"{3}[\s\S]*?"{3}|(?:(?!\\n).)+)""",
     re.IGNORECASE,
 )
+_JSON_CREDENTIAL = re.compile(rf'((?:{CREDENTIAL_KEYS}|"auth)"\s*:\s*")(?:[^"\\]|\\.)+', re.IGNORECASE)
 _PRIVATE_KEY = re.compile(r"(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END |\Z)", re.DOTALL)
 
 
@@ -62,7 +63,7 @@ class CurrentFile:
 
 def redact(text: str) -> str:
     """Mask the user information in URLs, registry credentials and private keys."""
-    text = _PRIVATE_KEY.sub(r"\1********", text)
+    text = _JSON_CREDENTIAL.sub(r"\1********", _PRIVATE_KEY.sub(r"\1********", text))
     return _CREDENTIAL.sub(r"\1********", _URL_USERINFO.sub("********", text))
 
 

@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from .runtime import CONTAINERD
 
 
 class Image(NamedTuple):
@@ -44,7 +43,7 @@ def crictl(socket: str) -> list[str]:
     return ["crictl", "--runtime-endpoint", socket, "--image-endpoint", socket]
 
 
-def present(runner: Runner, socket: str = CONTAINERD.cri_socket) -> list[str] | None:
+def present(runner: Runner, socket: str) -> list[str] | None:
     """The references of the images on this host. None if the container runtime does not respond."""
     result = runner.run([*crictl(socket), "images", "--output", "json"], timeout=60)
     return parse_images(result.stdout) if result.ok else None

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from ..core.module import Json
-from .runtime import CONTAINERD
+from .runtime import CONTAINERD, RUNTIMES
 
 STRING_LIST = {"type": "list", "elements": "str", "default": []}
 PATHS = {"type": "list", "elements": "path", "default": []}
@@ -96,12 +96,19 @@ ROLLOUT = {
     "load_balancer_peers": STRING_LIST,
     "timeout": {"type": "int", "default": 15},
 }
+BACKEND = {
+    "name": {"type": "str", "choices": list(RUNTIMES), "default": CONTAINERD.name},
+    "config": {"type": "dict", "default": {}},
+    "mirrors": {"type": "dict", "default": {}},
+    **dict.fromkeys(("sandbox_image", "version", "url", "checksum"), _OPTIONAL_STR),
+}
 STEPS = {
     "packages": {"type": "dict", "options": PACKAGES},
     "configurations": {**DICT_LIST, "options": CONFIGURATION},
     "images": {"type": "dict", "options": {**IMAGES, "images": STRING_LIST}},
     "rollout": {"type": "dict", "options": ROLLOUT},
     "runtimes": {"type": "dict", "default": {}},
+    "backend": {"type": "dict", "options": BACKEND},
 }
 """The steps of host_setup. They are not passed to AnsibleModule, which would require documenting them again."""
 
@@ -140,6 +147,18 @@ class ConfigurationOptions(TypedDict):
     sysctls: dict[str, object]
     swap_off: bool | None
     services: list[Json]
+
+
+class BackendOptions(TypedDict):
+    """A container runtime. `version`, `url` and `checksum` are those of its CRI adapter's archive."""
+
+    name: str
+    config: dict[str, object]
+    mirrors: dict[str, list[str]]
+    sandbox_image: str
+    version: str
+    url: str
+    checksum: str
 
 
 class ImageOptions(TypedDict):

@@ -20,7 +20,8 @@ from ..core import log_lines, paths
 from ..core.addresses import join_host_port
 from ..core.disk import Disk
 from ..core.runner import Runner
-from . import balancer_files, images, pod_probe, services, tcp
+from . import balancer_files, images, pod_probe, registry_credentials, services, tcp
+from .runtime import by_socket
 
 REQUEST_SECONDS = 3.0
 RELOAD_SECONDS = 0.5
@@ -76,7 +77,8 @@ def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]
         crictl = images.crictl(rollout["cri_socket"])
         probes.append(_probe("container runtime", partial(runtime, runner, crictl), vital=True))
         probes.append(_probe("pod sandbox", partial(sandbox, runner, crictl, pod_probe.is_supported(disk))))
-        if rollout["image"] and any(path.startswith("/etc/containerd/") for path in changed):
+        directories = tuple(f"/etc/{name}/" for name in by_socket(rollout["cri_socket"]).services)
+        if rollout["image"] and any(path.startswith(directories) for path in changed):
             probes.append(_probe("image pull", partial(pull, runner, crictl, rollout["image"])))
         if rollout["node_name"]:
             probes.append(_probe("running pods", partial(keeps_pods, runner, crictl, set())))
@@ -99,11 +101,11 @@ def forwarding(disk: Disk, path: str) -> str:
 
 
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
-    """Check that containerd serves the CRI. If its CRI plugin fails to load, containerd runs and only logs why."""
+    """Check that the runtime serves the CRI. If its CRI plugin fails to load, containerd runs and only logs why."""
     result = runner.run([*crictl, "version"], timeout=15)
     if result.ok:
         return ""
-    log = ["journalctl", "_SYSTEMD_UNIT=containerd.service", "--lines=200", "--output=cat", "--quiet"]
+    log = ["journalctl", f"_SYSTEMD_UNIT={by_socket(crictl[-1]).unit}", "--lines=200", "--output=cat", "--quiet"]
     since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()
     # The first failure is the cause. Plugins that depend on it fail afterwards.
     cause = next((line for line in since_start if "failed to load plugin" in line and ".cri" in line), "")
@@ -135,7 +137,7 @@ def sandbox(runner: Runner, crictl: Sequence[str], pod_network: bool, handler: s
 
 
 def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
-    """Check that containerd still lists its pods. It loses them if its `root` directory changes.
+    """Check that the runtime still lists its pods. It loses them if its `root` directory changes.
 
     The first call stores the pod IDs in `before`, and later calls compare with them.
     """
@@ -145,8 +147,8 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
     now = set(listed.stdout.split())
     if before and not before & now:
         return (
-            f"containerd no longer lists any of its {len(before)} pods; to change its root directory, "
-            "reset the node first"
+            f"{by_socket(crictl[-1]).name} no longer lists any of its {len(before)} pods; "
+            "to change its root directory, reset the node first"
         )
     before.update(() if before else now)
     return ""
@@ -154,7 +156,8 @@ def keeps_pods(runner: Runner, crictl: Sequence[str], before: set[str]) -> str:
 
 def pull(runner: Runner, crictl: Sequence[str], image: str) -> str:
     """Check mirrors, proxy and credentials with a pull. The image is present, so only its manifest is fetched."""
-    pulled = runner.run([*crictl, "pull", image], timeout=20)
+    login = registry_credentials.environment(Disk(), by_socket(crictl[-1]), image)
+    pulled = runner.run([*crictl, "pull", image], env=login, timeout=20)
     return "" if pulled.ok else log_lines.sanitized(pulled.reason())
 
 

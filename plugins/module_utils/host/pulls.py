@@ -12,9 +12,9 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
 from . import images as host_images
-from . import writeback
+from . import registry_credentials, writeback
 from .options import ImageOptions
-from .runtime import CONTAINERD
+from .runtime import by_socket
 
 PAUSE = 5.0
 """Seconds before the first retry of a pull. The pause grows by this much with every retry."""
@@ -27,9 +27,10 @@ def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> No
 
     def pull(reference: str) -> Result:
         result = Result(0)
+        login = registry_credentials.environment(Disk(), by_socket(options["cri_socket"]), reference)
         for attempt in range(options["attempts"]):
             time.sleep(attempt * PAUSE)
-            result = runner.run([*command, reference], timeout=timeout + 10.0)
+            result = runner.run([*command, reference], env=login, timeout=timeout + 10.0)
             if result.ok:
                 break
         return result
@@ -49,12 +50,13 @@ def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> No
 
 def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> list[str]:
     """Pull the images that the host lacks. Return the references that were pulled, or would be in check mode."""
+    runtime = by_socket(options["cri_socket"])
     present = host_images.present(runner, options["cri_socket"])
     if present is None and not check_mode:
-        fix = f"read the container runtime's log: {CONTAINERD.log_command}"
+        fix = f"read the container runtime's log: {runtime.log_command}"
         raise QuorumError("E2421", f"crictl cannot list the images at {options['cri_socket']}", fix)
     missing = host_images.missing_images(options["images"], present or [])
     if missing and not check_mode:
-        with writeback.batched_sync(runner, Disk(), CONTAINERD.data_directory):
+        with writeback.batched_sync(runner, Disk(), runtime.data_directory):
             pull_all(runner, missing, options)
     return missing

@@ -1,20 +1,40 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The names and paths that depend on the container runtime."""
+"""What differs between container runtimes, as data. Other code reads these fields, and never compares runtimes.
+
+Docker Engine runs on containerd, so containerd's package, service and configuration exist on every node.
+"""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
+CRICTL_CONFIG = "/etc/crictl.yaml"
+
 
 class Runtime(NamedTuple):
-    """A container runtime. `socket` is a path, and `data_directory` holds its images."""
+    """A container runtime. `service` serves the CRI at the path `socket`, and `data_directory` holds the images."""
 
+    name: str
     service: str
     package: str
     socket: str
     config: str
     data_directory: str
+    depends_on: tuple[str, ...] = ()  # the services below `service`, the lowest first
+    extra_packages: tuple[str, ...] = ()  # in addition to those of every node
+    extra_directories: tuple[str, ...] = ()  # they can fill up too
+    disabled_gates: tuple[tuple[str, str], ...] = ()  # kubelet feature gates that break it, with their first release
+    credentials: str = ""  # the file with registry passwords, if its clients have to send them with each pull
+    time_resolution: int = 1  # of `createdAt` in its list of containers, in nanoseconds
+
+    @property
+    def services(self) -> tuple[str, ...]:
+        return (*self.depends_on, self.service)
+
+    @property
+    def crictl(self) -> tuple[str, ...]:
+        return ("crictl", "--runtime-endpoint", self.cri_socket)
 
     @property
     def unit(self) -> str:
@@ -26,13 +46,40 @@ class Runtime(NamedTuple):
 
     @property
     def log_command(self) -> str:
-        return f"journalctl -u {self.service}"
+        return f"journalctl -u {' -u '.join(self.services)}"
 
 
 CONTAINERD = Runtime(
+    name="containerd",
     service="containerd",
     package="containerd.io",
     socket="/run/containerd/containerd.sock",
     config="/etc/containerd/config.toml",
     data_directory="/var/lib/containerd",
 )
+DOCKER = Runtime(
+    name="docker",
+    service="cri-docker",
+    package="docker-ce",
+    socket="/var/run/cri-dockerd.sock",
+    config="/etc/docker/daemon.json",
+    data_directory=CONTAINERD.data_directory,
+    depends_on=(CONTAINERD.service, "docker"),
+    extra_packages=("docker-ce", "docker-ce-cli", "socat"),  # cri-dockerd forwards ports with socat
+    extra_directories=("/var/lib/docker",),
+    # With it, the kubelet connects to cri-dockerd's plain HTTP streaming server with TLS, and kubectl exec fails.
+    disabled_gates=(("ExtendWebSocketsToKubelet", "1.36.0"),),
+    credentials="/.docker/config.json",  # the last place in which the kubelet and cri-dockerd look
+    time_resolution=10**9,
+)
+RUNTIMES = {runtime.name: runtime for runtime in (CONTAINERD, DOCKER)}
+
+
+def by_name(name: str) -> Runtime:
+    """The runtime of this name, or else the default one."""
+    return RUNTIMES.get(name, CONTAINERD)
+
+
+def by_socket(url: str) -> Runtime:
+    """The runtime that serves this CRI endpoint, or else the default one. /var/run is a link to /run."""
+    return next((one for one in RUNTIMES.values() if url.endswith(one.socket.removeprefix("/var"))), CONTAINERD)

@@ -28,9 +28,8 @@ from ..etcd import client as etcd_client
 from ..etcd import data_directory, data_guard
 from ..host import cni_leftovers, network
 from ..host import firewall_leftovers as host_firewall_leftovers
-from ..host.runtime import CONTAINERD
+from ..host.runtime import Runtime
 from . import cluster_facts, disk_facts, dns_patch, host_state
-from .static_pods import CRICTL
 
 TITLE = "kubeadm reset"
 
@@ -187,7 +186,7 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
     """
     saved_data = ""
     if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd_data_paths(disk):
-        runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
+        runner.run(["systemctl", "start", disk_facts.runtime(disk).unit], timeout=120)
         _stop_etcd(runner, disk, timeout)
         saved_data = data_directory.set_aside(disk, core_paths.ETCD_DATA)
     _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
@@ -227,20 +226,21 @@ def reset(
     etcd's data is removed before everything else. kubeadm deletes the CA, and without the CA a second run after an
     interruption could not tell which cluster the data belongs to.
     """
-    # Containers keep running when containerd is down, and only containerd can stop them.
-    runner.run(["systemctl", "start", CONTAINERD.unit], timeout=120)
+    runtime = disk_facts.runtime(disk)
+    # Containers keep running when their runtime is down, and only the runtime can stop them.
+    runner.run(["systemctl", "start", runtime.unit], timeout=120)
     if leftovers.etcd:
         _stop_etcd(runner, disk, timeout)
         for path in leftovers.etcd:
             disk.clear(path)
-    _remove_networked_pods(runner)
+    _remove_networked_pods(runner, runtime)
     if runner.run(["kubeadm", "version", "--output=short"], timeout=20).ok:
-        outcome = long_command.run(TITLE, command(), timeout)
+        outcome = long_command.run(TITLE, command(runtime), timeout)
         if not outcome.ok:
             raise failure(TITLE, outcome, long_command.log_path, "E2115")
     else:
         runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
-    _remove_remaining_pods(runner, disk, timeout)
+    _remove_remaining_pods(runner, disk, runtime, timeout)
     leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
     # Unmount the deepest paths first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
@@ -258,35 +258,36 @@ def reset(
 def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
     """Stop the kubelet, which would restart etcd, and then etcd's static pod. QuorumError if etcd still runs."""
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
+    runtime = disk_facts.runtime(disk)
     pods = runner.run(
-        [*CRICTL, "pods", "--quiet", "--namespace", "kube-system", "--label", "component=etcd"], timeout=30
+        [*runtime.crictl, "pods", "--quiet", "--namespace", "kube-system", "--label", "component=etcd"], timeout=30
     )
     if pods.stdout.split():
-        runner.run([*CRICTL, "rmp", "--force", *pods.stdout.split()], timeout=timeout)
+        runner.run([*runtime.crictl, "rmp", "--force", *pods.stdout.split()], timeout=timeout)
     elif not pods.ok:
         runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
     data_directory.require_not_in_use(disk.path(core_paths.ETCD_DATA))
 
 
-def _remove_networked_pods(runner: Runner) -> None:
+def _remove_networked_pods(runner: Runner, runtime: Runtime) -> None:
     """Remove the pods on the pod network first, while the CNI pods are still running and can clean up after them.
 
     The CNI plugin may hang on an API server that is gone. Anything it leaves behind is removed at the end of the reset.
     """
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
-    pods = runner.run([*CRICTL, "pods", "--quiet"], timeout=30).stdout.split()
-    details = {pod: runner.run([*CRICTL, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
+    pods = runner.run([*runtime.crictl, "pods", "--quiet"], timeout=30).stdout.split()
+    details = {pod: runner.run([*runtime.crictl, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
     networked = [pod for pod, text in details.items() if _POD_NETWORK_MODE.search(text)]
     if networked:
-        runner.run([*CRICTL, "rmp", "--force", *networked], timeout=NETWORK_SECONDS)
+        runner.run([*runtime.crictl, "rmp", "--force", *networked], timeout=NETWORK_SECONDS)
 
 
-def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:
+def _remove_remaining_pods(runner: Runner, disk: Disk, runtime: Runtime, timeout: float) -> None:
     """Remove the pods that kubeadm reset failed to remove. Raises QuorumError if one still listens on a port.
 
-    Stopping the systemd slice kills any process that containerd could not stop.
+    Stopping the systemd slice kills any process that the runtime could not stop.
     """
-    runner.run([*CRICTL, "rmp", "--all", "--force"], timeout=timeout)
+    runner.run([*runtime.crictl, "rmp", "--all", "--force"], timeout=timeout)
     runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
     listening = network.parse_listening(runner.run(["ss", "-Hltnp"], timeout=10).stdout)
     remaining = [
@@ -295,14 +296,14 @@ def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:
         if POD_GROUP in disk.read(f"/proc/{listener['pid']}/cgroup")
     ]
     if remaining:
-        fix = f"check systemctl status {CONTAINERD.service} and crictl pods, stop these processes, and run again"
+        fix = f"check systemctl status {runtime.service} and crictl pods, stop these processes, and run again"
         raise QuorumError("E2120", f"pods are still running after {TITLE}: {', '.join(remaining)}", fix)
 
 
-def command() -> list[str]:
+def command(runtime: Runtime) -> list[str]:
     """``kubeadm reset`` without its calls to the API and to etcd."""
     offline_flags = ["--skip-phases=remove-etcd-member", "--kubeconfig=/nonexistent"]
-    return ["kubeadm", "reset", "--force", f"--cri-socket={CONTAINERD.cri_socket}", *offline_flags, "--cleanup-tmp-dir"]
+    return ["kubeadm", "reset", "--force", f"--cri-socket={runtime.cri_socket}", *offline_flags, "--cleanup-tmp-dir"]
 
 
 def _remove_cgroups(paths: Sequence[str]) -> None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
@@ -13,7 +14,8 @@ from ..core import log_lines
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import RC_TIMEOUT, Runner, run_checked
-from . import static_pods
+from ..host.runtime import Runtime
+from . import disk_facts, static_pods
 from .static_pods import CriContainer
 
 # A container that has restarted this often and has just started again is in a crash loop. In a new cluster, some
@@ -61,13 +63,16 @@ class _Status(TypedDict, total=False):
 
 def read(runner: Runner, disk: Disk, now: float) -> Containers:
     """Inspect the containers of this host. Raises QuorumError if the container runtime does not respond."""
-    argv = [*static_pods.CRICTL, "ps", "--all", "--output", "json"]
-    containers = static_pods.parse(run_checked(runner, argv, "E2541", static_pods.FIX, timeout=10).stdout)
+    runtime = disk_facts.runtime(disk)
+    argv = [*runtime.crictl, "ps", "--all", "--output", "json"]
+    containers = static_pods.parse(
+        run_checked(runner, argv, "E2541", static_pods.fix(runtime), timeout=10).stdout, runtime
+    )
     running = [
         one for one in containers if one.get("state") == "CONTAINER_RUNNING" and _pod_label(one, "namespace") == SYSTEM
     ]
     exited = list(last_exits(containers, now))[:MAX_INSPECTED]
-    statuses = {status["id"]: status for status in _inspect(runner, [one["id"] for one in exited])}
+    statuses = {status["id"]: status for status in _inspect(runner, runtime, [one["id"] for one in exited])}
     return {
         "running": sorted(set(map(_name, running))),
         "exited": [
@@ -111,15 +116,15 @@ def _pod_label(container: CriContainer, label: str) -> str:
     return (container.get("labels") or {}).get(f"io.kubernetes.pod.{label}", "")
 
 
-def _inspect(runner: Runner, ids: Sequence[str]) -> list[_Status]:
+def _inspect(runner: Runner, runtime: Runtime, ids: Sequence[str]) -> list[_Status]:
     """Inspect containers in one call. If one was removed meanwhile, crictl prints nothing, so retry one by one."""
     if not ids:
         return []
-    result = runner.run([*static_pods.CRICTL, "inspect", "--output", "json", *ids], timeout=10)
+    result = runner.run([*runtime.crictl, "inspect", "--output", "json", *ids], timeout=10)
     if result.rc == RC_TIMEOUT:
-        raise QuorumError("E2541", f"crictl inspect failed: {result.reason()}", static_pods.FIX)
+        raise QuorumError("E2541", f"crictl inspect failed: {result.reason()}", static_pods.fix(runtime))
     if not result.ok:
-        return [status for one in ids for status in _inspect(runner, [one])] if len(ids) > 1 else []
+        return [status for one in ids for status in _inspect(runner, runtime, [one])] if len(ids) > 1 else []
     parsed = json.loads(result.stdout)
     return [one["status"] for one in (parsed if isinstance(parsed, list) else [parsed])]
 
@@ -132,5 +137,12 @@ def _last_log(disk: Disk, status: _Status) -> str:
 
 
 def parse_log(text: str) -> list[str]:
-    """The lines of a CRI log file without their prefix of timestamp, stream and tag."""
-    return [line.split(" ", 3)[3] for line in text.splitlines() if line.count(" ") >= 3]
+    """The messages in a container's log. Like the kubelet, this reads the CRI format and JSON lines."""
+    messages = []
+    for line in text.splitlines():
+        if line.startswith('{"log":'):
+            with contextlib.suppress(ValueError):  # the line is still being written
+                messages.append(json.loads(line)["log"].rstrip("\n"))
+        else:
+            messages += line.split(" ", 3)[3:]
+    return messages

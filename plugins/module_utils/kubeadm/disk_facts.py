@@ -13,12 +13,14 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..etcd import data_guard
 from ..host import x509
+from ..host.runtime import CONTAINERD, CRICTL_CONFIG, Runtime, by_socket
 from . import kubeconfigs, kubelet_config, pod_manifest
 from .host_state import Observed
 
 ETCD_UNITS = tuple(f"{directory}/systemd/system/etcd.service" for directory in ("/etc", "/usr/lib", "/lib"))
 
 _RUNTIME_FLAG = re.compile(r"--container-runtime-endpoint=([^\s\"']+)")
+_CRICTL_ENDPOINT = re.compile(r"^runtime-endpoint:\s*[\"']?([^\s\"']+)", re.MULTILINE)
 _LOCAL_ETCD = re.compile(r"--etcd-servers=\S*https://(127\.0\.0\.1|\[::1\]):")
 
 
@@ -35,6 +37,7 @@ class OnDisk:
     server: str = ""
     cri_socket: str = ""
     api: tuple[str, str] | None = None
+    runtime: Runtime = CONTAINERD
 
 
 def read(disk: Disk) -> OnDisk:
@@ -66,6 +69,7 @@ def read(disk: Disk) -> OnDisk:
         server=kubeconfigs.server(kubelet_conf),
         cri_socket=cri_socket(disk),
         api=pod_manifest.api_address(api_manifest),
+        runtime=runtime(disk),
     )
 
 
@@ -91,3 +95,8 @@ def cri_socket(disk: Disk) -> str:
     flag = _RUNTIME_FLAG.search(disk.read(paths.KUBELET_FLAGS))
     instance, shared = kubelet_config.read(disk, paths.KUBELET_INSTANCE_CONFIG), kubelet_config.read(disk)
     return flag[1] if flag else instance.runtime_endpoint or shared.runtime_endpoint
+
+
+def runtime(disk: Disk) -> Runtime:
+    """The runtime that has this host's pods: the kubelet's, or crictl's before a join and during a reset."""
+    return by_socket(cri_socket(disk) or "".join(_CRICTL_ENDPOINT.findall(disk.read(CRICTL_CONFIG))))

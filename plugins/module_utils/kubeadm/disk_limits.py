@@ -9,12 +9,15 @@ import re
 from collections.abc import Mapping
 
 from ..core.quantities import mib
-from ..host.runtime import CONTAINERD
+from ..host.runtime import RUNTIMES
 from . import kubelet_config
 
 #: The eviction signal for the file system of each path, and its default threshold:
 #: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#hard-eviction-thresholds
-SIGNALS = {"/var/lib/kubelet": "nodefs.available", CONTAINERD.data_directory: "imagefs.available"}
+SIGNALS = {
+    "/var/lib/kubelet": "nodefs.available",
+    **{path: "imagefs.available" for one in RUNTIMES.values() for path in (one.data_directory, *one.extra_directories)},
+}
 DEFAULTS = {"nodefs.available": "10%", "imagefs.available": "15%"}
 
 

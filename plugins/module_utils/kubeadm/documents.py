@@ -21,7 +21,7 @@ from typing import Any, NamedTuple, TypedDict
 from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.paths import EXTERNAL_ETCD_PKI
-from ..host.runtime import CONTAINERD
+from ..host.runtime import CONTAINERD, Runtime
 from . import defaults
 
 API_VERSION = "kubeadm.k8s.io/v1beta4"
@@ -179,9 +179,9 @@ def extra_args(values: Mapping[str, object]) -> dict[str, list[ExtraArg]]:
     return _extra_args(_parse_settings(dict(values)))
 
 
-def node_init_configuration(name: str, api: tuple[str, str] | None) -> Document:
+def node_init_configuration(name: str, api: tuple[str, str] | None, runtime: Runtime) -> Document:
     """The InitConfiguration for running a ``kubeadm init`` phase on an existing node."""
-    document = _document("InitConfiguration", nodeRegistration={"name": name, "criSocket": CRI_SOCKET})
+    document = _document("InitConfiguration", nodeRegistration={"name": name, "criSocket": runtime.cri_socket})
     if api:
         document["localAPIEndpoint"] = _local_api_endpoint(*api)
     return document

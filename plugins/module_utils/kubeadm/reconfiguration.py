@@ -416,7 +416,9 @@ class Host:
 
     def _config_text(self, desired: Configuration, patched: bool = True) -> str:
         on_disk = disk_facts.read(self._disk)
-        init = documents.node_init_configuration(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS)
+        init = documents.node_init_configuration(
+            on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS, on_disk.runtime
+        )
         configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
         return documents.to_text(data_guard.with_existing_patches(self._disk, configs) if patched else configs)
 

@@ -80,7 +80,9 @@ class Certs:
         if configuration and not self._api_is_reachable():
             on_disk = disk_facts.read(self._disk)
             argv.append("--config=/dev/stdin")
-            text = documents.to_text([documents.node_init_configuration(on_disk.node_name, on_disk.api), configuration])
+            text = documents.to_text(
+                [documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime), configuration]
+            )
         result = self._runner.run(argv, stdin=text, timeout=RENEW_TIMEOUT_SECONDS)
         if not result.ok:
             raise QuorumError(

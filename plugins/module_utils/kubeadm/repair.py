@@ -49,7 +49,7 @@ class Repair:
         self._private_file = partial(private_file, disk.path(RUN_DIRECTORY), "run-repair-")
         self._server = server_url(*on_disk.api)
         self._kubectl = cluster_facts.local_kubectl(runner, on_disk.api)
-        self._init = documents.node_init_configuration(on_disk.node_name, on_disk.api)
+        self._init = documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime)
         self._init["bootstrapTokens"] = documents.short_lived_tokens("repair")
 
     def is_locked_out(self) -> bool:

@@ -21,14 +21,14 @@ from collections.abc import Callable, Sequence
 from typing import TypedDict
 
 from ..core import paths
+from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
-from ..host.runtime import CONTAINERD
+from ..host.runtime import Runtime
+from . import disk_facts
 
-CRICTL = ("crictl", "--runtime-endpoint", CONTAINERD.cri_socket)
 NAMESPACE = "kube-system"
 NANOSECONDS = 1e9
-FIX = f"check the container runtime: {CONTAINERD.log_command}"
 #: The grace period in which a terminating API server finishes its in-flight requests.
 API_SERVER_SECONDS = 5
 #: The API server's grace period, by the component whose manifest changed. Without etcd no request can finish.
@@ -52,13 +52,24 @@ class CriContainer(TypedDict, total=False):
     labels: dict[str, str]
 
 
-def parse(text: str) -> list[CriContainer]:
-    """Parse the output of `crictl ps --output json`; QuorumError if it is malformed."""
+def fix(runtime: Runtime) -> str:
+    return f"check the container runtime: {runtime.log_command}"
+
+
+def parse(text: str, runtime: Runtime) -> list[CriContainer]:
+    """Parse the output of `crictl ps --output json`; QuorumError if it is malformed.
+
+    Truncated times are rounded up. Otherwise a container could seem older than the change that it was started for.
+    """
     try:
         containers: list[CriContainer] = json.loads(text)["containers"]
-        return [one for one in containers if isinstance(one, dict)]
+        containers = [one for one in containers if isinstance(one, dict)]
+        for one in containers:
+            if one.get("createdAt"):
+                one["createdAt"] = str(int(one["createdAt"]) + runtime.time_resolution - 1)
     except (ValueError, KeyError, TypeError) as error:
-        raise QuorumError("E2541", f"cannot parse the output of crictl ps: {error}", FIX) from error
+        raise QuorumError("E2541", f"cannot parse the output of crictl ps: {error}", fix(runtime)) from error
+    return containers
 
 
 def component_containers(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
@@ -82,11 +93,12 @@ class Containers:
     def __init__(self, runner: Runner, sleep: Callable[[float], None] = time.sleep) -> None:
         self._runner = runner
         self._sleep = sleep
+        self.runtime = disk_facts.runtime(Disk())
         self._reset_pods: set[str] = set()
 
     def running(self) -> list[CriContainer]:
-        argv = [*CRICTL, "ps", "--output", "json"]
-        return parse(run_checked(self._runner, argv, "E2541", FIX, timeout=60).stdout)
+        argv = [*self.runtime.crictl, "ps", "--output", "json"]
+        return parse(run_checked(self._runner, argv, "E2541", fix(self.runtime), timeout=60).stdout, self.runtime)
 
     def is_running(self, name: str) -> bool:
         return bool(self._ids(name))
@@ -99,17 +111,19 @@ class Containers:
     def stop_by_id(self, container_ids: Sequence[str], grace: int) -> None:
         """Stop containers by ID. Each is killed after `grace` seconds."""
         for container_id in container_ids:
-            self._runner.run([*CRICTL, "stop", "--timeout", str(grace), container_id], timeout=grace + 60.0)
+            self._runner.run(
+                [*self.runtime.crictl, "stop", "--timeout", str(grace), container_id], timeout=grace + 60.0
+            )
 
     def reset_backoff(self, pod_uids: Sequence[str]) -> None:
         """Reset the CrashLoopBackOff delay by removing the sandboxes of these pods, once per pod. Logs are kept."""
         for uid in set(pod_uids) - self._reset_pods:
             self._reset_pods.add(uid)
             sandboxes = self._runner.run(
-                [*CRICTL, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60
+                [*self.runtime.crictl, "pods", "--quiet", f"--label=io.kubernetes.pod.uid={uid}"], timeout=60
             )
             if sandboxes.ok and sandboxes.stdout.split():
-                self._runner.run([*CRICTL, "rmp", "--force", *sandboxes.stdout.split()], timeout=60)
+                self._runner.run([*self.runtime.crictl, "rmp", "--force", *sandboxes.stdout.split()], timeout=60)
 
     def drain_api_server(self) -> None:
         """Stop the API server gracefully while etcd is still up, so that no request on a keep-alive connection fails.

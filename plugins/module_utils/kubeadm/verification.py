@@ -113,14 +113,18 @@ class Verifier:
 
     def _newest_container(self, name: str, since: float) -> static_pods.CriContainer | None:
         """The newest container of a component, if it was created after `since`."""
-        result = self._runner.run([*static_pods.CRICTL, "ps", "--all", "--output", "json"], timeout=30)
-        containers = static_pods.component_containers(static_pods.parse(result.stdout), name) if result.ok else ()
+        runtime = disk_facts.runtime(self._disk)
+        result = self._runner.run([*runtime.crictl, "ps", "--all", "--output", "json"], timeout=30)
+        containers = (
+            static_pods.component_containers(static_pods.parse(result.stdout, runtime), name) if result.ok else ()
+        )
         newest = max(containers, key=lambda one: int(one.get("createdAt") or 0), default=None)
         return newest if newest and int(newest.get("createdAt") or 0) / static_pods.NANOSECONDS >= since else None
 
     def _exit_details(self, container: static_pods.CriContainer) -> tuple[int, str]:
         """A container's exit code, and the most relevant line of its log, else the runtime's message."""
-        result = self._runner.run([*static_pods.CRICTL, "inspect", "--output", "json", container["id"]], timeout=30)
+        runtime = disk_facts.runtime(self._disk)
+        result = self._runner.run([*runtime.crictl, "inspect", "--output", "json", container["id"]], timeout=30)
         try:
             status = json.loads(result.stdout)["status"]
         except (ValueError, KeyError):

@@ -61,7 +61,8 @@ def hosts(
         return changes
     desired, overwrite = drift.desired_configuration(documents), inventory.flag(manual_changes.OVERWRITE)
     for host, running in nodes.items():
-        for component in manual_changes.host_changes(running, stored, _for_host(inventory, host, desired), overwrite):
+        own = _for_host(inventory, host, facts[host], desired)
+        for component in manual_changes.host_changes(running, stored, own, overwrite):
             changes.setdefault(host, []).append(component)
     files = control_plane.files(inventory)
     for host in filter(inventory.is_control_plane, nodes):
@@ -107,6 +108,6 @@ def kubelet_canary(
     return [] if interrupted or down else canary
 
 
-def _for_host(inventory: Inventory, host: str, desired: Configuration) -> Configuration:
+def _for_host(inventory: Inventory, host: str, facts: HostFacts, desired: Configuration) -> Configuration:
     flags = bootstrap.kubelet_args(inventory, host)
-    return replace(desired, kubelet_args=flags, kubelet_patch=node_settings.patch(inventory, host))
+    return replace(desired, kubelet_args=flags, kubelet_patch=node_settings.patch(inventory, host, facts))

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable
 from typing import Callable, NamedTuple, cast
 
@@ -13,7 +14,7 @@ from ..core.errors import QuorumError
 from ..etcd import release
 from ..host.images import Image, parse_reference
 from ..inventory.model import Inventory
-from . import addons, cluster
+from . import addons, cluster, container_runtime
 from . import images as plan_images
 
 _IMAGE = re.compile(r"""^[ -]*image: *["']?([^\s"'#]+)""", re.MULTILINE)
@@ -57,6 +58,8 @@ def files(inventory: Inventory) -> list[File]:
         if "manifest" in addon:
             url = f"{inventory.text('kube_addons_mirror') or 'https:/'}/{addon['manifest']}"
             found.append(File(url, _sha256(url, str(addon["checksum"]))))
+    for url, checksum, known in container_runtime.archives(inventory):
+        found += _archives_per_architecture(url, checksum, defaultdict(str, known).__getitem__)
     return found
 
 

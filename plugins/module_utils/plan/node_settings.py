@@ -12,6 +12,7 @@ from ..inventory.model import Inventory
 from ..kubeadm import defaults, kubelet_patch, kubelet_shutdown
 from ..kubeadm.documents import merge
 from ..kubeadm.host_state import COMPLETE
+from . import container_runtime
 from .model import KubeletFiles
 
 KUBELET_VARIABLE = "kube_node_kubelet_config"
@@ -22,11 +23,15 @@ def kubelet_config(inventory: Inventory, host: str) -> dict[str, object]:
     return dict(merge(inventory.mapping("kube_kubelet_config"), inventory.mapping(KUBELET_VARIABLE, host)))
 
 
-def patch(inventory: Inventory, host: str) -> dict[str, object]:
+def patch(inventory: Inventory, host: str, facts: HostFacts | None = None) -> dict[str, object]:
     """A node's own kubelet settings. As for the cluster, evictionHard keeps the default thresholds that it omits."""
     own = _without_empty(inventory.mapping(KUBELET_VARIABLE, host))
     if "evictionHard" in own and (omitted := defaults.omitted_thresholds(kubelet_config(inventory, host))):
         own["evictionHard"] = merge(omitted, own["evictionHard"])
+    for gate in container_runtime.disabled_gates(inventory, host, facts):
+        configured = kubelet_config(inventory, host).get("featureGates")
+        if not (isinstance(configured, dict) and gate in configured):
+            own["featureGates"] = merge(own.get("featureGates"), {gate: False})
     return own
 
 

@@ -12,6 +12,7 @@ from ..facts.model import HostFacts
 from ..host import apparmor, runtime
 from ..inventory.model import Inventory
 from ..kubeadm.host_state import COMPLETE, NONE
+from . import container_runtime
 from .model import Package
 
 CONTAINERD = runtime.CONTAINERD.package
@@ -30,6 +31,7 @@ def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: s
         "keepalived": bool(inventory.text("kube_api_vip")) and host in inventory.load_balancers,
         "nftables": host in inventory.nodes and inventory.text("kube_proxy_mode") == "nftables",
     }
+    needed.update(dict.fromkeys(container_runtime.desired(inventory, host).extra_packages, host in inventory.nodes))
     if host in inventory.nodes or host in inventory.load_balancers:
         needed.update(dict.fromkeys(inventory.strings("kube_host_packages", host), True))
     return [{"name": name} for name, is_needed in needed.items() if is_needed]

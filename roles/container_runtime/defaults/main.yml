@@ -3,7 +3,7 @@
 container_runtime_sandbox_image: "{{ quorum_plan.versions.sandbox_image | default('registry.k8s.io/pause:3.10.2') }}"
 container_runtime_images: "{{ quorum_host.missing_images | default([]) }}"
 container_runtime_pull_parallel: 3
-container_runtime_socket: unix:///run/containerd/containerd.sock
+container_runtime_socket: "{{ quorum_runtime.socket | default('unix:///run/containerd/containerd.sock') }}"
 container_runtime_is_node: "{{ quorum_host.state | default('') == 'complete' }}"
 container_runtime_mirrors: "{{ kube_registry_mirrors }}"
 container_runtime_registries: >-

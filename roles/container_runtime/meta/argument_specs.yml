@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Configure containerd and pre-pull the host's images
+    short_description: Configure the container runtime and pre-pull the host's images
     options:
       container_runtime_sandbox_image:
         type: str
@@ -19,7 +19,7 @@ argument_specs:
       container_runtime_socket:
         type: str
         default: unix:///run/containerd/containerd.sock
-        description: Socket of the container runtime.
+        description: Socket of the container runtime. It follows from kube_container_runtime.
       container_runtime_is_node:
         type: bool
         default: false

@@ -2,6 +2,7 @@
 - name: Configure containerd, enable the kubelet and pull images
   quorum.kubernetes.host_setup:
     configurations: ["{{ __container_runtime_settings }}"]
+    backend: "{{ __container_runtime_backend }}"
     images: "{{ __container_runtime_pulls }}"
     rollout: "{{ __container_runtime_probes | combine({'step': 'apply'}) if quorum_host.state | default('') == 'complete' else {} }}"
     registries: "{{ __container_runtime_logins }}"

@@ -84,6 +84,8 @@ __container_runtime_settings:
     - name: kubelet
       enabled: true
       state: "{{ 'started' if container_runtime_is_node | bool else omit }}"
+__container_runtime_backend: >-
+  {{ quorum_runtime.backend | combine({'mirrors': container_runtime_mirrors, 'sandbox_image': container_runtime_sandbox_image}) }}
 __container_runtime_pulls:
   images: "{{ container_runtime_images }}"
   parallel: "{{ container_runtime_pull_parallel }}"

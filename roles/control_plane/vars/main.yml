@@ -82,6 +82,7 @@ __control_plane_settings:
     name: "{{ control_plane_node_name }}"
     ip: "{{ control_plane_node_ip }}"
     ips: "{{ control_plane_node_ips }}"
+    cri_socket: "{{ quorum_runtime.socket }}"
     control_plane: true
     taints: "{{ [] if control_plane_schedulable | bool else none }}"
 

@@ -32,6 +32,7 @@
     images: "{{ __container_runtime_pulls if host_is_node | bool else {} }}"
     rollout: "{{ __host_rollout if host_rollout != 'none' else {} }}"
     runtimes: "{{ container_runtime_runtimes if host_is_node | bool and not __host_keeps_runtime else {} }}"
+    backend: "{{ __container_runtime_backend if host_is_node | bool and not __host_keeps_runtime else {} }}"
     registries: "{{ __container_runtime_logins if host_is_node | bool and not __host_keeps_runtime else [] }}"
     hidden: "{{ __container_runtime_secrets if host_is_node | bool else [] }}"  # values to mask in the output
     proxy: "{{ quorum_proxy }}"

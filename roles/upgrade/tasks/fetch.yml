@@ -13,6 +13,7 @@
 - name: Fetch | Pull the images
   quorum.kubernetes.container_images:
     images: "{{ upgrade_images }}"
+    cri_socket: "{{ quorum_runtime.socket }}"
     parallel: 1  # limits the load on the disk, which etcd also uses
 
 # Fail early, before any control plane has been upgraded.

@@ -11,4 +11,5 @@ __worker_settings:
     name: "{{ worker_node_name }}"
     ip: "{{ worker_node_ip }}"
     ips: "{{ worker_node_ips }}"
+    cri_socket: "{{ quorum_runtime.socket }}"
     control_plane: false

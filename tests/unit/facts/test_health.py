@@ -16,6 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import hea
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health import Options
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import ExternalDns, Memory, StaticPod
 from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import NOT_REPORTED
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -60,13 +61,13 @@ def test_services_that_ended_by_themselves_have_their_last_words() -> None:
         "journalctl _SYSTEMD_UNIT=kubelet.service",
         Result(0, 'E1223 17:00:00.1  1 run.go:5] "failed" err="swap"\nStopped\n'),
     )
-    found = health.units(runner)
+    found = health.units(runner, CONTAINERD)
     assert list(found) == ["containerd", "kubelet"]
     assert (found["containerd"].ready, found["containerd"].last_log) == (True, "")
     assert (found["kubelet"].ready, found["kubelet"].last_log) == (False, '"failed" err="swap"')
     assert found["kubelet"].since > 0
     stopped = FakeRunner().on("systemctl show", Result(0, SHOWN.format(containerd="active", kubelet="success")))
-    assert health.units(stopped)["kubelet"].last_log == ""
+    assert health.units(stopped, CONTAINERD)["kubelet"].last_log == ""
 
 
 def test_a_host_without_anything_answers_too(tmp_path: Path) -> None:
@@ -126,7 +127,7 @@ def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
 def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     end = threading.Event()
     monkeypatch.setattr(health, "seconds_left", lambda: 0.2)
-    monkeypatch.setattr(health, "units", lambda _runner: end.wait(60))
+    monkeypatch.setattr(health, "units", lambda *_arguments: end.wait(60))
     monkeypatch.setattr(health, "memory", lambda _text: 1 / 0)
     facts = health.collect(FakeRunner(), Host(tmp_path).disk, Options([])).to_json()
     end.set()

@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import images as host_images
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 LISTING = json.dumps(
@@ -38,12 +39,12 @@ def test_empty_image_list_is_valid() -> None:
 
 
 def test_tags_and_digests_count_as_present() -> None:
-    present = host_images.present(FakeRunner().on("crictl images", Result(0, LISTING)))
+    present = host_images.present(FakeRunner().on("crictl images", Result(0, LISTING)), CONTAINERD.cri_socket)
     assert present == ["registry.k8s.io/pause:3.10.2", "registry.k8s.io/pause@sha256:ab"]
 
 
 def test_unresponsive_runtime_gives_none() -> None:
-    assert host_images.present(FakeRunner()) is None
+    assert host_images.present(FakeRunner(), CONTAINERD.cri_socket) is None
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core import path
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD, DOCKER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cleanup
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
@@ -67,7 +68,7 @@ def clean(runner: FakeRunner, disk: Disk, command: FakeLongCommand | None = None
 def test_a_reset_leaves_what_belongs_to_others(tmp_path: Path) -> None:
     host, runner, command = used_host(tmp_path), programs(), FakeLongCommand()
     assert clean(runner, host.disk, command)
-    assert command.started == [cleanup.command()]
+    assert command.started == [cleanup.command(CONTAINERD)]
     assert host.files() == {"/etc/cni/net.d/87-podman.conflist", "/etc/kubernetes/audit-policy.yaml"}
     lines = runner.lines()
     assert "iptables-restore --noflush" in lines
@@ -76,8 +77,8 @@ def test_a_reset_leaves_what_belongs_to_others(tmp_path: Path) -> None:
 
 
 def test_kubeadm_is_kept_away_from_the_cluster_and_from_etcd() -> None:
-    assert "--skip-phases=remove-etcd-member" in cleanup.command()
-    assert "--kubeconfig=/nonexistent" in cleanup.command()
+    assert "--skip-phases=remove-etcd-member" in cleanup.command(CONTAINERD)
+    assert "--kubeconfig=/nonexistent" in cleanup.command(CONTAINERD)
 
 
 def test_it_works_without_kubeadm(tmp_path: Path) -> None:
@@ -266,3 +267,17 @@ def test_nothing_of_other_pod_networks_stays_and_nothing_of_others_goes(tmp_path
         "cali:S93hcgK",
     ]
     assert "tc filter delete dev eth0 ingress protocol all pref 1" in runner.lines()
+
+
+@pytest.mark.parametrize(
+    ("path", "key"),
+    [(paths.KUBELET_INSTANCE_CONFIG, "containerRuntimeEndpoint"), ("/etc/crictl.yaml", "runtime-endpoint")],
+)
+def test_pods_are_removed_through_the_runtime_that_has_them(tmp_path: Path, path: str, key: str) -> None:
+    host, runner, command = used_host(tmp_path), programs(), FakeLongCommand()
+    host.write("/etc/crictl.yaml", f"runtime-endpoint: {CONTAINERD.cri_socket}\n")
+    host.write(path, f"{key}: unix:///run/cri-dockerd.sock\n")
+    clean(runner, host.disk, command)
+    assert f"--cri-socket={DOCKER.cri_socket}" in command.started[0]
+    assert {call.argv[2] for call in runner.calls if call.argv[0] == "crictl"} == {DOCKER.cri_socket}
+    assert "systemctl start cri-docker.service" in runner.lines()

@@ -86,3 +86,9 @@ def test_all_containers_are_asked_at_once_and_one_that_is_gone_meanwhile_is_left
 def test_a_silent_runtime_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2541"):
         crashes.read(FakeRunner(), Host(tmp_path).disk, NOW)
+
+
+def test_a_log_of_json_lines_is_read() -> None:
+    assert crashes.parse_log('{"log":"no such flag: --x\\n","stream":"stderr"}\n{"log":"a b c d') == [
+        "no such flag: --x"
+    ]

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD, DOCKER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import static_pods
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -62,7 +63,7 @@ def test_without_an_answer_of_the_runtime_it_is_left_to_the_kubelet() -> None:
 @pytest.mark.parametrize("text", ["", "{}", "[]", "no JSON"])
 def test_an_answer_that_cannot_be_read_is_said(text: str) -> None:
     with pytest.raises(QuorumError, match="E2541"):
-        static_pods.parse(text)
+        static_pods.parse(text, CONTAINERD)
 
 
 def test_a_runtime_that_does_not_answer_is_said() -> None:
@@ -77,3 +78,11 @@ def test_a_pod_is_hurried_once_so_that_one_that_is_broken_keeps_its_pauses() -> 
     containers.reset_backoff(["7", "gone"])
     containers.reset_backoff(["7"])
     assert [line.split()[3:] for line in runner.lines() if " rmp " in line] == [["rmp", "--force", "new", "old"]]
+
+
+def test_only_truncated_creation_times_are_rounded_up() -> None:
+    text = '{"containers": [{"createdAt": "7000000000"}]}'
+    assert [static_pods.parse(text, one)[0]["createdAt"] for one in (CONTAINERD, DOCKER)] == [
+        "7000000000",
+        "7999999999",
+    ]

@@ -17,6 +17,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
 )
 
 
+def stop_docker(world: World) -> None:
+    world.facts["w2"]["kubeadm"]["runtime"] = "docker"
+    world.facts["w2"]["services"].update({"docker": service(), "cri-docker": service()})
+    for name in ("cri-docker", "docker"):
+        stop("w2", name)(world)
+
+
 def fill_etcd(world: World) -> None:
     """etcd's disk fills up, so the member and its API server crash."""
     world.facts["cp3"]["disk"]["/var/lib/etcd"] = space(300, 0)
@@ -75,6 +82,7 @@ CASES = (
         stop("w2", "containerd", kubelet="status 500"),
         effects="KubeletRuns",
     ),
+    Case("ContainerdRuns", "w2", "docker is not running", stop_docker),
     Case("HaproxyRuns", "lb1", "haproxy is not running", stop("lb1", "haproxy", haproxy_servers={})),
     Case("KeepalivedRuns", "lb2", "keepalived is not running", stop("lb2", "keepalived")),
     Case("SwapIsOff", "w2", "swap is on (/dev/sda2)", fact("w2", "machine", {"swap": ["/dev/sda2"]})),
