@@ -756,7 +756,7 @@ Variables and their values:
     explanation: Ansible would ignore it and connect with its defaults.
   W0942:
     title: Another container runtime is requested
-    explanation: This collection sets up containerd, which runs the same images.
+    explanation: Only `kube_container_runtime` selects the runtime, containerd or Docker Engine. Both run the same images.
   W0943:
     title: A variable is set twice in one file
     explanation: Only the last value is used.
@@ -842,7 +842,7 @@ The existing cluster:
     explanation: The playbooks leave them unchanged.
   E1028:
     title: The container runtime of an existing node cannot be changed
-    explanation: The node uses another CRI socket than containerd's. Remove the node and add it again.
+    explanation: The node's CRI socket does not match `kube_container_runtime`. Correct the variable, or remove the node and add it again.
   E1029:
     title: The node CIDR mask of an existing cluster cannot be changed
     explanation: Existing nodes keep the pod subnets that they were assigned.
@@ -899,7 +899,9 @@ The existing cluster:
       The playbooks do not migrate between CNI plugins. Set `kube_network_plugin: none` to keep the existing one.
   E1054:
     title: An installed package conflicts with containerd.io
-    explanation: containerd or runc comes from another package. Drain the node and remove that package.
+    explanation: >-
+      containerd or runc comes from another package. Drain the node and remove that package. This also removes the
+      distribution's Docker (docker.io), so replace that with docker-ce if the host needs it.
   E1055:
     title: The host runs a Kubernetes distribution that does not use kubeadm
     explanation: Such a cluster cannot be adopted. Build a new cluster on other hosts and migrate the workloads.
@@ -1125,6 +1127,23 @@ Before a key rotation:
     explanation: >-
       kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
       upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+
+Settings of Docker nodes:
+  E1230:
+    title: Additional runtimes require containerd
+    explanation: On a Docker node, set `runtimes` in `kube_docker_config`, and create the RuntimeClass with `kube_manifests`.
+  E1231:
+    title: The checksum of cri-dockerd is unknown
+    explanation: Upstream publishes no checksums. Download the archive once, and set its SHA-256 in the inventory.
+  W1232:
+    title: The kubelet cannot read the logs of this logging driver
+    explanation: Use json-file, and forward the logs with an agent.
+  W1233:
+    title: Docker's default bridge overlaps the pod or service CIDR
+    explanation: The node would route these addresses to docker0.
+  W1234:
+    title: Docker nodes need cluster.yml after this upgrade
+    explanation: The new kubelet has a feature gate that cri-dockerd does not support. cluster.yml turns it off.
 
 The API server and kubectl:
   E2011:
@@ -2013,3 +2032,25 @@ Rotating keys:
     explanation: >-
       A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
       keys.
+
+Docker Engine and cri-dockerd:
+  E2930:
+    title: The archive of cri-dockerd cannot be verified or extracted
+    explanation: It is corrupt, is for another version or architecture, or was tampered with. Nothing was installed.
+  E2931:
+    title: Restarting Docker would stop containers
+    explanation: A change of `kube_docker_config` or of the proxy requires live restore, both before and after the change.
+  E2932:
+    title: Docker's configuration is not valid JSON
+    explanation: Docker would not start with this file. It is not overwritten, because it may have manual settings.
+  E2933:
+    title: cri-dockerd is installed under another unit name
+    explanation: Two services would compete for one socket. Pods keep running while you rename the unit.
+  W2934:
+    title: Docker ignores the registry settings of the inventory
+    explanation: >-
+      Only the containerd image store of Docker 28 or later reads hosts.toml. An existing installation keeps its store,
+      because a change would hide its images and containers.
+  E2935:
+    title: Docker does not respond
+    explanation: Its service is active, but it is unknown whether it has running containers.

@@ -23,7 +23,7 @@ from ..core.threads import parallel
 from ..etcd import data_directory, data_guard
 from ..host import balancer_files, baseline, haproxy, images, network, packet_filter, system, timers
 from ..host.kernel import KernelView
-from ..host.runtime import CONTAINERD
+from ..host.runtime import Runtime
 from ..kubeadm import (
     authorities,
     cluster_facts,
@@ -96,7 +96,7 @@ class Probes:
 
 def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
     """The facts that kubeadm_info returns; QuorumError if the state of kubeadm cannot be determined."""
-    probe = Probes()
+    probe, runtime = Probes(), disk_facts.runtime(disk)
 
     def build() -> HostFacts:
         facts = HostFacts(
@@ -120,7 +120,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),
             package_states=probe("packages", lambda: system.packages(runner)),
-            images=probe("images", lambda: _images(runner) if disk.exists(CONTAINERD.socket) else []),
+            images=probe("images", lambda: _images(runner, runtime) if disk.exists(runtime.socket) else []),
             versions=probe("versions", lambda: system.versions(runner, strict=True)),
             running_commands=probe(
                 "running", lambda: [long_command.UNIT] if long_command.is_unit_active(runner) else []
@@ -160,9 +160,9 @@ def _resolve(names: Sequence[str]) -> dict[str, list[str]]:
     return {name: addresses.get(name) or [] for name in names}
 
 
-def _images(runner: Runner) -> list[str] | Unknown:
-    present = images.present(runner)
-    return Unknown("containerd does not respond") if present is None else present
+def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:
+    present = images.present(runner, runtime.cri_socket)
+    return Unknown(f"{runtime.service} does not respond") if present is None else present
 
 
 def _load_balancer(disk: Disk) -> LoadBalancer:
@@ -207,6 +207,7 @@ def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> Kube
         node_name=on_disk.node_name or node,
         server=on_disk.server,
         cri_socket=on_disk.cri_socket,
+        runtime=on_disk.runtime.name,
         manifests=on_disk.observed.manifests,
         unknown_manifests=host_state.unknown_manifests(on_disk.observed.manifests),
     )

@@ -38,7 +38,7 @@ from ..host import (
     x509,
 )
 from ..host.apt_manager import Apt
-from ..host.runtime import CONTAINERD
+from ..host.runtime import CONTAINERD, Runtime
 from ..kubeadm import (
     certificates,
     cluster_facts,
@@ -70,7 +70,7 @@ from .health_model import (
 )
 from .records import NOT_REPORTED
 
-UNITS = (CONTAINERD.service, "kubelet", "haproxy", "keepalived", "etcd", paths.RENEWAL_UNIT)
+UNITS = ("kubelet", "haproxy", "keepalived", "etcd", paths.RENEWAL_UNIT)
 #: The time budget of the whole module. Probes that exceed it are reported as timed out.
 BUDGET_SECONDS = 20.0
 MIN_PROBE_SECONDS = 6.0
@@ -128,9 +128,9 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             machine=probe("machine", lambda: system.machine(disk)),
             memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
             addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
-            disk=probe("disk", lambda: system.disk_space(options.paths, disk)),
+            disk=probe("disk", lambda: system.disk_space([*options.paths, *on_disk.runtime.extra_directories], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
-            services=probe("services", lambda: units(runner)),
+            services=probe("services", lambda: units(runner, on_disk.runtime)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),
             rotation=_only_if(disk.exists(paths.ROTATION_JOURNAL), probe)(
                 "rotation", lambda: stages.read_journal(disk)
@@ -251,12 +251,13 @@ def memory(meminfo: str) -> Memory:
     return Memory(mib.get("MemTotal", 0), mib.get("MemAvailable", 0))
 
 
-def units(runner: Runner) -> dict[str, Unit]:
-    """The state of each installed service in UNITS."""
-    argv = ["systemctl", *services.SHOW, "--property=Result", *(f"{name}.service" for name in UNITS)]
+def units(runner: Runner, runtime: Runtime) -> dict[str, Unit]:
+    """The state of each installed service of the runtime and in UNITS."""
+    names = (*runtime.services, *UNITS)
+    argv = ["systemctl", *services.SHOW, "--property=Result", *(f"{name}.service" for name in names)]
     output = run_checked(runner, argv, PROBE_FAILED, timeout=10).stdout
     states = {}
-    for name, text in zip(UNITS, output.split("\n\n")):
+    for name, text in zip(names, output.split("\n\n")):
         unit = services.parse_show(text, services.boot_time())
         if unit.exists:
             has_failed = not (unit.ready or "Result=success" in text)

@@ -179,6 +179,7 @@ class KubeadmState:
     node_name: str = ""
     server: str = ""  # the API server URL in kubelet.conf
     cri_socket: str = ""
+    runtime: str = ""  # see `runtime.by_name`
     manifests: Sequence[str] = ()
     unknown_manifests: Sequence[str] = ()  # static pod manifests that kubeadm did not write
 

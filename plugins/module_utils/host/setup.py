@@ -15,11 +15,11 @@ from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from . import checkpoint, images, probes, registry_login, rollout, runtime_handlers
+from . import checkpoint, images, probes, registry_login, rollout, runtime_backends, runtime_handlers
 from .apt_manager import Apt
 from .configuration import HostConfig, configure
 from .kernel import KernelView
-from .options import ConfigurationOptions, ImageOptions, PackageOptions
+from .options import BackendOptions, ConfigurationOptions, ImageOptions, PackageOptions
 from .package_manager import Package, PackageManager, install, missing
 from .pulls import pull_missing
 from .registry_access import Access
@@ -36,6 +36,7 @@ class Steps(TypedDict):
     images: ImageOptions
     rollout: probes.Options
     runtimes: dict[str, runtime_handlers.Handler]
+    backend: BackendOptions | None
 
 
 class Setup:
@@ -55,6 +56,7 @@ class Setup:
         self._packages: PackageManager = self._package_manager(check_mode)
         self._to_install = self._missing_packages()
         self._host = self._new_host_config(check_mode)
+        self._backend = runtime_backends.of(runner, kernel.disk, steps.get("backend"), proxy, registries)
         self._other_changes: list[str] = []
         self._warnings: list[str] = []
 
@@ -74,6 +76,7 @@ class Setup:
     def apply_directly(self) -> None:
         """Apply everything without a checkpoint, probes or rollback."""
         registries = self._changing_registries()
+        self._prepare_backend()
         install(self._packages, self._steps["packages"], self._proxy)
         # Only warn: no working credentials are overwritten here, and an expired password must not block a restore.
         self._warnings += registry_login.verify(registries, self._proxy, strict=False)
@@ -90,6 +93,7 @@ class Setup:
         if checkpoint.load(self._kernel.disk):
             return BROKEN
         self._changing_registries()  # refuses manual settings before any host is changed
+        self._prepare_backend()
         planned = self._plan()
         if planned.changes or self._to_install:
             return BROKEN if rollout.is_broken(self._rollout().probes) else HEALTHY
@@ -107,6 +111,7 @@ class Setup:
         if not (planned.changes or self._to_install):
             self.apply_directly()
             return
+        self._prepare_backend()
         self._warnings += registry_login.verify(self._changing_registries(), self._proxy, strict=True)
         step = self._rollout(planned.touched_paths)
         baseline = step.baseline(interrupted.probes if interrupted else ())
@@ -142,6 +147,12 @@ class Setup:
         contents = {file["path"]: file["content"] for step in self._steps["configurations"] for file in step["files"]}
         return registry_login.changing(self._registries, contents)
 
+    def _prepare_backend(self) -> None:
+        if self._backend:
+            self._backend.validate(self._plan())
+            self._warnings += self._backend.warnings()
+            self._backend.prepare(self._host, self._check_mode)
+
     def _plan(self) -> HostConfig:
         planned = self._new_host_config(check_mode=True)
         self._configure(planned)
@@ -150,6 +161,8 @@ class Setup:
     def _configure(self, host: HostConfig) -> None:
         for configuration in self._steps["configurations"]:
             configure(host, configuration)
+        if self._backend:
+            self._backend.configure(host)
 
     def _pull(self) -> None:
         if self._steps["images"]["images"]:

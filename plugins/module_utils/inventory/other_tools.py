@@ -295,7 +295,7 @@ def is_relevant(name: str) -> bool:
 
 
 def chooses_runtime(name: str) -> bool:
-    """Whether a variable with this name chooses the container runtime, which is always containerd here."""
+    """Whether a variable with this name chooses the container runtime in another tool."""
     return _TOOL_PREFIX.sub("", normalize_name(name)) in _RUNTIME_VARIABLES
 
 

@@ -440,6 +440,38 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             scope=HOST,
         ),
     ),
+    "Docker Engine": (
+        Variable(
+            "kube_container_runtime",
+            "str",
+            "containerd",
+            "Container runtime of the node. See [Docker Engine](docker.md).",
+            scope=HOST,
+            choices=("containerd", "docker"),
+        ),
+        Variable(
+            "kube_docker_config",
+            "dict",
+            {},
+            "Keys to set in Docker's `daemon.json`, such as `{max-concurrent-downloads: 6}`.",
+            scope=HOST,
+        ),
+        Variable("kube_cri_dockerd_version", "str", "0.3.25", "Version of cri-dockerd.", scope=HOST),
+        Variable(
+            "kube_cri_dockerd_archive_url",
+            "str",
+            "https://github.com/Mirantis/cri-dockerd/releases/download/v{version}/cri-dockerd-{version}.{arch}.tgz",
+            "Release archive of cri-dockerd. `{version}` and `{arch}` are substituted.",
+            scope=HOST,
+        ),
+        Variable(
+            "kube_cri_dockerd_archive_checksum",
+            "str",
+            "",
+            "Checksum of that archive as `sha256:HEX`. Those of 0.3.25 and 0.3.26 are built in.",
+            scope=HOST,
+        ),
+    ),
     "Kubernetes components": (
         Variable(
             "kube_apiserver_extra_args",

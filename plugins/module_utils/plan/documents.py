@@ -12,7 +12,7 @@ from ..inventory import role_variables
 from ..inventory.model import Inventory
 from ..kubeadm import drift
 from ..kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
-from . import addons, bootstrap, control_plane, etcd_settings, metrics
+from . import addons, bootstrap, container_runtime, control_plane, etcd_settings, metrics
 
 #: The cluster-wide settings that are read directly from the variable `kube_<setting>`.
 SETTINGS = tuple(
@@ -58,6 +58,7 @@ def host_documents(
         "name": inventory.node_name(host),
         "ip": addresses[0] if addresses else "",
         "ips": list(addresses),
+        "cri_socket": container_runtime.desired(inventory, host).cri_socket,
         "control_plane": inventory.is_control_plane(host),
         "taints": [] if inventory.is_control_plane(host) and inventory.takes_pods(host) else None,
     }

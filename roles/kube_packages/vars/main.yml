@@ -69,5 +69,9 @@ __kube_packages_containerd_leftovers:
   - /run/containerd
   - /run/nri
   - /var/lib/containerd
-__kube_packages_absent: "{{ kube_packages_unwanted + (__kube_packages_node_absent if kube_packages_node | bool else []) }}"
-__kube_packages_absent_repositories: "{{ ['kubernetes', 'containerd'] if kube_packages_node | bool else [] }}"
+__kube_packages_absent: >-
+  {{ (kube_packages_unwanted + (__kube_packages_node_absent if kube_packages_node | bool else []))
+     | rejectattr('name', 'in', __kube_packages_retained) }}
+__kube_packages_absent_repositories: >-
+  {{ ['kubernetes', 'containerd'] | reject('in', __kube_packages_retained) if kube_packages_node | bool else [] }}
+__kube_packages_retained: "{{ ['containerd.io', 'containerd'] if quorum_runtime.keeps_containerd else [] }}"

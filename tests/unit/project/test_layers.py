@@ -44,6 +44,7 @@ WITHOUT_TESTS = {
     "modules/restore_keys": "tested with kubeadm/backup_keys",
     "modules/restore_kubelet": "tested with kubeadm/backup_keys",
     "plan/authorities": "tested through checks/authorities",
+    **dict.fromkeys(("host/runtime_backends", "host/registry_credentials"), "tested through host/docker"),
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/cis": "a table, which plan/test_hardening.py covers",

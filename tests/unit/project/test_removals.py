@@ -71,6 +71,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/checkpoint.py discard: remove",
         "module_utils/host/checkpoint.py restore: remove_files",
     ),
+    "cri-dockerd's own files, and those whose first line says that this collection wrote them.": (
+        "module_utils/host/cri_dockerd.py install: os.chmod",
+        "module_utils/host/docker.py Docker.configure: remove_files",
+        "module_utils/host/docker.py uninstall: clear, remove_files",
+    ),
     "The probe's own sandbox, by the id that the runtime returned.": ("module_utils/host/probes.py sandbox: rmp",),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
         "module_utils/kubeadm/cleanup.py _remove_remaining_pods: rmp",
