@@ -29,6 +29,8 @@ LONG = {
     "rotate": ("all keys of an HA cluster are rotated under load, although the run is killed in each stage", 75),
     "rotate_external": ("the CA of external etcd and the encryption key are rotated under load", 30),
     "rotate_single": ("a rotation is abandoned, another moves to intermediate CAs, and a restore undoes it", 45),
+    "docker": ("a cluster runs on Docker Engine, a node moves to containerd, and other containers survive", 30),
+    "docker_take_over": ("a kubeadm cluster on cri-dockerd is adopted, patched and upgraded", 30),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
@@ -74,7 +76,10 @@ MACHINES = {
 }
 
 #: Scenarios that need files which the lab cannot build -> the `module:function` that gets them (lab/supplied.py).
-SUPPLIED: dict[str, str] = {}
+SUPPLIED: dict[str, str] = {
+    "docker": "lab.docker:archives",
+    "docker_take_over": "lab.docker:archives",
+}
 
 #: Groups that `make test` leaves out: they run when they are named.
 ASKED_FOR = ("long", "newest", "vm", "vm-ha")
