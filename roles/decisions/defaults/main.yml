@@ -81,6 +81,11 @@ kube_time_sync: true
 kube_runtimes: {}
 kube_node_kubelet_config: {}
 kube_containerd_config: {}
+kube_container_runtime: containerd
+kube_docker_config: {}
+kube_cri_dockerd_version: 0.3.25
+kube_cri_dockerd_archive_url: https://github.com/Mirantis/cri-dockerd/releases/download/v{version}/cri-dockerd-{version}.{arch}.tgz
+kube_cri_dockerd_archive_checksum: ''
 kube_apiserver_extra_args: []
 kube_controller_manager_extra_args: []
 kube_scheduler_extra_args: []
