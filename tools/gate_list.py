@@ -29,6 +29,8 @@ LONG = {
     "rotate": ("all keys of an HA cluster are rotated under load, although the run is killed in each stage", 75),
     "rotate_external": ("the CA of external etcd and the encryption key are rotated under load", 30),
     "rotate_single": ("a rotation is abandoned, another moves to intermediate CAs, and a restore undoes it", 45),
+    "docker": ("a cluster runs on Docker Engine, a node moves to containerd, and other containers survive", 30),
+    "docker_take_over": ("a kubeadm cluster on cri-dockerd is adopted, patched and upgraded", 30),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "rpm": ("stand-ins for Red Hat hosts are built, upgraded and reset with real dnf", 30),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
@@ -76,6 +78,12 @@ MACHINES = {
     "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }
 
+#: Scenarios that need files which the lab cannot build -> the `module:function` that gets them (lab/supplied.py).
+SUPPLIED: dict[str, str] = {
+    "docker": "lab.docker:archives",
+    "docker_take_over": "lab.docker:archives",
+}
+
 #: Groups that `make test` leaves out: they run when they are named.
 ASKED_FOR = ("long", "newest", "vm", "vm-ha")
 
@@ -92,6 +100,7 @@ class Gate:
     expensive: bool = False
     environment: tuple[tuple[str, str], ...] = ()
     attempts: int = 1
+    supplier: str = ""
 
 
 def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int = 2) -> Gate:
@@ -105,6 +114,7 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
         expensive=True,
         environment=(("MOLECULE_COMMAND_BORDERS", "false"),),
         attempts=attempts,
+        supplier=SUPPLIED.get(name, ""),
     )
 
 

@@ -47,6 +47,7 @@ WITHOUT_TESTS = {
     "host/package_removal": "tested through host/apt_removal",
     "host/package_backends": "tested through host/dnf_manager",
     **dict.fromkeys(("host/dnf_removal", "host/package_task", "modules/apt_packages"), "tests/dnf uses real dnf"),
+    **dict.fromkeys(("host/runtime_backends", "host/registry_credentials"), "tested through host/docker"),
     "core/paths": "names of files",
     "core/releases": "a table, which project/test_release.py compares with the command that writes it",
     "inventory/cis": "a table, which plan/test_hardening.py covers",
