@@ -7,7 +7,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from lab import archives, images, repository
-from lab.build import check_go, programs
+from lab.build import programs
 from lab.cache import CLUSTERS, locked
 from lab.debian import DEBIANS, architecture
 from lab.oci import Registry
@@ -40,7 +40,6 @@ def rest_if_unused() -> None:
 
 def ensure(release: Release, containerd_version: str = CONTAINERD) -> Mirror:
     """Add a release and a version of containerd to the mirror, and see that it is served."""
-    check_go()
     # Outside the lock: a long build for one cluster is no reason for another to wait.
     for component in (*components(release), containerd(containerd_version)):
         programs(component)

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from lab import sources
-from lab.build import check_go, go_environment
+from lab.build import ensure_go, go_environment
 from lab.errors import LabError
 from lab.process import run
 from tools import pins
@@ -119,7 +119,7 @@ def main(arguments: Sequence[str]) -> int:
 
 def read(name: str) -> tuple[Table, Wants]:
     """Ask the Go code of a release what it takes, and what its kubeadm wants."""
-    check_go()
+    ensure_go()
     module = pins.pin_kubernetes(name)
     with tempfile.TemporaryDirectory() as folder:
         for source, target in ((module / "go.mod", "go.mod"), (module / "go.sum", "go.sum"), (PROGRAM, "main.go")):
