@@ -7,6 +7,10 @@ PYTHON ?= python3
 TOPOLOGY ?= ha
 OS ?= debian12
 NETWORK ?= flannel
+# Only from make's command line: environments often have variables of these names.
+SOURCE := auto
+CLUSTER := $(TOPOLOGY)
+RENAMED := $(filter-out $(TOPOLOGY),$(CLUSTER))
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
@@ -20,14 +24,15 @@ help:  ## List these commands
 venv:  ## Create .venv with all tools, and link this clone as the collection
 	@$(PYTHON) tools/venv.py
 
-lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium)
-	@$(LAB) up --topology $(TOPOLOGY) --os $(OS) --network $(NETWORK)
-	ansible-playbook -i "$$($(LAB) inventory --topology $(TOPOLOGY) | tail -n 1)" playbooks/cluster.yml
-	@printf '\nInspect it:  %s\nDelete it:   make lab-down TOPOLOGY=%s\n' \
-	  '.venv/bin/python -m lab kubectl --topology $(TOPOLOGY) -- get nodes -o wide' '$(TOPOLOGY)'
+lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium; SOURCE=auto, public, mirror)
+	@$(LAB) up --topology $(TOPOLOGY) --name $(CLUSTER) --os $(OS) --network $(NETWORK) --source $(SOURCE)
+	ansible-playbook -i "$$($(LAB) inventory --name $(CLUSTER) | tail -n 1)" playbooks/cluster.yml
+	@printf '\nInspect it:  %s\nDelete it:   make lab-down %s\n' \
+	  '.venv/bin/python -m lab kubectl $(if $(RENAMED),--name,--topology) $(CLUSTER) -- get nodes -o wide' \
+	  '$(if $(RENAMED),CLUSTER,TOPOLOGY)=$(CLUSTER)'
 
 lab-down: venv  ## Delete that cluster's nodes (TOPOLOGY=...)
-	@$(LAB) down --topology $(TOPOLOGY)
+	@$(LAB) down --name $(CLUSTER)
 
 test: venv  ## Run lint, sanity, unit, packaging and cluster tests (within 70 minutes)
 	@$(GATES)

@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
+import os
 import re
 from pathlib import Path
 
+from lab import system, toolchain
 from lab.cache import BINARIES, fingerprint, locked, new_directory
 from lab.errors import LabError
 from lab.process import attempt, bound, run, tail
@@ -28,15 +31,13 @@ def parse_go_version(text: str) -> tuple[int, int, int]:
     return int(found[1]), int(found[2]), int(found[3] or 0)
 
 
-def check_go() -> None:
-    """Fail at once where Go is missing or too old."""
-    fix = "Install Go 1.26 or later (https://go.dev/dl/) and put it on PATH"
-    try:
-        version = parse_go_version(run(["go", "version"]))
-    except LabError as error:
-        raise LabError(error.seen, fix) from error
-    if version < MINIMUM_GO:
-        raise LabError(f"Go {version[0]}.{version[1]} is too old to build Kubernetes", fix)
+def ensure_go() -> None:
+    """Put the lab's own Go first on this process's PATH, unless the machine's Go is new enough."""
+    with contextlib.suppress(LabError):
+        if parse_go_version(run(["go", "version"])) >= MINIMUM_GO:
+            return
+    os.environ["PATH"] = os.pathsep.join([str(toolchain.ensure()), *os.get_exec_path()])
+    os.environ.pop("GOROOT", None)  # it would name the old Go's library
 
 
 def go_environment(module: Path) -> dict[str, str]:
@@ -70,12 +71,16 @@ def programs(component: Component) -> Path:
 
 def source(component: Component, module: str) -> Path:
     """Return the folder with the source of a Go module that the component is made from."""
+    ensure_go()
     argv = ["go", "mod", "download", "-json", module]
     folder: str = json.loads(run(argv, cwd=component.module))["Dir"]
     return Path(folder)
 
 
 def _build(component: Component, target: Path) -> None:
+    ensure_go()
+    if component.cgo:
+        system.ensure(system.CGO_NEEDS)
     with step(f"Build {component.name} {component.version}", slow=True), new_directory(target) as work:
         argv = ["go", "build", "-trimpath", "-buildvcs=false", "-ldflags", component.linker_flags]
         argv += ["-gcflags=all=-dwarf=false"]  # the linker would drop it

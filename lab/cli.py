@@ -9,7 +9,7 @@ import re
 import sys
 from collections.abc import Sequence
 
-from lab import cluster, controller, mirror, system
+from lab import cluster, controller, mirror, public, system
 from lab.debian import DEFAULT_SYSTEM, SYSTEMS
 from lab.errors import LabError
 from lab.podman import command
@@ -39,6 +39,8 @@ def parser() -> argparse.ArgumentParser:
     up.add_argument("--os", choices=sorted(SYSTEMS), default=DEFAULT_SYSTEM, help="what the nodes run")
     up.add_argument("--network", choices=cluster.POD_NETWORKS, default=cluster.FLANNEL, help="the pod network")
     up.add_argument("--addons", action="store_true", help="all add-ons of the collection")
+    about = "where packages and images come from; auto: the public repositories if nodes reach them, else the mirror"
+    up.add_argument("--source", choices=public.SOURCES, default=public.MIRROR, help=about)
     _verb(verbs, "down", "remove a cluster's nodes and network; the mirror and what is built stay")
     _verb(verbs, "inventory", "print the path of the inventory")
     _verb(verbs, "kubectl", "run kubectl on the cluster: kubectl --topology ha -- get nodes")
@@ -93,7 +95,8 @@ def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
             raise LabError("which machines?", f"Give --topology, one of {' '.join(TOPOLOGIES)}")
         name = cluster_name(options)
         release = release_of(options.kubernetes)
-        print(cluster.up(TOPOLOGIES[options.topology], name, release, options.os, options.network, options.addons))
+        topology = TOPOLOGIES[options.topology]
+        print(cluster.up(topology, name, release, options.os, options.network, options.addons, options.source))
     else:
         _on_cluster(options, cluster_name(options), passed_on)
 

@@ -14,11 +14,12 @@ from typing import NoReturn
 
 from lab import addons, build, cilium, isolation, mirror, networks, nodeimage, nodes, sources, system
 from lab.cache import CLUSTERS, locked, read_state, write_file
-from lab.debian import SYSTEMS, Debian
+from lab.debian import DEBIANS, SYSTEMS, Debian
 from lab.errors import INSTALL, LabError
 from lab.inventory import Cluster, write
 from lab.podman import command, try_podman
 from lab.progress import say, step
+from lab.public import AUTO, DESTINATIONS, MIRROR, PUBLIC, unreachable
 from lab.servers import FILE_SERVER, REGISTRY
 from lab.sources import Release
 from lab.topology import CONTROL_PLANE, GATEWAY_HOST, TOPOLOGIES, Node, Topology, address
@@ -38,15 +39,22 @@ def up(
     system_name: str,
     pod_network: str = FLANNEL,
     with_addons: bool = False,
+    source: str = MIRROR,
 ) -> Path:
     """Bring nodes, mirror and inventory up, from whatever is there; return the inventory's path."""
-    build.check_go()
-    system.ensure()
+    if pod_network != FLANNEL or with_addons or not set(SYSTEMS[system_name]) <= set(DEBIANS):
+        if source == PUBLIC:
+            raise LabError("--source public is for Debian with flannel and without add-ons", "Use --source mirror")
+        source = MIRROR
+    system.ensure(system.NEEDS if source == MIRROR else system.NODE_NEEDS)
     images = _images(system_name)
     with locked(f"cluster-{name}"), step(f"Cluster {name}: {topology.about}"):
-        _claim(topology, name, release, system_name, pod_network)
+        _claim(topology, name, release, system_name, pod_network, source)
         nodes.settle(name)
         cluster = _start(topology, name, images)
+        if _choose_source(cluster, release, source) == PUBLIC:
+            return write(cluster, release, None, {})
+        system.ensure(system.NEEDS)
         served = mirror.ensure(release)
         gateway = address(cluster.network, GATEWAY_HOST)
         more = cilium.ensure(served, gateway) if pod_network == CILIUM else {}
@@ -58,7 +66,7 @@ def _images(system_name: str) -> dict[Debian, str]:
     return {debian: nodeimage.ensure(debian) for debian in SYSTEMS[system_name]}
 
 
-def _claim(topology: Topology, name: str, release: Release, system_name: str, pod_network: str) -> None:
+def _claim(topology: Topology, name: str, release: Release, system_name: str, pod_network: str, source: str) -> None:
     """Note what the name stands for, unless it already stands for something else."""
     state = {
         "topology": topology.name,
@@ -67,13 +75,40 @@ def _claim(topology: Topology, name: str, release: Release, system_name: str, po
         "network": pod_network,
     }
     known = _state(name)
-    for what in ("topology", "os", "network"):
+    # The source is fixed once there is an inventory: nodes may have installed packages from it.
+    fixed = {"source": known.get("source", MIRROR)} if (CLUSTERS / name / "inventory.ini").is_file() else {}
+    if fixed:
+        known |= fixed
+        state |= fixed if source == AUTO else {"source": source}
+    for what in ("topology", "os", "network", *fixed):
         if known.get(what, state[what]) != state[what]:
             raise LabError(
                 f"the cluster {name} is there with {what} {known[what]}",
                 f"`python -m lab down --name {name}`, or choose another --name",
             )
     write_file(CLUSTERS / name / _STATE_FILE, json.dumps(state))
+
+
+def _choose_source(cluster: Cluster, release: Release, source: str) -> str:
+    """Return where the cluster installs from. A node tries the public repositories: it may reach less than its host."""
+    state = _state(cluster.name)
+    if "source" in state or source == MIRROR:
+        return state.get("source", MIRROR)
+    with isolation.opened(networks.bridge(cluster.name), DESTINATIONS):
+        problem = unreachable(nodes.container_name(cluster.name, cluster.topology.nodes[0].name), release)
+    if problem and source == PUBLIC:
+        raise LabError(problem, "Check this machine's internet access, or use --source mirror")
+    if problem:
+        say(f"Using the lab's mirror: {problem}")
+        return MIRROR
+    say("Using the official packages and images")
+    write_file(CLUSTERS / cluster.name / _STATE_FILE, json.dumps({**state, "source": PUBLIC}))
+    _isolate(cluster)
+    return PUBLIC
+
+
+def _is_public(name: str) -> bool:
+    return _state(name).get("source") == PUBLIC
 
 
 def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:
@@ -89,9 +124,10 @@ def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clust
 
 
 def _isolate(cluster: Cluster) -> None:
-    """Let the nodes reach nothing outside of the lab but Debian's packages and name servers."""
+    """Let the nodes reach nothing outside of the lab but Debian's packages and name servers, and their source."""
     containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
     allowed = isolation.destinations(containers[cluster.topology.nodes[0]])
+    allowed += DESTINATIONS if _is_public(cluster.name) else ()
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
     nodes.on_each(cluster.topology.nodes, lambda node: isolation.pin_names(containers[node], allowed))
 
@@ -196,10 +232,10 @@ def execute(name: str, node: str, arguments: Sequence[str]) -> NoReturn:
 
 
 def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
-    """Become kubectl: this host's with the fetched kubeconfig, or the first control plane's where there is none."""
+    """Become kubectl: this host's with the fetched kubeconfig, or the first control plane's without either."""
     cluster = load(name)
     fetched = sorted(cluster.folder.glob("*.kubeconfig"))
-    if fetched:
+    if fetched and not _is_public(name):
         release = sources.release_of(_state(name)["kubernetes"])
         program = build.programs(sources.kubernetes(release)) / "kubectl"
         become([str(program), f"--kubeconfig={fetched[0]}", *arguments])

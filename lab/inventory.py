@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from ipaddress import IPv4Network
 from pathlib import Path
 
-from lab import yaml
+from lab import system, yaml
 from lab.archives import ETCD_PATH
 from lab.cache import CLUSTERS, SSH_KEY, write_file
 from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE
@@ -26,6 +26,7 @@ _DUAL_STACK = {
     "kube_service_subnet": "10.96.0.0/12,fd10:96::/112",
     "kube_proxy_mode": "nftables",
 }
+_APPARMOR_RESTRICTION = "kernel.apparmor_restrict_unprivileged_unconfined"
 MIRRORED_REGISTRIES = ("registry.k8s.io", "ghcr.io", "quay.io", "docker.io")
 
 
@@ -72,15 +73,15 @@ def render_ini(cluster: Cluster) -> str:
     return "\n".join(lines) + "\n"
 
 
-def variables(cluster: Cluster, release: Release, mirror: Mirror) -> dict[str, object]:
-    """Return group_vars/all/lab.yml: how to reach the nodes, the mirror, and what such nodes force."""
+def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict[str, object]:
+    """Return group_vars/all/lab.yml: how to reach the nodes, the mirror if there is one, and what such nodes force."""
     gateway = address(cluster.network, GATEWAY_HOST)
     return {
         **_connection(cluster.topology),
         # They go with the cluster. Otherwise the next one with these addresses would meet its open connections.
         "ansible_control_path_dir": str(cluster.folder / "ssh"),
         **({"kube_api_vip": address(cluster.network, VIRTUAL_IP_HOST)} if cluster.topology.virtual_ip else {}),
-        **site(gateway, release, mirror),
+        **(site(gateway, release, mirror) if mirror else {"kube_version": release.kubernetes}),
         # Checks start the service themselves: nothing is to happen by itself while they compare.
         **({"kube_etcd_snapshot_schedule": "yearly"} if cluster.topology.saves_etcd else {}),
         **(_DUAL_STACK if cluster.topology.dual_stack else {}),
@@ -142,9 +143,14 @@ def what_containers_force() -> Mapping[str, object]:
     """Return the tolerances that a machine would not need: cgroup v1, no negative OOM scores, the host's conntrack.
 
     The nodes share the disk with everything else on the machine, so what is free is not a share of what is theirs.
+    Swap and Ubuntu's AppArmor restriction are the machine's too, so nodes must not turn them off.
     """
+    swap = system.has_swap() or system.has_cgroup_v2()  # a laptop may activate swap later
     return {
+        **({"node_sysctls": {_APPARMOR_RESTRICTION: 1}} if system.sysctl(_APPARMOR_RESTRICTION) == "1" else {}),
+        **({"kube_swap_off": False} if swap else {}),
         "kube_kubelet_config": {
+            **({"failSwapOn": False} if swap else {}),
             "failCgroupV1": False,
             "featureGates": {"KubeletInUserNamespace": True},
             "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1Gi", "imagefs.available": "1Gi"},
@@ -157,7 +163,7 @@ def what_containers_force() -> Mapping[str, object]:
     }
 
 
-def write(cluster: Cluster, release: Release, mirror: Mirror, more: Mapping[str, object]) -> Path:
+def write(cluster: Cluster, release: Release, mirror: Mirror | None, more: Mapping[str, object]) -> Path:
     """Write the inventory, with more variables than all clusters have, and return its path."""
     text = yaml.dump({**variables(cluster, release, mirror), **more})
     write_file(

@@ -4,16 +4,18 @@
 
 The limit is a set of routing rules (ip-rule(8)) for the cluster's bridge. Unlike filter rules they do not depend on
 podman's firewall driver or on the order of its chains, and a connection fails at once. Traffic between nodes is
-bridged, and the mirror has an address of this machine, so no rule concerns either.
+bridged, and the mirror has an address of this machine, so no rule concerns either. A cluster that installs from the
+public repositories may also use HTTPS (public.py).
 """
 
 from __future__ import annotations
 
 import re
 import socket
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from ipaddress import ip_address
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, replace
+from ipaddress import ip_address, ip_network
 from urllib.parse import urlsplit
 
 from lab.debian import apt_settings, mirror_url
@@ -37,7 +39,7 @@ setting=/etc/apt/apt.conf.d/80lab-no-srv
 
 @dataclass(frozen=True)
 class Destination:
-    """An address outside of the lab that nodes may reach, and the name by which they know it."""
+    """An address or CIDR outside of the lab that nodes may reach, and the name by which they know it."""
 
     address: str
     protocol: str
@@ -85,10 +87,24 @@ def restrict(bridge: str, allowed: Iterable[Destination], *, dual_stack: bool) -
             if not run(_rule(family, "show", priority, bridge)):
                 run([*_rule(family, "add", priority, bridge), action])
         _delete(family, _ALLOW, bridge)
-        for address, protocol, port in {(one.address, one.protocol, one.port) for one in wanted}:
-            if ip_address(address).version == family:
-                selector = ["to", address, "ipproto", protocol, "dport", str(port)]
-                run([*_rule(family, "add", _ALLOW, bridge), *selector, "goto", _CONTINUE])
+        for one in {replace(one, name="") for one in wanted}:
+            if ip_network(one.address).version == family:
+                run(_exception("add", bridge, one))
+
+
+@contextmanager
+def opened(bridge: str, more: Iterable[Destination]) -> Iterator[None]:
+    """Allow further destinations while the block runs."""
+    with ExitStack() as undo:
+        for one in more:
+            run(_exception("add", bridge, one))
+            undo.callback(run, _exception("delete", bridge, one))
+        yield
+
+
+def _exception(verb: str, bridge: str, to: Destination) -> list[str]:
+    selector = ["to", to.address, "ipproto", to.protocol, "dport", str(to.port)]
+    return [*_rule(ip_network(to.address).version, verb, _ALLOW, bridge), *selector, "goto", _CONTINUE]
 
 
 def release(bridge: str) -> None:

@@ -6,17 +6,19 @@ from __future__ import annotations
 
 import contextlib
 import os
+import resource
 import signal
 import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from lab import system
 from lab.cache import SSH_KEY
 from lab.debian import Debian, init_command
 from lab.errors import LabError
 from lab.nodeimage import USER
-from lab.podman import LABEL, LIMITS, listed, podman, try_podman
+from lab.podman import FILE_LIMIT, LABEL, LIMITS, listed, podman, try_podman
 from lab.process import attempt
 from lab.topology import Node
 
@@ -27,6 +29,8 @@ _SETTLE_SECONDS = 30.0
 # File systems of their own: overlayfs cannot stand on the container's overlayfs, and etcd wants a disk.
 _VOLUMES = {"containerd": "/var/lib/containerd", "kubelet": "/var/lib/kubelet", "etcd": "/var/lib/etcd"}
 _MODULES = Path("/lib/modules")
+# A privileged systemd would open login prompts on a desktop's virtual consoles, and clear its binfmt_misc handlers.
+_SPARE_THE_HOST = 'rm -f /dev/tty[0-9]*; ln -sf /dev/null /etc/systemd/system/systemd-binfmt.service; exec "$@"'
 
 
 def container_name(cluster: str, node: str) -> str:
@@ -45,8 +49,11 @@ def start_arguments(
     """Return the arguments of `podman run` for a node.
 
     Systemd mode is off and cgroups are private, because podman's own systemd mode mounts the host's name=systemd
-    hierarchy into every node, where kubelets take each other's pods for orphans.
+    hierarchy into every node, where kubelets take each other's pods for orphans. With cgroup v2 that mode adds a
+    writable /sys/fs/cgroup, which a privileged container has anyway. There, `podman exec` must wait until systemd has
+    started: a process in the node's root cgroup would keep it from enabling controllers.
     """
+    unified = system.has_cgroup_v2()
     return [
         *("run", "--detach", "--name", container_name(cluster, node.name), "--hostname", node.name),
         *("--label", f"{LABEL}={cluster}", "--label", f"{NODE_LABEL}={node.name}"),
@@ -55,11 +62,25 @@ def start_arguments(
         *("--env", "container=podman", "--env", f"LAB_SUDO={'password' if sudo_password else 'free'}"),
         *("--network", network, "--no-hosts"),
         *(part for address in addresses for part in ("--ip6" if ":" in address else "--ip", address)),
-        *LIMITS,
+        *(_cgroup_v2_limits() if unified else LIMITS),
         *(part for name, place in volumes(cluster, node.name).items() for part in ("--volume", f"{name}:{place}")),
         *(("--volume", f"{_MODULES}:{_MODULES}:ro") if _MODULES.is_dir() else ()),
-        *(image, *init_command(debian)),
+        image,
+        *(("/bin/sh", "-ec", _SPARE_THE_HOST, "sh") if unified else ()),
+        *init_command(debian),
     ]
+
+
+def _cgroup_v2_limits() -> tuple[str, ...]:
+    """Return limits that leave a node as many tasks as this machine allows.
+
+    systemd would give each service 15% of podman's 2048 tasks. And RLIMIT_NPROC counts all threads of a UID, which the
+    nodes' SSH user shares with the first user of a desktop.
+    """
+    hard = resource.getrlimit(resource.RLIMIT_NPROC)[1]
+    pid_max = int(system.sysctl("kernel.pid_max"))  # podman lowers its own limit to this
+    processes = pid_max if hard == resource.RLIM_INFINITY else min(hard, pid_max)
+    return (*FILE_LIMIT, "--ulimit", f"nproc={processes}:{processes}", "--pids-limit=-1")
 
 
 def states(cluster: str | None = None) -> dict[str, str]:

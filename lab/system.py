@@ -14,8 +14,26 @@ from lab.errors import LabError
 from lab.process import run
 from lab.progress import step
 
+
+def has_cgroup_v2() -> bool:
+    """Tell whether this machine has only the unified cgroup hierarchy."""
+    return Path("/sys/fs/cgroup/cgroup.controllers").exists()
+
+
+def has_swap() -> bool:
+    """Tell whether this machine has active swap. The first line of the file is a header."""
+    swaps = Path("/proc/swaps")
+    return swaps.exists() and len(swaps.read_bytes().splitlines()) > 1
+
+
+def sysctl(name: str) -> str:
+    """Return a kernel parameter of this machine, "" if it has none of that name."""
+    path = Path("/proc/sys", *name.split("."))
+    return path.read_text(encoding="utf-8").strip() if os.access(path, os.R_OK) else ""
+
+
 # A program (or file) -> the Debian and Ubuntu package that has it.
-NEEDS = {
+NODE_NEEDS = {
     "podman": "podman",
     "/usr/lib/podman/netavark": "netavark",
     "conmon": "conmon",
@@ -23,16 +41,15 @@ NEEDS = {
     "iptables": "iptables",
     "mmdebstrap": "mmdebstrap",
     "/usr/share/keyrings/debian-archive-keyring.gpg": "debian-archive-keyring",
-    "docker-registry": "docker-registry",
     "dpkg-deb": "dpkg",
     "gpg": "gnupg",
-    "zstd": "zstd",
     "ssh": "openssh-client",
-    "gcc": "gcc",
-    "/usr/include/stdio.h": "libc6-dev",
     "setpriv": "util-linux",
     "ip": "iproute2",
+    **({"nft": "nftables"} if has_cgroup_v2() else {}),  # netavark's firewall driver on current distributions
 }
+NEEDS = {**NODE_NEEDS, "docker-registry": "docker-registry", "zstd": "zstd"}  # with the mirror
+CGO_NEEDS = {"gcc": "gcc", "/usr/include/stdio.h": "libc6-dev"}
 
 
 def missing_packages(is_there: Callable[[str], bool], needs: Mapping[str, str] = NEEDS) -> list[str]:

@@ -20,11 +20,11 @@ def variables(network: IPv4Network, release: Release, mirror: Mirror, *, emulate
     """Return group_vars/all/lab.yml: a machine needs the mirror and nothing else, an emulated one needs time."""
     return {
         **site(address(network, GATEWAY_HOST), release, mirror),
-        **(_what_emulation_forces() if emulated else {}),
+        **(what_emulation_forces() if emulated else {}),
     }
 
 
-def _what_emulation_forces() -> Mapping[str, object]:
+def what_emulation_forces() -> Mapping[str, object]:
     """Return what a processor that is ten times slower needs: longer timeouts and leases, and keys that cost less."""
     return {
         "kube_timeouts": {

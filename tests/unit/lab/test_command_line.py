@@ -66,8 +66,7 @@ def test_a_name_keeps_the_operating_systems_it_was_brought_up_with(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setattr(cluster, "CLUSTERS", tmp_path)
-    monkeypatch.setattr(cluster.build, "check_go", lambda: None)
-    monkeypatch.setattr(cluster.system, "ensure", lambda: None)
+    monkeypatch.setattr(cluster.system, "ensure", lambda _needs: None)
     monkeypatch.setattr(cluster.nodeimage, "ensure", lambda debian: debian.codename)
     (tmp_path / "demo").mkdir()
     (tmp_path / "demo" / "cluster.json").write_text('{"topology": "small", "os": "mixed", "kubernetes": "1.37.1"}')

@@ -20,7 +20,7 @@ from lab.topology import TOPOLOGIES
 
 
 def test_missing_packages_are_named() -> None:
-    assert missing_packages(lambda need: need not in ("podman", "/usr/include/stdio.h")) == ["podman", "libc6-dev"]
+    assert missing_packages(lambda need: need not in ("podman", "/usr/lib/podman/netavark")) == ["podman", "netavark"]
     assert missing_packages(lambda need: True) == []
 
 
@@ -45,7 +45,8 @@ def test_network_avoids_what_is_in_use() -> None:
         free_network([IPv4Network("10.0.0.0/8")])
 
 
-def test_node_is_started_with_cgroups_of_its_own() -> None:
+def test_node_is_started_with_cgroups_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("lab.system.has_cgroup_v2", lambda: False)
     node, addresses = TOPOLOGIES["small"].nodes[0], ["10.77.0.21", "fd10:77::15"]
     arguments = start_arguments("demo", node, addresses, "quorum-demo", "image", DEBIAN_12, sudo_password=True)
     line = " ".join(arguments)
