@@ -59,6 +59,7 @@ LONG = {
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),
     "dns": ("DNS settings survive an upgrade, and a cloud controller from kube_manifests initializes nodes", 30),
+    "public": ("make lab builds nothing and uses the default URLs, for which the mirror stands in", 15),
     "released": ("a cluster and a backup of the first release work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),
@@ -69,6 +70,7 @@ LONG = {
 #: Those on virtual machines, which begin with their group.
 MACHINES = {
     "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a kernel update and a reboot", 75),
+    "vagrant_lab": ("vm", "make lab works on a machine with cgroup v2 and swap, and without Go", 75),
     "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after a reboot", 90),
     "vagrant_ha": ("vm-ha", "virtual machines become a highly available cluster, which survives a reboot", 60),
 }
