@@ -16,7 +16,7 @@ import tarfile
 from ..core.disk import Disk
 from ..core.errors import QuorumError
 from . import download, files
-from .apt import HEADER
+from .package_manager import HEADER
 from .package_removal import UNIT_DIRECTORIES
 from .runtime import DOCKER
 

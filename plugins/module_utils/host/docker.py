@@ -19,10 +19,10 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner
 from . import cri_dockerd, files, registry_credentials, registry_login, registry_mirrors
-from .apt import HEADER
 from .configuration import HostConfig
 from .files import DesiredFile
 from .options import BackendOptions
+from .package_manager import HEADER
 from .proxy import environment
 from .registry_access import Access
 from .runtime import CRICTL_CONFIG, DOCKER
