@@ -1126,6 +1126,14 @@ Before a key rotation:
       kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
       upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
 
+Changes of the Service and pod network:
+  W1290:
+    title: The change from ipvs to iptables leaves IPVS rules behind
+    explanation: kube-proxy removes them only when it starts in nftables mode. A reboot removes them too.
+  W1291:
+    title: A node has IPVS state from an earlier kube-proxy mode
+    explanation: Nothing updates these rules, so they can send connections to the IP addresses of deleted pods.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
