@@ -21,6 +21,7 @@ scenario:
     - verify ../../tests/clusters/kernel_update
     - side_effect ../shared/restart_machine.yml
     - verify ../../tests/clusters/machine
+    - verify ../../tests/clusters/ipvs
     - destroy
 verifier:
   name: testinfra

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from ..core import versions
 from ..facts.model import PodNetwork
+from ..kubeadm.cleanup import IPVS_INTERFACE
 from ..plan import cni_takeover
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context
@@ -106,10 +107,30 @@ def check_network_policies(context: Context) -> Iterator[Finding]:
         yield about(context.inventory, "W1060", "kube_network_plugin", problem, fix)
 
 
+def check_ipvs_leftovers(context: Context) -> Iterator[Finding]:
+    """Warn of IPVS state that kube-proxy no longer updates. It removes that state only when it starts with nftables."""
+    inventory, first = context.inventory, context.first_control_plane()
+    desired = inventory.text("kube_proxy_mode")
+    if first is None or not first.stored_config.proxy or desired == "ipvs":
+        return
+    stored = first.stored_config.proxy.get("mode")
+    if stored == "ipvs" and desired == "iptables":
+        problem = "replaces ipvs, but kube-proxy does not remove its IPVS rules in this mode"
+        fix = "use nftables, or reboot the nodes one at a time after the change"
+        yield about(inventory, "W1290", "kube_proxy_mode", problem, fix)
+    elif (stored or "iptables") == desired:
+        for host, facts in context.found(inventory.nodes):
+            if any(address.interface == IPVS_INTERFACE for address in facts.addresses or ()):
+                problem = f"still has Service IPs, although kube-proxy is configured for {desired} mode"
+                fix = "drain the node with maintenance.yml, and reboot it"
+                yield Finding("W1291", "interface", IPVS_INTERFACE, problem, fix, host)
+
+
 RULES = (
     Rule("E0530", check_cilium_version_step),
     Rule("W0531", check_tested_versions),
     Rule("E0450", check_existing_calico),
     Rule("W1060", check_network_policies),
     Rule("E1061", check_cni_takeover),
+    Rule("W1290", check_ipvs_leftovers),
 )

@@ -91,6 +91,13 @@ NETWORKS: dict[str, PodNetwork] = {
         chains=("ANTREA-",),
         ip_sets=("ANTREA-*",),
     ),
+    "kube-proxy in ipvs mode": PodNetwork(
+        ip_sets=tuple(
+            f"KUBE-{family}{name}*"
+            for family in ("", "6-")
+            for name in ("CLUSTER-IP", "EXTERNAL-IP", "HEALTH-CHECK", "IPVS", "LOAD-BALANCER", "LOOP-BACK", "NODE-PORT")
+        )
+    ),
     "others": PodNetwork(cni_files=("*ovn*", "*multus*")),
 }
 

@@ -37,3 +37,8 @@ def test_local_routing_rule_is_restored(shown: str, expected: list[str]) -> None
 def test_similar_names_do_not_match() -> None:
     names = ["lxcbr0", "lxc0123456789ab", "calico-docs", "cali0123456789a", "weave", "cilium_net", "veth1"]
     assert cni_leftovers.matching(names, "interfaces") == [names[1], names[3], "weave", "cilium_net"]
+
+
+def test_ip_sets_of_ipvs_mode_are_found_in_both_families() -> None:
+    names = ["KUBE-CLUSTER-IP", "KUBE-IPVS-IPS", "KUBE-6-LOAD-BALANCER-SOURCE-CID", "KUBE-6-NODE-PORT-TCP"]
+    assert cni_leftovers.matching([*names, "KUBE-ADMINS"], "ip_sets") == names

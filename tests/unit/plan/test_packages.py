@@ -107,3 +107,9 @@ def test_apparmor_restriction_is_disabled_unless_containerd_is_known_to_work_wit
         made.set("kube_containerd_version", pattern)
     expected = {"kernel.apparmor_restrict_unprivileged_unconfined": 0} if disabled else {}
     assert made.plan()["hosts"]["w1"]["sysctls"] == expected
+
+
+def test_nodes_get_the_tools_that_remove_ipvs_state() -> None:
+    hosts = behind_a_vip().set("kube_proxy_mode", "ipvs").plan()["hosts"]
+    assert hosts["w1"]["packages"] == [{"name": "ipvsadm"}, {"name": "ipset"}]
+    assert hosts["lb1"]["packages"] == [{"name": "haproxy"}, {"name": "keepalived"}]

@@ -5,7 +5,14 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, changed, fact, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    Case,
+    changed,
+    fact,
+    interface,
+    repaired,
+    value,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
 
@@ -47,6 +54,21 @@ def upgrading_by_helm(made: World) -> None:
     """The cluster that is upgraded has a Cilium with another IPAM mode."""
     made.set("kube_network_plugin", "cilium")
     found(unmanaged={"plugin": "cilium", "helm": True, "settings": {"ipam": "multi-pool"}})(made)
+
+
+SERVICE_IP = interface("w1", "kube-ipvs0", "10.96.0.1", 32)
+
+
+def on_nftables() -> World:
+    """A running cluster with kube-proxy in nftables mode."""
+    return living(world().set("kube_proxy_mode", "nftables"))
+
+
+def runs_ipvs(made: World) -> None:
+    """kube-proxy runs in ipvs mode, whatever the inventory asks for."""
+    SERVICE_IP(made)
+    for cluster in clusters(made):
+        cluster["proxy_configuration"] = {**cluster["proxy_configuration"], "mode": "ipvs"}
 
 
 WRONG = [
@@ -147,9 +169,12 @@ WRONG = [
         living,
         fix=found(unenforced=""),
     ),
+    Case("W1290", runs_ipvs, "kube_proxy_mode", "ipvs", living, fix=value("kube_proxy_mode", "nftables")),
+    Case("W1291", SERVICE_IP, "w1", "kube-ipvs0", on_nftables, fix=repaired),
 ]
 
 RIGHT = {
+    "the change from ipvs to nftables": lambda: changed(on_nftables, runs_ipvs),
     "Calico as it runs": on_calico,
     "a flannel that was applied manually": lambda: changed(
         living, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
