@@ -242,8 +242,8 @@ API endpoint and load balancer:
 
 CNI plugins and add-ons:
   E0450:
-    title: Calico is set up for IPv4 pods only
-    explanation: This collection does not configure Calico for IPv6 or dual-stack.
+    title: Calico needs an IPv4 pod CIDR
+    explanation: This collection does not configure Calico for IPv6-only clusters.
   E0451:
     title: Calico is already installed in another way
     explanation: >-
