@@ -30,6 +30,7 @@ CACHE_DIR = "/var/cache/quorum.kubernetes"
 # SHA-256 digests of upstream releases by URL suffix, recorded in December 2026.
 KNOWN_DIGESTS: dict[str, str] = {
     "v3.32.1/manifests/calico-vxlan.yaml": "c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
+    "v3.33.0/manifests/calico-vxlan.yaml": "202d70b43e38b60ebc60736c96e64e6de683053aab2e89da84ea9d904a9ef24c",
     "cilium-1.20.5.tgz": "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",

@@ -21,8 +21,23 @@ from .findings import Finding
 
 _VXLAN_OVERHEAD = {4: 50, 6: 70}  # VXLAN header size in bytes, by IP family
 # These interfaces survive `kubeadm reset`. They are harmless if the same CNI plugin is installed again.
-_CNI_INTERFACES = {"flannel": ("flannel.1", "flannel-v6.1"), "calico": ("vxlan.calico",), "cilium": ("cilium_host",)}
-_POD_INTERFACES = ("cni", "flannel", "cali", "vxlan.calico", "tunl", "cilium", "lxc", "weave", "kube-", "veth")
+_CNI_INTERFACES = {
+    "flannel": ("flannel.1", "flannel-v6.1"),
+    "calico": ("vxlan.calico", "vxlan-v6.calico"),
+    "cilium": ("cilium_host",),
+}
+_POD_INTERFACES = (
+    "cni",
+    "flannel",
+    "cali",
+    *_CNI_INTERFACES["calico"],
+    "tunl",
+    "cilium",
+    "lxc",
+    "weave",
+    "kube-",
+    "veth",
+)
 
 
 def check_address_assigned(context: Context) -> Iterator[Finding]:

@@ -74,19 +74,15 @@ def check_cni_takeover(context: Context) -> Iterator[Finding]:
 
 
 def check_existing_calico(context: Context) -> Iterator[Finding]:
-    """Check that an existing Calico matches the one that the run would install, whose manifest supports only IPv4."""
+    """Check that an existing Calico matches the one that the run would install, which needs an IPv4 pod CIDR."""
     inventory, running = context.inventory, _pod_network(context)
     if inventory.text("kube_network_plugin") != "calico":
         return
-    if any(network.version == 6 for network in inventory.pod_networks()):
-        fix = "remove the IPv6 CIDR, or set kube_network_plugin: cilium"
-        yield about(
-            inventory,
-            "E0450",
-            "kube_pod_subnet",
-            "includes IPv6, but this collection supports Calico only with IPv4",
-            fix,
-        )
+    # Without an IPv4 pool, calico-node ignores CALICO_IPV6POOL_VXLAN, and nothing would route between the nodes.
+    if {network.version for network in inventory.pod_networks()} == {6}:
+        problem = "has only IPv6, but this collection supports Calico with IPv4 or dual-stack"
+        fix = "use dual-stack, or set kube_network_plugin: cilium"
+        yield about(inventory, "E0450", "kube_pod_subnet", problem, fix)
     namespace, mode = running.calico, running.vxlan
     keep_fix = "set kube_network_plugin: none to keep the installed CNI plugin"
     if namespace not in ("", "kube-system"):

@@ -60,7 +60,7 @@ CILIUM_VALUES: dict[str, tuple[str, object]] = {
     "cluster-name": ("cluster.name", "default"),
     "cluster-id": ("cluster.id", 0),
 }
-_CALICO_KEYS = ("veth_mtu", "calico_backend", "typha_service_name")
+_CALICO_KEYS = ("veth_mtu", "calico_backend", "typha_service_name", _AUTODETECTION, "IP6_AUTODETECTION_METHOD")
 #: These flannel settings are ignored: the network role writes them, another check compares them, or they are defaults.
 _FLANNEL_IGNORED = re.compile(
     r"(Network|IPv6Network|EnableIPv[46]|Backend\.Type)=.*|.*=false|Backend\.(VNI=1|Port=8472)|SubnetLen=.*"
@@ -111,6 +111,8 @@ def unmanaged_cni(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = Non
         if metadata["name"] in _PLUGINS and is_unmanaged(item):
             plugin, config_map = _PLUGINS[metadata["name"]]
             data = (kubectl.config_map(config_map, metadata["namespace"]) or {}).get("data") or {}
+            if plugin == "calico":
+                data = {**data, **{one["name"]: one.get("value", "") for one in _container(item).get("env") or []}}
             image = _container(item).get("image", "")
             version = _CILIUM_VERSION.search(image) or _CALICO_VERSION.search(image)
             return UnmanagedCni(
@@ -128,7 +130,7 @@ def _container(daemon_set: Workload) -> Container:
 
 
 def _compared_settings(data: Mapping[str, str]) -> dict[str, str]:
-    """The keys of Cilium's or Calico's ConfigMap that a takeover compares. Other keys may hold credentials."""
+    """The settings of Cilium or Calico that a takeover compares. Others may hold credentials."""
     encryption_types = [kind for kind in ("ipsec", "wireguard") if data.get(f"enable-{kind}") == "true"]
     derived = {"encryption": "true", "encryption-type": encryption_types[0]} if encryption_types else {}
     return {key: value for key, value in {**data, **derived}.items() if key in CILIUM_VALUES or key in _CALICO_KEYS}

@@ -8,6 +8,7 @@ from ..facts.model import HostFacts
 from ..inventory.model import Inventory
 
 NODE_ADDRESS = "kubernetes-internal-ip"
+DEFAULT_METHOD = "first-found"
 
 
 def autodetection(inventory: Inventory, first_cp: HostFacts | None) -> str:
@@ -18,3 +19,8 @@ def autodetection(inventory: Inventory, first_cp: HostFacts | None) -> str:
     """
     default_method = first_cp.pod_network.autodetection if first_cp and first_cp.pod_network.calico else NODE_ADDRESS
     return inventory.text("kube_calico_ip_autodetection") or default_method
+
+
+def ipv6_autodetection(ipv4_method: str) -> str:
+    """The IP6_AUTODETECTION_METHOD that the network role sets next to this IP_AUTODETECTION_METHOD."""
+    return NODE_ADDRESS if ipv4_method.startswith(("cidr=", "can-reach=")) else ipv4_method or DEFAULT_METHOD

@@ -13,6 +13,7 @@ from ..facts.model import UnmanagedCni
 from ..facts.pod_network import CILIUM_VALUES
 from ..inventory.model import Inventory
 from ..kubeadm.documents import merge
+from . import calico
 
 _CILIUM_VARIABLE = "kube_cilium_values"
 
@@ -119,6 +120,11 @@ def _calico_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[
     for key, desired in (("calico_backend", "vxlan"), ("typha_service_name", "none")):
         if settings.get(key, desired) != desired:
             yield Change(key, settings[key])
+    if any(network.version == 6 for network in inventory.pod_networks()):
+        ipv4_method = inventory.text("kube_calico_ip_autodetection") or settings.get("IP_AUTODETECTION_METHOD", "")
+        running = settings.get("IP6_AUTODETECTION_METHOD") or calico.DEFAULT_METHOD
+        if running != calico.ipv6_autodetection(ipv4_method):
+            yield Change("IP6_AUTODETECTION_METHOD", running)
 
 
 def _flannel_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:

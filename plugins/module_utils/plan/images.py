@@ -14,6 +14,8 @@ _CILIUM_VALUES, _CONFIGURATION = "kube_cilium_values", "kube_cluster_configurati
 # The Envoy and certgen image tags for each Cilium version, from the default values of its chart.
 _CILIUM_ENVOY = {"1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359"}
 _CILIUM_CERTGEN = {"1.20.5": "v0.4.14"}
+# The images of the calico-node pod by minor version. Since 3.33, the image "calico" also runs the controllers.
+_CALICO_NODE_IMAGES = {"3.32": ("node", "cni"), "3.33": ("node", "calico", "third-party-cni-plugins")}
 
 
 def _cni_images(inventory: Inventory) -> list[str]:
@@ -23,9 +25,9 @@ def _cni_images(inventory: Inventory) -> list[str]:
         image = inventory.text("kube_flannel_image").replace("{version}", inventory.text("kube_flannel_version"))
         return [image, inventory.text("kube_flannel_cni_plugin_image")]
     if plugin == "calico":
-        # Releases after 3.32 have no cni image. The kubelet pulls its replacement when the pod starts.
-        names = ("node", "cni") if inventory.text("kube_calico_version").startswith("3.32.") else ("node",)
-        return [f"quay.io/calico/{name}:v{inventory.text('kube_calico_version')}" for name in names]
+        version = inventory.text("kube_calico_version")
+        names = _CALICO_NODE_IMAGES.get(version.rpartition(".")[0], ("node",))
+        return [f"quay.io/calico/{name}:v{version}" for name in names]
     return _cilium_images(inventory) if plugin == "cilium" else []
 
 
@@ -42,7 +44,8 @@ def _on_demand_images(inventory: Inventory) -> list[str]:
     """The CNI images that are not pre-pulled, because their pods run on only a few nodes."""
     plugin, version = inventory.text("kube_network_plugin"), inventory.text("kube_cilium_version")
     if plugin == "calico":
-        return [f"quay.io/calico/kube-controllers:v{inventory.text('kube_calico_version')}"]
+        calico = versions.parse(inventory.text("kube_calico_version"))
+        return [f"quay.io/calico/kube-controllers:v{calico}"] if calico and calico.minor < 33 else []
     if plugin != "cilium" or not inventory.flag("kube_cilium_hubble"):
         return []
     relay = _cilium_image(inventory, "hubble.relay.image", "hubble-relay", f"v{version}")
@@ -125,7 +128,7 @@ def lookup_hints(inventory: Inventory) -> list[str]:
     hints = []
     if not required_images(inventory)["worker"]:
         hints.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
-    if plugin == "calico" and not calico.startswith("3.32."):
+    if plugin == "calico" and calico.rpartition(".")[0] not in _CALICO_NODE_IMAGES:
         hints.append(f"Calico {calico}: see the images in its manifest")
     if plugin == "cilium" and cilium not in _CILIUM_ENVOY:
         hints.append(f"Cilium {cilium}: see the images in the default values of its chart")

@@ -26,12 +26,13 @@ def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> 
 def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: str) -> list[Package]:
     """The additional packages of a host. reset.yml needs nft, ipvsadm and ipset to remove what pods created."""
     proxy_mode = inventory.text("kube_proxy_mode") if host in inventory.nodes else ""
+    has_calico = host in inventory.nodes and inventory.text("kube_network_plugin") == "calico"
     needed = {
         "haproxy": host in haproxy_hosts,
         "keepalived": bool(inventory.text("kube_api_vip")) and host in inventory.load_balancers,
-        "nftables": proxy_mode == "nftables",
+        "nftables": proxy_mode == "nftables" or has_calico,
         "ipvsadm": proxy_mode == "ipvs",
-        "ipset": proxy_mode == "ipvs",
+        "ipset": proxy_mode == "ipvs" or has_calico,
     }
     if host in inventory.nodes or host in inventory.load_balancers:
         needed.update(dict.fromkeys(inventory.strings("kube_host_packages", host), True))

@@ -117,3 +117,14 @@ def test_the_comparison_knows_the_values_of_the_role(variables: dict[str, object
     for name, value in variables.items():
         made.set(name, value)
     assert cni_takeover.changes(made.inventory, UnmanagedCni("cilium", settings=settings)) == []
+
+
+@pytest.mark.parametrize("method", ["", "interface=eth1", "cidr=10.0.0.0/24", "can-reach=10.0.0.1"])
+def test_a_dual_stack_calico_keeps_its_ipv6_detection(method: str) -> None:
+    cidrs = "10.244.0.0/16,fd00:10:244::/56"
+    inventory = world().set("kube_network_plugin", "calico").set("kube_pod_subnet", cidrs).inventory
+    given = {"kube_pod_subnet": cidrs, "network_calico_ip_autodetection": method}
+    same = render("network", "__network_calico_environment", "calico.yml", **given)
+    assert cni_takeover.changes(inventory, fact("calico", {}, env=same)) == []
+    other = fact("calico", {}, env=[*same, {"name": "IP6_AUTODETECTION_METHOD", "value": "interface=eth2"}])
+    assert cni_takeover.describe(cni_takeover.changes(inventory, other)) == "IP6_AUTODETECTION_METHOD=interface=eth2"

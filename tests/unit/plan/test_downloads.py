@@ -85,6 +85,7 @@ def test_what_is_not_known_is_said() -> None:
         "Calico 3.40.0: see the images in its manifest",
     ]
     assert "quay.io/calico/node:v3.40.0" in names(made)
+    assert "quay.io/calico/kube-controllers:v3.40.0" not in names(made)
     made.set("kube_network_plugin", "cilium").set("kube_cilium_version", "1.21.0")
     assert "Cilium 1.21.0: see the images in the default values of its chart" in images.lookup_hints(made.inventory)
 

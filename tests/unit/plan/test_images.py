@@ -49,7 +49,9 @@ def test_images_of_cilium_are_those_of_its_chart() -> None:
 def test_images_of_calico() -> None:
     made = world().set("kube_network_plugin", "calico")
     assert made.plan()["images"]["worker"][3:] == ["quay.io/calico/node:v3.32.1", "quay.io/calico/cni:v3.32.1"]
-    assert made.set("kube_calico_version", "3.33.0").plan()["images"]["worker"][3:] == ["quay.io/calico/node:v3.33.0"]
+    assert made.set("kube_calico_version", "3.33.0").plan()["images"]["worker"][3:] == [
+        f"quay.io/calico/{name}:v3.33.0" for name in ("node", "calico", "third-party-cni-plugins")
+    ]
 
 
 def test_images_from_another_registry() -> None:

@@ -113,3 +113,9 @@ def test_nodes_get_the_tools_that_remove_ipvs_state() -> None:
     hosts = behind_a_vip().set("kube_proxy_mode", "ipvs").plan()["hosts"]
     assert hosts["w1"]["packages"] == [{"name": "ipvsadm"}, {"name": "ipset"}]
     assert hosts["lb1"]["packages"] == [{"name": "haproxy"}, {"name": "keepalived"}]
+
+
+def test_nodes_get_the_tools_that_remove_calicos_state() -> None:
+    hosts = behind_a_vip().set("kube_network_plugin", "calico").plan()["hosts"]
+    assert hosts["w1"]["packages"] == [{"name": "nftables"}, {"name": "ipset"}]
+    assert {"name": "ipset"} not in hosts["lb1"]["packages"]

@@ -182,3 +182,14 @@ def test_a_calico_that_runs_with_its_default_method_is_not_restarted() -> None:
 
 def test_a_second_run_makes_no_new_certificates_for_cluster_mesh() -> None:
     assert _cilium()["clustermesh"]["apiserver"]["tls"]["auto"]["method"] == "cronJob"
+
+
+@pytest.mark.parametrize("cidrs", ["10.1.0.0/16,fd00:1::/56", "fd00:1::/56, 10.1.0.0/16"])
+def test_calico_assigns_both_families_with_dual_stack(cidrs: str) -> None:
+    given = {"kube_pod_subnet": cidrs, "kube_network_mtu": 1400, "kube_calico_ip_autodetection": "cidr=10.0.0.0/24"}
+    config, daemon_set = render("network", "__network_calico_patches", "calico.yml", **given)
+    plugin = json.loads(config["data"]["cni_network_config"])["plugins"][0]
+    assert (plugin["ipam"]["assign_ipv4"], plugin["ipam"]["assign_ipv6"], plugin["mtu"]) == ("true", "true", 1400)
+    env = {one["name"]: one["value"] for one in daemon_set["spec"]["template"]["spec"]["containers"][0]["env"]}
+    assert (env["CALICO_IPV4POOL_CIDR"], env["CALICO_IPV6POOL_CIDR"]) == ("10.1.0.0/16", "fd00:1::/56")
+    assert (env["FELIX_IPV6SUPPORT"], env["IP6_AUTODETECTION_METHOD"]) == ("true", "kubernetes-internal-ip")

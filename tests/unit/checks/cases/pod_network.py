@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     repaired,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
 
 
@@ -77,7 +77,7 @@ WRONG = [
         value("kube_network_plugin", "calico"),
         "kube_pod_subnet",
         "IPv6",
-        dual_stack,
+        ipv6,
         fix=value("kube_network_plugin", "cilium"),
     ),
     Case(
@@ -175,6 +175,9 @@ WRONG = [
 
 RIGHT = {
     "the change from ipvs to nftables": lambda: changed(on_nftables, runs_ipvs),
+    "Calico with dual-stack": lambda: (
+        dual_stack().set("kube_network_plugin", "calico").set("kube_calico_version", "3.33.0")
+    ),
     "Calico as it runs": on_calico,
     "a flannel that was applied manually": lambda: changed(
         living, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
