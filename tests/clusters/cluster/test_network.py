@@ -65,7 +65,11 @@ def test_policies_deny_and_allow_what_comes_from_a_pod_on_every_node(
 
     def wait_for(is_open: bool, what: str) -> float:
         def missing() -> str:
-            found = {source.node: pods.dial(source, to.address, pods.guarded_port, tries=1) for source, to in ring}
+            found = {
+                f"{source.node} -> {address}": pods.dial(source, address, pods.guarded_port, tries=1)
+                for source, to in ring
+                for address in to.addresses
+            }
             return ", ".join(f"{node}: {why or 'answered'}" for node, why in found.items() if is_open == bool(why))
 
         return wait_until(missing, timeout=SETTLED, what=what)
