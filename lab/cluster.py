@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
-from lab import addons, build, cilium, isolation, mirror, networks, nodeimage, nodes, sources, system
+from lab import addons, build, calico, cilium, isolation, mirror, networks, nodeimage, nodes, sources, system
 from lab.cache import CLUSTERS, locked, read_state, write_file
 from lab.debian import SYSTEMS, Debian
 from lab.errors import INSTALL, LabError
@@ -23,8 +23,8 @@ from lab.servers import FILE_SERVER, REGISTRY
 from lab.sources import Release
 from lab.topology import CONTROL_PLANE, GATEWAY_HOST, TOPOLOGIES, Node, Topology, address
 
-#: What `--network` may be: every mirror has flannel, and Cilium is built for the first cluster that asks for it.
-FLANNEL, CILIUM = POD_NETWORKS = ("flannel", "cilium")
+#: What `--network` may be: every mirror has flannel, and gets another for the first cluster that asks for it.
+FLANNEL, CILIUM, CALICO = POD_NETWORKS = ("flannel", "cilium", "calico")
 
 _STATE_FILE = mirror.CONTAINERS_FILE
 _FRESH_STARTS = 2
@@ -50,6 +50,7 @@ def up(
         served = mirror.ensure(release)
         gateway = address(cluster.network, GATEWAY_HOST)
         more = cilium.ensure(served, gateway) if pod_network == CILIUM else {}
+        more |= calico.ensure(served, gateway) if pod_network == CALICO else {}
         more |= addons.ensure(served, gateway) if with_addons else {}
         return write(cluster, release, served, more)
 

@@ -31,6 +31,7 @@ LONG = {
     "rotate_single": ("a rotation is abandoned, another moves to intermediate CAs, and a restore undoes it", 45),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
+    "calico": ("dual-stack Calico enforces policies, serves during an upgrade, and leaves nothing after a reset", 30),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
@@ -74,7 +75,7 @@ MACHINES = {
 }
 
 #: Scenarios that need files which the lab cannot build -> the `module:function` that gets them (lab/supplied.py).
-SUPPLIED: dict[str, str] = {}
+SUPPLIED: dict[str, str] = {"calico": "lab.calico:release"}
 
 #: Groups that `make test` leaves out: they run when they are named.
 ASKED_FOR = ("long", "newest", "vm", "vm-ha")
