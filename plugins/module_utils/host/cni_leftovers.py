@@ -55,7 +55,7 @@ NETWORKS: dict[str, PodNetwork] = {
         cni_files=("*calico*",),
         chains=("cali-",),
         comments=("cali:",),
-        nft_tables=("calico",),
+        nft_tables=("calico", "calico-arp"),
         ip_sets=("cali[46]0*",),
         route_protocol="80",
     ),
@@ -98,7 +98,7 @@ NETWORKS: dict[str, PodNetwork] = {
             for name in ("CLUSTER-IP", "EXTERNAL-IP", "HEALTH-CHECK", "IPVS", "LOAD-BALANCER", "LOOP-BACK", "NODE-PORT")
         )
     ),
-    "others": PodNetwork(cni_files=("*ovn*", "*multus*")),
+    "others": PodNetwork(cni_files=("*ovn*", "*multus*", "*-quorum-reset.conflist")),
 }
 
 

@@ -26,7 +26,7 @@ from ..core.long_command import LongCommand, failure
 from ..core.runner import Runner, run_checked
 from ..etcd import client as etcd_client
 from ..etcd import data_directory, data_guard
-from ..host import cni_leftovers, network
+from ..host import cni_leftovers, network, sandboxes
 from ..host import firewall_leftovers as host_firewall_leftovers
 from ..host.runtime import CONTAINERD
 from . import cluster_facts, disk_facts, dns_patch, host_state
@@ -65,7 +65,7 @@ FILES = (
     core_paths.PATCH_PROGRESS,
     SAVED_PKI,
 )
-CNI_DIRECTORY = "/etc/cni/net.d"
+CNI_DIRECTORY = sandboxes.CNI_DIRECTORY
 IPVS_INTERFACE = "kube-ipvs0"
 BRIDGE = "cni0"
 CGROUPS = "/sys/fs/cgroup"
@@ -75,7 +75,6 @@ POD_SLICE = f"{POD_GROUP}.slice"
 STOP_SECONDS = 120.0
 # Matches a pod that does not use the host network (NamespaceMode in the CRI).
 _POD_NETWORK_MODE = re.compile(r'"network"\s*:\s*"POD"')
-NETWORK_SECONDS = 60.0
 _NETWORK_NAME = re.compile(r'"name"\s*:\s*"([^"]+)"')
 
 
@@ -233,7 +232,7 @@ def reset(
         _stop_etcd(runner, disk, timeout)
         for path in leftovers.etcd:
             disk.clear(path)
-    _remove_networked_pods(runner)
+    _remove_networked_pods(runner, disk)
     if runner.run(["kubeadm", "version", "--output=short"], timeout=20).ok:
         outcome = long_command.run(TITLE, command(), timeout)
         if not outcome.ok:
@@ -268,7 +267,7 @@ def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
     data_directory.require_not_in_use(disk.path(core_paths.ETCD_DATA))
 
 
-def _remove_networked_pods(runner: Runner) -> None:
+def _remove_networked_pods(runner: Runner, disk: Disk) -> None:
     """Remove the pods on the pod network first, while the CNI pods are still running and can clean up after them.
 
     The CNI plugin may hang on an API server that is gone. Anything it leaves behind is removed at the end of the reset.
@@ -278,7 +277,7 @@ def _remove_networked_pods(runner: Runner) -> None:
     details = {pod: runner.run([*CRICTL, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
     networked = [pod for pod, text in details.items() if _POD_NETWORK_MODE.search(text)]
     if networked:
-        runner.run([*CRICTL, "rmp", "--force", *networked], timeout=NETWORK_SECONDS)
+        sandboxes.remove(runner, disk, CRICTL, networked)
 
 
 def _remove_remaining_pods(runner: Runner, disk: Disk, timeout: float) -> None:

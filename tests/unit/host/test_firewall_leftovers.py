@@ -105,3 +105,7 @@ def test_unrelated_ipvs_services_are_kept() -> None:
         ["--delete-service", "-u", "10.96.0.10:53"],
         ["--delete-service", "-t", "[fd00::a]:443"],
     ]
+
+
+def test_calicos_arp_table_is_found() -> None:
+    assert firewall_leftovers.kube_nft_tables("table arp calico-arp\ntable arp filter\n") == [("arp", "calico-arp")]
