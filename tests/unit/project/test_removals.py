@@ -74,7 +74,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The probe's own sandbox, by the id that the runtime returned.": ("module_utils/host/probes.py sandbox: rmp",),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
         "module_utils/kubeadm/cleanup.py _remove_remaining_pods: rmp",
-        "module_utils/kubeadm/cleanup.py _remove_networked_pods: rmp",
+        "module_utils/kubeadm/cleanup.py _remove_networked_pods: remove",
+        "module_utils/host/sandboxes.py remove: remove, rmp",
         "module_utils/kubeadm/cleanup.py _remove_cgroups: os.rmdir",
         "module_utils/kubeadm/cleanup.py _remove_network: delete",
         "module_utils/kubeadm/cleanup.py _stop_etcd: rmp",
