@@ -242,8 +242,8 @@ API endpoint and load balancer:
 
 CNI plugins and add-ons:
   E0450:
-    title: Calico is set up for IPv4 pods only
-    explanation: This collection does not configure Calico for IPv6 or dual-stack.
+    title: Calico needs an IPv4 pod CIDR
+    explanation: This collection does not configure Calico for IPv6-only clusters.
   E0451:
     title: Calico is already installed in another way
     explanation: >-
@@ -1162,6 +1162,14 @@ Firewall settings:
   W1272:
     title: The firewall of a skipped host is not updated
     explanation: Pods on the new node may be unable to reach pods on this host until cluster.yml has run on it.
+
+Changes of the Service and pod network:
+  W1290:
+    title: The change from ipvs to iptables leaves IPVS rules behind
+    explanation: kube-proxy removes them only when it starts in nftables mode. A reboot removes them too.
+  W1291:
+    title: A node has IPVS state from an earlier kube-proxy mode
+    explanation: Nothing updates these rules, so they can send connections to the IP addresses of deleted pods.
 
 The API server and kubectl:
   E2011:

@@ -34,6 +34,7 @@ LONG = {
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, and a reset removes even its packages", 15),
     "rpm": ("stand-ins for Red Hat hosts are built, upgraded and reset with real dnf", 30),
     "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
+    "calico": ("dual-stack Calico enforces policies, serves during an upgrade, and leaves nothing after a reset", 30),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
@@ -82,6 +83,7 @@ MACHINES = {
 
 #: Scenarios that need files which the lab cannot build -> the `module:function` that gets them (lab/supplied.py).
 SUPPLIED: dict[str, str] = {
+    "calico": "lab.calico:release",
     "docker": "lab.docker:archives",
     "docker_take_over": "lab.docker:archives",
 }

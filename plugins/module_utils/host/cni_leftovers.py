@@ -55,7 +55,7 @@ NETWORKS: dict[str, PodNetwork] = {
         cni_files=("*calico*",),
         chains=("cali-",),
         comments=("cali:",),
-        nft_tables=("calico",),
+        nft_tables=("calico", "calico-arp"),
         ip_sets=("cali[46]0*",),
         route_protocol="80",
     ),
@@ -91,7 +91,14 @@ NETWORKS: dict[str, PodNetwork] = {
         chains=("ANTREA-",),
         ip_sets=("ANTREA-*",),
     ),
-    "others": PodNetwork(cni_files=("*ovn*", "*multus*")),
+    "kube-proxy in ipvs mode": PodNetwork(
+        ip_sets=tuple(
+            f"KUBE-{family}{name}*"
+            for family in ("", "6-")
+            for name in ("CLUSTER-IP", "EXTERNAL-IP", "HEALTH-CHECK", "IPVS", "LOAD-BALANCER", "LOOP-BACK", "NODE-PORT")
+        )
+    ),
+    "others": PodNetwork(cni_files=("*ovn*", "*multus*", "*-quorum-reset.conflist")),
 }
 
 

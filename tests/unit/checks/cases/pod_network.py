@@ -5,8 +5,15 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, changed, fact, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
+    Case,
+    changed,
+    fact,
+    interface,
+    repaired,
+    value,
+)
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
 
 
@@ -49,13 +56,28 @@ def upgrading_by_helm(made: World) -> None:
     found(unmanaged={"plugin": "cilium", "helm": True, "settings": {"ipam": "multi-pool"}})(made)
 
 
+SERVICE_IP = interface("w1", "kube-ipvs0", "10.96.0.1", 32)
+
+
+def on_nftables() -> World:
+    """A running cluster with kube-proxy in nftables mode."""
+    return living(world().set("kube_proxy_mode", "nftables"))
+
+
+def runs_ipvs(made: World) -> None:
+    """kube-proxy runs in ipvs mode, whatever the inventory asks for."""
+    SERVICE_IP(made)
+    for cluster in clusters(made):
+        cluster["proxy_configuration"] = {**cluster["proxy_configuration"], "mode": "ipvs"}
+
+
 WRONG = [
     Case(
         "E0450",
         value("kube_network_plugin", "calico"),
         "kube_pod_subnet",
         "IPv6",
-        dual_stack,
+        ipv6,
         fix=value("kube_network_plugin", "cilium"),
     ),
     Case(
@@ -147,9 +169,15 @@ WRONG = [
         living,
         fix=found(unenforced=""),
     ),
+    Case("W1290", runs_ipvs, "kube_proxy_mode", "ipvs", living, fix=value("kube_proxy_mode", "nftables")),
+    Case("W1291", SERVICE_IP, "w1", "kube-ipvs0", on_nftables, fix=repaired),
 ]
 
 RIGHT = {
+    "the change from ipvs to nftables": lambda: changed(on_nftables, runs_ipvs),
+    "Calico with dual-stack": lambda: (
+        dual_stack().set("kube_network_plugin", "calico").set("kube_calico_version", "3.33.0")
+    ),
     "Calico as it runs": on_calico,
     "a flannel that was applied manually": lambda: changed(
         living, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
