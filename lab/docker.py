@@ -23,6 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.cri_dockerd
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
 
 VERSION = "28.5.2"
+_CHECKSUMS = {"amd64": "ea90cfd12e1eeb12aa1c971741adb8bd4ed88e2a574eaac13f5029a1dbc6300d"}
 #: Two revisions of the packages, so that patch.yml has an update.
 OLD, NEW = (f"{VERSION}-{revision}~debian.12~bookworm" for revision in (1, 2))
 PATH = "docker"
@@ -75,7 +76,9 @@ def archives() -> tuple[Path, Path]:
     machine = {"amd64": "x86_64", "arm64": "aarch64"}.get(arch, arch)
     adapter = str(default_of("kube_cri_dockerd_archive_url")).format(version=version, arch=arch)
     return (
-        supplied.artefact(f"https://download.docker.com/linux/static/stable/{machine}/docker-{VERSION}.tgz"),
+        supplied.artefact(
+            f"https://download.docker.com/linux/static/stable/{machine}/docker-{VERSION}.tgz", _CHECKSUMS.get(arch, "")
+        ),
         supplied.artefact(adapter, KNOWN_DIGESTS.get((version, arch), "")),
     )
 

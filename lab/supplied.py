@@ -42,6 +42,7 @@ def artefact(url: str, checksum: str = "") -> Path:
     """Return the user's file with the name that ends `url`, or else the download, which is cached.
 
     `checksum` is the SHA-256 of the official file. It does not apply to the user's file, which may be their own build.
+    Nothing is downloaded without a checksum.
     """
     name = url.rpartition("/")[2]
     return local(name) or _download(url, name, checksum)
@@ -54,12 +55,14 @@ def sha256(path: Path) -> str:
 
 
 def _download(url: str, name: str, checksum: str) -> Path:
+    if not checksum:
+        raise NotSuppliedError(f"{name} is not in {VARIABLE}, and no checksum is pinned for {url}", _fix(name))
     directory = DOWNLOADS / fingerprint(url, checksum)
     with locked("supplied"):
         if not directory.is_dir():
             with new_directory(directory) as work:
                 _save(url, work / name)
-                if checksum and sha256(work / name) != checksum:
+                if sha256(work / name) != checksum:
                     raise LabError(f"the SHA-256 of {url} is not {checksum}", "Find out why before you use the file")
     return directory / name
 
@@ -74,5 +77,9 @@ def _save(url: str, path: Path) -> None:
         except (OSError, http.client.HTTPException) as error:
             raise NotSuppliedError(
                 f"{path.name} is not in {VARIABLE}, and {url} is unavailable ({error})",
-                f"Put {path.name} into a directory, and set {VARIABLE} to its path",
+                _fix(path.name),
             ) from error
+
+
+def _fix(name: str) -> str:
+    return f"Put {name} into a directory, and set {VARIABLE} to its path"

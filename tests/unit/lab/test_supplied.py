@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import hashlib
 import http.server
 import pkgutil
 import sys
@@ -51,8 +52,9 @@ def test_the_users_file_comes_first(upstream: str, tmp_path: Path, monkeypatch: 
 @pytest.mark.parametrize(
     ("name", "checksum", "status", "counts"),
     [
-        ("tool.tgz", "", 0, "1 passed, 0 failed"),
-        ("absent.tgz", "", 0, "0 passed, 0 failed, 1 skipped"),
+        ("tool.tgz", hashlib.sha256(b"official").hexdigest(), 0, "1 passed, 0 failed"),
+        ("tool.tgz", "", 0, "0 passed, 0 failed, 1 skipped"),
+        ("absent.tgz", "0" * 64, 0, "0 passed, 0 failed, 1 skipped"),
         ("tool.tgz", "0" * 64, 1, "0 passed, 1 failed"),
     ],
 )
