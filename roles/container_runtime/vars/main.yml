@@ -80,7 +80,7 @@ __container_runtime_settings:
     - name: containerd
       state: started
       enabled: true
-      restart_on: [/etc/containerd/config.toml, /etc/containerd/proxy.env]
+      restart_on: [/etc/containerd/config.toml, /etc/containerd/proxy.env, /etc/systemd/system/containerd.service.d/proxy.conf]
     - name: kubelet
       enabled: true
       state: "{{ 'started' if container_runtime_is_node | bool else omit }}"

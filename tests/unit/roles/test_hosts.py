@@ -105,6 +105,8 @@ def test_containerd_uses_the_proxy_and_the_next_run_without_one_removes_it() -> 
     purge = render("container_runtime", "__container_runtime_settings.purge")
     purged = {entry["pattern"]: entry["first_line"] for entry in purge}
     assert all(purged[file["path"]] == file["content"].splitlines()[0] for file in (settings, unit))
+    restart_on = render("container_runtime", "__container_runtime_settings.services[0].restart_on")
+    assert {settings["path"], unit["path"]} <= set(restart_on), "systemd is reloaded only for a listed drop-in"
 
 
 @pytest.mark.parametrize("role", ["container_runtime", "host"])
