@@ -21,6 +21,7 @@ from ..core.runner import Runner
 from . import cri_dockerd, files, registry_credentials, registry_login, registry_mirrors
 from .configuration import HostConfig
 from .files import DesiredFile
+from .kernel import sysctl_path
 from .options import BackendOptions
 from .package_manager import HEADER
 from .proxy import environment
@@ -31,6 +32,8 @@ from .system import ARCHITECTURES
 
 SERVICE = "docker"
 DAEMON = "/usr/bin/dockerd"
+#: It outlives the package. Another image store would hide these images and their containers.
+IMAGES = "/var/lib/docker/image"
 #: The earlier values of the keys that the inventory has changed in daemon.json; null if there was none.
 REPLACED = "/etc/docker/quorum-replaced.json"
 REGISTRIES = "/etc/docker/certs.d"
@@ -45,6 +48,7 @@ INITIAL_SETTINGS = {
 }
 #: From this major version, Docker's containerd image store reads hosts.toml.
 _HOSTS_TOML_SINCE = 28
+_FORWARDING = "net.ipv4.ip_forward"
 
 Settings = dict[str, object]
 
@@ -92,6 +96,9 @@ class Docker:
                 os.environ.update(environment(self.proxy, [url]))
                 cri_dockerd.install(self.disk, url, self._digest)
             host.changes.append(f"install {cri_dockerd.NAME} {self.options['version']}")
+        # If Docker enables forwarding, it sets the FORWARD policy to DROP, which a CNI's nftables rules cannot undo.
+        if not self.disk.exists(DAEMON) and self.disk.read(sysctl_path(_FORWARDING)).strip() == "0":
+            host.set_sysctls({_FORWARDING: "1"})
         if self._is_new:  # the package starts Docker
             host.write_files([self._json_file(DOCKER.config, INITIAL_SETTINGS)])
 
@@ -146,7 +153,7 @@ class Docker:
 
     @property
     def _is_new(self) -> bool:
-        return not (self.disk.exists(DAEMON) or self.disk.exists(DOCKER.config))
+        return not any(map(self.disk.exists, (DAEMON, DOCKER.config, IMAGES)))
 
     def _settings(self) -> tuple[Settings, Settings]:
         current = dict(INITIAL_SETTINGS) if self._is_new else self._read(DOCKER.config)

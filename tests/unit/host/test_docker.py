@@ -41,10 +41,11 @@ class Node(Host):
     def settings(self):
         return json.loads(self.disk.read(DOCKER.config))
 
-    def run(self, step="none", check_mode=False, registries=(), **backend):
+    def run(self, step="none", check_mode=False, registries=(), packages=(), **backend):
         backend.update(name="docker", checksum=f"sha256:{self.digest}")
         rollout = {"step": step, "cri_socket": DOCKER.cri_socket, "timeout": 0}
-        steps = {"packages": {}, "images": {}, "configurations": [], "backend": backend, "rollout": rollout}
+        steps = {"images": {}, "configurations": [], "backend": backend, "rollout": rollout}
+        steps["packages"] = {"packages": list(packages)}
         return set_up(self.directory, self.runner, check_mode=check_mode, registries=registries, **steps)
 
 
@@ -142,3 +143,17 @@ def test_a_password_is_sent_only_to_its_registry_and_is_removed_with_it(node, mo
     assert not node.disk.exists(DOCKER.credentials)
     node.write(DOCKER.credentials, "{}")
     assert node.run(registries=registries)["code"] == "E2426"
+
+
+def test_the_data_of_a_removed_docker_keeps_its_image_store(node):
+    node.write("/var/lib/docker/image/overlay2/repositories.json")
+    node.run(config={"debug": True})
+    assert node.settings == {"debug": True}
+
+
+def test_forwarding_is_on_before_the_package_starts_docker(node):
+    path, seen = "/proc/sys/net/ipv4/ip_forward", []
+    node.write(path, "0\n")
+    node.runner.on("apt-get", lambda *_call: seen.append(node.disk.read(path).strip()) or Result(0))
+    node.run(packages=[{"name": "docker-ce"}])
+    assert set(seen) == {"1"}
