@@ -95,7 +95,9 @@ def parse_show(text: str, booted: float) -> ServiceStatus:
 def needs_daemon_reload(desired: DesiredService, current: ServiceStatus, changed: Iterable[str]) -> bool:
     """Whether systemd has to reread the unit. It does not notice a drop-in in a new directory by itself."""
     drop_ins = [path for path in desired.restart_on if f"/{desired.name}.service.d/" in path]
-    return current.needs_daemon_reload or _is_newer(drop_ins, current.started_at, changed, file_times(desired))
+    # A service that stays stopped would remain older than its files in every run.
+    mtimes = file_times(desired) if current.running or desired.state == "started" else {}
+    return current.needs_daemon_reload or _is_newer(drop_ins, current.started_at, changed, mtimes)
 
 
 def actions(

@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import (
     DesiredService,
     ServiceStatus,
     actions,
+    needs_daemon_reload,
     parse_show,
 )
 
@@ -68,3 +71,15 @@ def test_missing_unit() -> None:
 )
 def test_verbs(wanted: DesiredService, seen: ServiceStatus, changed: list[str], mtime: float, verbs: list[str]) -> None:
     assert actions(wanted, seen, changed, {"/etc/x": mtime}) == verbs
+
+
+@pytest.mark.parametrize(("state", "expected"), [(None, False), ("started", True)])
+def test_an_old_drop_in_of_a_stopped_service_is_reloaded_only_for_a_start(
+    tmp_path: Path, state: str | None, expected: bool
+) -> None:
+    drop_in = tmp_path / "x.service.d" / "a.conf"
+    drop_in.parent.mkdir()
+    drop_in.touch()
+    desired, stopped = DesiredService("x", state, restart_on=[str(drop_in)]), ServiceStatus(exists=True)
+    assert needs_daemon_reload(desired, stopped, []) is expected
+    assert needs_daemon_reload(desired, stopped, [str(drop_in)])
