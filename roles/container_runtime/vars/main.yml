@@ -66,6 +66,7 @@ __container_runtime_settings:
     {{ __container_runtime_files
        + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
+  absent: [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network
   # Removes mirrors, a proxy and private registries that are no longer in the inventory.
   purge:
     - pattern: /etc/containerd/certs.d/*/hosts.toml

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import registry_mirrors
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import registry_mirrors, sandboxes
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
@@ -193,3 +193,7 @@ def test_users_without_the_timeline_read_the_summary_too(
     lines = render("handover", task["ansible.builtin.debug"]["msg"].strip("{} "), **given)
     assert lines[0] == "kubernetes 1.37.1 is running at 10.0.0.10:6443"
     assert lines[-1] == "kubectl --kubeconfig /k get nodes"
+
+
+def test_the_cni_bypass_of_a_killed_reset_is_removed() -> None:
+    assert render("container_runtime", "__container_runtime_settings.absent") == [sandboxes.BYPASS]
