@@ -39,7 +39,8 @@ class Firewalls:
     ) -> None:
         self._inventory, self._facts, self._first, self._node_ips = inventory, facts, first, node_ips
         self._hosts = {kind: set(hosts) for kind, hosts in ports.host_groups(inventory).items()}
-        self._flows = list(ports.flows(inventory))
+        cni_files = first.existing_setup.networks if first and first.existing_setup else ()
+        self._flows = list(ports.flows(inventory, next(iter(cni_files), "")))
         is_used = any(managed_firewalls(inventory, host, one) for host, one in facts.items())
         # A rule that looks obsolete may be for an address that this run could not determine.
         self._knows_all = facts.keys() >= set(inventory.hosts) and (first is None or bool(first.cluster_nodes))

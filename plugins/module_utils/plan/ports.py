@@ -74,9 +74,14 @@ def host_groups(inventory: Inventory) -> dict[str, tuple[str, ...]]:
     }
 
 
-def flows(inventory: Inventory) -> Iterator[Flow]:
-    """The flows that this cluster uses, with port variables resolved to numbers."""
+def flows(inventory: Inventory, cni_file: str = "") -> Iterator[Flow]:
+    """The flows that this cluster uses, with port variables resolved to numbers.
+
+    `cni_file` is the name of the CNI configuration in use. It identifies a plugin that the inventory does not name.
+    """
     plugin = inventory.text("kube_network_plugin")
+    if plugin in ("none", "manifests"):
+        plugin = next((name for name in ("flannel", "calico", "cilium") if name in cni_file), plugin)
     unused_ports: set[int | str] = set() if inventory.text("kube_api_vip") else {0}
     cilium = {4240, 8472, *([4244] if inventory.flag("kube_cilium_hubble") else [])}
     unused_ports |= {4240, 4244, 4789, 8472} - {"flannel": {8472}, "calico": {4789}, "cilium": cilium}.get(

@@ -96,3 +96,12 @@ def test_a_node_that_the_inventory_lacks_keeps_its_access() -> None:
         ]
     assert all("10.0.0.99" in sources for sources in allowed(made, "w1").values())
     assert selected(made, "quorum_firewall_prune") == set()
+
+
+def test_a_cni_plugin_that_is_no_longer_managed_keeps_its_port() -> None:
+    made = opened().set("kube_network_plugin", "none")
+    assert set(allowed(made, "w1")) == {8472, 10250}
+    assert selected(made, "quorum_firewall_prune") == set()
+    for host in made.inventory.nodes:
+        made.facts[host]["theirs"]["networks"] = ["10-antrea.conflist", "10-flannel.conflist"]
+    assert set(allowed(made, "w1")) == {10250}
