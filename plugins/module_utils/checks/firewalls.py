@@ -92,9 +92,9 @@ def _tool(name: str, chain: Chain) -> str:
     """The firewall tool that a base chain belongs to."""
     if " firewalld " in name:
         return "firewalld"
-    if not name.endswith(" filter INPUT"):
-        return "nft"
-    return "ufw" if " ufw" in str(chain) else "iptables"
+    if name.endswith((" filter INPUT", " filter FORWARD")) and " ufw" in str(chain):
+        return "ufw"
+    return "iptables" if name.endswith(" filter INPUT") else "nft"
 
 
 def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, source: str) -> str:
@@ -102,6 +102,8 @@ def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, sourc
     tool = _tool(chain, rules[chain])
     by_source = not packet.port or packet.interface == "cni0"
     command = _COMMANDS[tool][by_source] + (f"; {_NFT_ALLOW_REPLIES}" if packet.out and tool == "nft" else "")
+    if packet.out and tool == "ufw":
+        command = "ufw route allow from {source}; ufw route allow to {source}"
     ipv6_suffix = "6" if ":" in source else ""
     return command.format(
         port=packet.port, protocol=packet.protocol, source=source, chain=chain, ipv6_suffix=ipv6_suffix

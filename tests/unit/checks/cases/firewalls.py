@@ -24,6 +24,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.plan.test_firewall import 
 
 CLOSED = OWN.replace("@open", "443")
 PLAIN = "\n".join(line for line in UFW.splitlines() if "ufw" not in line)
+REJECTS_ROUTED = """
+add chain ip filter FORWARD { type filter hook forward priority 0; policy drop; }
+add rule ip filter FORWARD counter jump ufw-reject-forward
+add rule ip filter ufw-reject-forward counter reject
+"""
 
 
 def behind(rules: str, *hosts: str) -> Change:
@@ -62,6 +67,7 @@ WRONG = [
         "w1 firewall",
         "firewall-cmd --permanent --add-port=8472/udp; firewall-cmd --reload",
     ),
+    Case("E0850", behind(UFW + REJECTS_ROUTED, "w1"), "w1 firewall", "ufw route allow from 10.244.0.0/16"),
     Case("E0850", behind(PLAIN, "w1"), "w1 firewall", "iptables -I INPUT -p udp --dport 8472 -j ACCEPT"),
     Case("E0850", behind(CLOSED, "w1"), "w1 firewall", "nft insert rule inet filter input tcp dport 10250 accept"),
     Case(
@@ -99,6 +105,9 @@ RIGHT: dict[str, Callable[[], World]] = {
         world,
         value("kube_api_port", 7443),
         behind(ufw("tcp dport { 2379,2380,7443,10250 }", "udp dport 8472"), "cp1", "cp2"),
+    ),
+    "ufw that rejects routed traffic until it is opened": lambda: changed(
+        world, with_ufw, behind(UFW + REJECTS_ROUTED, "w1")
     ),
     "a closed firewall, allowed": lambda: changed(world, behind(UFW, "w1"), value("kube_allow_closed_ports", True)),
     "a load balancer that serves already": lambda: changed(
