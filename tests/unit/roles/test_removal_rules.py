@@ -138,7 +138,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
     for one, program in zip(asked, programs):
         assert [file["path"] for file in render("reset", one["unmanaged_patterns"].strip("{} "))] == one["absent"][:1]
         assert all(
-            path.startswith(f"/etc/{program}/")
+            path.startswith((f"/etc/{program}/", f"/usr/libexec/{program}/"))
             for path in one["absent"]
             if path not in (HOST_CHECKPOINT, PATCH_PROGRESS)
         )
