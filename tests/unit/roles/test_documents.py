@@ -21,7 +21,7 @@ def test_given_documents_are_used_only_if_they_have_the_kind_that_is_needed(
 ) -> None:
     monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ensure_link()))
     roles = ROOT / "roles"
-    files = [roles / "decisions/defaults/main.yml"]
+    files = [roles / "decisions/defaults/main.yml", roles / "decisions/vars/main.yml"]
     files += [roles / role / part / "main.yml" for role in ("control_plane", "worker") for part in ("defaults", "vars")]
     expected = [
         (CLUSTER, "__worker_join_documents[0].kind == 'JoinConfiguration'"),

@@ -49,7 +49,7 @@ WRONG = [
         RUNS_DOCKER,
         "w1 feature gate",
         "ExtendWebSocketsToKubelet",
-        lambda: upgrading("1.36.4", "1.35.4"),
+        lambda: upgrading("1.36.8", "1.35.4"),
         fix="the advice applies after the upgrade",
     ),
 ]
