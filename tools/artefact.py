@@ -55,6 +55,7 @@ def build() -> Path:
     """Return the path of a freshly built tarball."""
     out = BUILD / "artefact"
     shutil.rmtree(out, ignore_errors=True)
+    BUILD.mkdir(exist_ok=True)
     run("ansible-galaxy", "collection", "build", "--output-path", str(out), str(ROOT))
     return next(out.glob("quorum-kubernetes-*.tar.gz"))
 
