@@ -274,7 +274,10 @@ def observe(
 
 
 class Poller:
-    """Observes the cluster for `wait_until`, and moves at most one CoreDNS pod to spread the replicas."""
+    """Observes the cluster for `wait_until`, and moves a CoreDNS pod to spread the replicas.
+
+    While nodes are starting, the replacement may return to the same node. Such a move is repeated once, at the end.
+    """
 
     def __init__(self, kubectl: Kubectl, required: Requirements, observe: Callable[[], Observation]) -> None:
         self._kubectl = kubectl
@@ -283,6 +286,7 @@ class Poller:
         self._probed: set[str] = set()
         self._started = time.monotonic()
         self.moved: str | None = None
+        self._moved_early = False
 
     def poll(self) -> Observation:
         """Observe once, and move or probe CoreDNS pods as needed."""
@@ -292,11 +296,13 @@ class Poller:
             raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
         self._require_cloud_controller(state)
         unready_pods = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
-        name = health.pod_to_move(state) if self._required.spread and not self.moved else None
+        is_healthy = not self.missing(state)
+        may_move = not self.moved or (self._moved_early and is_healthy)
+        name = health.pod_to_move(state) if self._required.spread and may_move else None
         if name:
             # An unready pod has no clients, so it needs no grace period.
             self._kubectl.delete("pod", [name], "kube-system", now=unready_pods.pop(name, None) is not None)
-            self.moved = name
+            self.moved, self._moved_early = name, not is_healthy
         for pod in unready_pods.values() if self._required.coredns else ():
             if pods.node_name(pod) not in state.down:
                 self._request_probe(pod)

@@ -173,6 +173,17 @@ def test_a_replica_is_moved_once_and_awaited() -> None:
     assert plugin.moved == "q" and len(runner.calls) == 1
 
 
+def test_a_move_that_failed_while_nodes_were_starting_is_repeated_once_they_are_healthy() -> None:
+    observations = [
+        health.Observation({}, (node("a"), node("b"), coredns(available), pod("p", "a"), pod(name, "a")))
+        for name, available in (("q", 0), ("r", 0), ("r", 2), ("s", 2))
+    ]
+    required = health.Requirements(coredns=True, spread=True)
+    plugin = kube_health.Poller(kubectl_of(FakeRunner().on("delete pod")), required, lambda: observations.pop(0))
+    polls = [(bool(plugin.missing(plugin.poll())), plugin.moved) for _poll in range(4)]
+    assert polls == [(True, "q"), (True, "q"), (True, "r"), (False, "r")]
+
+
 def test_api_ready_fails_without_a_local_api_server(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match=r"E2210"):
         check_health(tmp_path, FakeRunner(), api_ready=True)
