@@ -14,7 +14,7 @@ scenario:
     - converge
     - side_effect
     - idempotence
-    - verify ../../tests/clusters/rotate/intermediate
     - verify
+    - verify ../../tests/clusters/rotate/intermediate
     - verify ../../tests/clusters/addons
     - destroy
