@@ -50,7 +50,8 @@ options:
   spread_coredns:
     description:
       - Whether to move a CoreDNS replica if all replicas run on one node and another node is schedulable. The module
-        deletes one pod, and never the last one that is ready. With O(coredns) it waits for the new pod.
+        deletes one pod, at most twice, and never the last one that is ready.
+        With O(coredns) it waits for the new pod.
     type: bool
     default: false
   cloud_timeout:
