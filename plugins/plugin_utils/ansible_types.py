@@ -15,6 +15,9 @@ class HostVars(Protocol):
 
     _inventory: InventoryManager  # private: callers must handle AttributeError
 
+    def __getitem__(self, host: str) -> Mapping[str, object]:
+        """All variables of a host, with templates rendered."""
+
     def raw_get(self, host: str) -> Mapping[str, Any]:
         """All variables of a host, including registered results. Templates are not rendered."""
 

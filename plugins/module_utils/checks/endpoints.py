@@ -196,6 +196,14 @@ def _is_valid_san(name: str) -> bool:
     return is_host(base_name.lower()) and (base_name == name or parse_address(base_name) is None)
 
 
+def check_api_on_localhost(inventory: Inventory) -> Iterator[Finding]:
+    """Check that workers run haproxy if they are to serve the API on localhost."""
+    name = "kube_api_on_localhost"
+    if inventory.flag(name) and (inventory.load_balancers or inventory.text("kube_api_endpoint")):
+        problem = "cannot be combined with kube_api_endpoint or the group load_balancer"
+        yield about(inventory, "E1325", name, problem, "point your CNI plugin at another endpoint, then remove it")
+
+
 RULES = (
     Rule("E0401", check_endpoint_syntax),
     Rule("E0403", check_ports),
@@ -205,4 +213,5 @@ RULES = (
     Rule("E0407", check_single_point_of_failure),
     Rule("W0414", check_endpoint_matches_vip),
     Rule("E0413", check_extra_sans),
+    Rule("E1325", check_api_on_localhost),
 )

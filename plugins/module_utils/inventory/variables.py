@@ -304,6 +304,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             only_with="local_haproxy",
         ),
         Variable(
+            "kube_api_on_localhost",
+            "bool",
+            False,
+            "Serve the API on workers at 127.0.0.1 and `kube_api_port` too, as [kubespray](kubespray.md) does.",
+        ),
+        Variable(
             "kube_confirm_endpoint",
             "str",
             "",

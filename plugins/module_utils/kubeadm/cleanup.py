@@ -62,6 +62,7 @@ FILES = (
     charts.CACHE_DIR,
     core_paths.HOST_CHECKPOINT,
     core_paths.PATCH_PROGRESS,
+    core_paths.ADOPTION_UNFINISHED,
     SAVED_PKI,
 )
 CNI_DIRECTORY = sandboxes.CNI_DIRECTORY

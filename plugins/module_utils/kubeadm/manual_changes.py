@@ -268,7 +268,7 @@ def _config_entries(
         yield drift.ARGUMENTS, "name", arguments
     mounts = [drift.parse_mount(one) for one in manual if not needs_patch(name, one)]
     volumes: list[Document] = [
-        {"name": _volume_name(one.path), "hostPath": one.host_path, "mountPath": one.path, "readOnly": one.read_only}
+        {"name": volume_name(one.path), "hostPath": one.host_path, "mountPath": one.path, "readOnly": one.read_only}
         for one in mounts
         if one
     ]
@@ -276,7 +276,7 @@ def _config_entries(
         yield drift.VOLUMES, "mountPath", volumes
 
 
-def _volume_name(path: str) -> str:
+def volume_name(path: str) -> str:
     """Derive a volume name from a path. A volume replaces one of kubeadm's only if it has the same name."""
     kubeadm_volumes = {paths.PKI: "k8s-certs", "/etc/ssl/certs": "ca-certs", _FLEX_VOLUMES: "flexvolume-dir"}
     kubeadm_volumes.update(dict.fromkeys(paths.CONTROL_PLANE_CONFS, "kubeconfig"))

@@ -165,7 +165,7 @@ class Host:
         elif part in kubeconfigs.FILES:
             self._update_kubeconfig(part, desired)
         elif part in drift.CONFIG_MAP_KEYS:
-            self._run_phase(UPLOAD_PHASES[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
+            self.run_phase(UPLOAD_PHASES[part], desired, f"--kubeconfig={paths.ADMIN_CONF}")
         elif part == drift.CERTIFICATE:
             self._reissue_certificate(desired)
             pending, fix = partial(self._missing_sans, desired), "read the API server's log on this host"
@@ -187,16 +187,21 @@ class Host:
         with self._transaction(name, paths.manifest(name)):
             self._replace_manifest(name, partial(self._journal.write, paths.manifest(name), text))
 
-    def try_kubelet(self, desired: Configuration) -> None:
-        """Try a kubelet configuration on this node only, before it is stored in the cluster for all nodes.
+    def manifest(self, name: str, desired: Configuration) -> str:
+        """The static pod manifest that kubeadm would write."""
+        return self._dry_run(POD_PHASES[name], f"{name}.yaml", desired)
 
-        A dry run of `kubeadm init` generates the file. It uses an empty PKI directory, because workers have no CA key.
-        """
+    def kubelet_file(self, desired: Configuration) -> str:
+        """The kubelet's file from a dry run of `kubeadm init`, with an empty PKI because workers have no CA key."""
         scratch = self._disk.path(SCRATCH)
         scratch_config = replace(desired, cluster={**desired.cluster, "certificatesDir": scratch}, proxy={})
         scratch_config = replace(scratch_config, kubelet=drift.node_kubelet(desired))
         # The patch on disk still has the node's previous settings.
-        text = self._dry_run(["kubelet-start"], "config.yaml", scratch_config, patched=False)
+        return self._dry_run(["kubelet-start"], "config.yaml", scratch_config, patched=False)
+
+    def try_kubelet(self, desired: Configuration) -> None:
+        """Try a kubelet configuration on this node only, before it is stored in the cluster for all nodes."""
+        text = self.kubelet_file(desired)
         self._update_kubelet(drift.KUBELET, [["cp", self._command.config_path, paths.KUBELET_CONFIG]], text)
         kubelet_patch.write(self._disk, desired.kubelet_patch)
 
@@ -234,7 +239,7 @@ class Host:
             data_guard.protect(self._disk)
             # protect() changes the kubelet's unit. Without a reload, the next run would report a pending change.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
-        generated = self._dry_run(POD_PHASES[name], f"{name}.yaml", desired)
+        generated = self.manifest(name, desired)
         previous = self._disk.read(paths.manifest(name))
         if name == drift.ETCD:
             actual, new = map(data_guard.wal_directory, (previous, generated))
@@ -244,7 +249,7 @@ class Host:
         self._journal.record(name, [*applied, *settings])
         try:
             with self._transaction(name, paths.manifest(name), files):
-                self._replace_manifest(name, lambda: self._run_phase(POD_PHASES[name], desired))
+                self._replace_manifest(name, lambda: self.run_phase(POD_PHASES[name], desired))
         except QuorumError:
             if name not in self._journal.unverified():
                 self._journal.record(name, applied)
@@ -395,7 +400,7 @@ class Host:
         prepare = [["trap", shlex.join(remove), "EXIT"], remove, ["mkdir", "-p", "-m", "700", scratch]]
         self._run_script([*prepare, *steps], config)
 
-    def _run_phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
+    def run_phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
         self._run(argv, self._config_text(desired))
 

@@ -10,4 +10,5 @@ container_runtime_registries: >-
   {{ {} if 'kube_registries' in (kube_own_variables.replace(',', ' ').split() if kube_own_variables is string else kube_own_variables)
   else kube_registries }}
 container_runtime_config: "{{ kube_containerd_config }}"
+container_runtime_files: []
 container_runtime_runtimes: "{{ quorum_host.runtimes | default({}) }}"

@@ -33,6 +33,11 @@ argument_specs:
       container_runtime_config:
         type: dict
         description: Additional containerd settings, which override the defaults.
+      container_runtime_files:
+        type: list
+        elements: dict
+        default: []
+        description: Files for containerd, such as a base runtime spec, each with C(path) and C(content). A change restarts it.
       container_runtime_runtimes:
         type: dict
         default: {}

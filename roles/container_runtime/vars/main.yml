@@ -63,7 +63,7 @@ __container_runtime_proxy_files:
       EnvironmentFile=-/etc/containerd/proxy.env
 __container_runtime_settings:
   files: >-
-    {{ __container_runtime_files
+    {{ container_runtime_files + __container_runtime_files
        + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
   absent: [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network
@@ -81,7 +81,9 @@ __container_runtime_settings:
     - name: containerd
       state: started
       enabled: true
-      restart_on: [/etc/containerd/config.toml, /etc/containerd/proxy.env, /etc/systemd/system/containerd.service.d/proxy.conf]
+      restart_on: >-
+        {{ ['/etc/containerd/config.toml', '/etc/containerd/proxy.env', '/etc/systemd/system/containerd.service.d/proxy.conf']
+           + container_runtime_files | map(attribute='path') | list }}
     - name: kubelet
       enabled: true
       state: "{{ 'started' if container_runtime_is_node | bool else omit }}"

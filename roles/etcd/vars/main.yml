@@ -77,6 +77,6 @@ __etcd_member_files:
     content: "{{ __etcd_certificates.client | default('') }}"
   - path: /etc/etcd/etcd.env
     content: "{{ lookup('ansible.builtin.template', 'etcd.env.j2') }}"
-  - path: /etc/systemd/system/etcd.service
+  - path: "{{ __etcd_unit_path | default('/etc/systemd/system/etcd.service') }}"
     content: "{{ lookup('ansible.builtin.template', 'etcd.service.j2') }}"
 __etcd_files: "{{ __etcd_common_files + (__etcd_member_files if etcd_is_member | bool else __etcd_client_files) }}"

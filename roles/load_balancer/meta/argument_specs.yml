@@ -23,6 +23,9 @@ argument_specs:
       load_balancer_port:
         type: int
         description: Port on which haproxy listens.
+      load_balancer_localhost_port:
+        type: int
+        description: Additional port for the API on 127.0.0.1, or 0.
       load_balancer_stats_port:
         type: int
         default: 8404

@@ -18,6 +18,7 @@ MODULE_UTILS = ROOT / "plugins" / "module_utils"
 
 #: Lowest first.
 LAYERS = ("core", "host", "etcd", "api", "kubeadm", "rotation", "facts", "inventory", "plan", "checks", "conditions")
+LAYERS += ("adoption",)
 
 TESTS = ROOT / "tests" / "unit"
 TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {

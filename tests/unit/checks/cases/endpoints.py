@@ -12,6 +12,14 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import ipv6, 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world
 
 WRONG = [
+    Case(
+        "E1325",
+        value("kube_api_on_localhost", True),
+        "kube_api_on_localhost",
+        "load_balancer",
+        behind_a_vip,
+        fix=unset("kube_api_on_localhost"),
+    ),
     Case("E0401", value("kube_api_endpoint", "api.example.com"), "kube_api_endpoint", "form host:port"),
     Case("E0401", value("kube_api_endpoint", "https://api.example.com:6443"), "kube_api_endpoint", "scheme"),
     Case("E0401", value("kube_api_endpoint", "fd00::1:6443"), "kube_api_endpoint", "[address]:port"),

@@ -1,0 +1,169 @@
+---
+# Take over a running cluster that kubespray built:
+#   ansible-playbook -i KUBESPRAY_INVENTORY quorum.kubernetes.adopt --check     writes a new inventory
+#   ansible-playbook -i NEW_INVENTORY quorum.kubernetes.adopt
+# If it is interrupted, run it again. It resumes where it stopped.
+
+- name: Validate the inventory
+  ansible.builtin.import_playbook: steps/inventory.yml
+  vars:
+    __operation: "{{ 'adopt' if adopt_inventory | default(false) else 'check' }}"
+    __warnings: false  # cluster.yml prints them
+
+- name: Inspect the cluster
+  hosts: ~^(kube_control_plane|kube_node|etcd)$
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: quorum.kubernetes.adopt
+
+- name: Recover from an interrupted run
+  hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars:
+    preflight_control_planes: "{{ groups['kube_control_plane'] }}"
+  tasks:
+    - name: Acquire the lock and roll back an unfinished step
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: recover
+
+- name: Gather facts and plan
+  ansible.builtin.import_playbook: steps/hosts.yml
+  vars:
+    __purpose: maintain
+  when: "'quorum_adopt_unfinished' in groups"
+
+- name: Back up the cluster
+  ansible.builtin.import_playbook: steps/backup.yml
+  vars:
+    __skip_backup: "{{ 'quorum_adopt_backup' not in groups }}"
+
+- name: Download packages and images
+  hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Prepare the host
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: prepare
+
+# One worker goes first, then each control plane, then the other workers in batches. A node that fails is rolled back.
+- name: Switch the nodes to packages
+  hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: "{{ [1] * __one_by_one | length + [__batch] }}"
+  vars:
+    __one_by_one: "{{ groups['quorum_adopt_one_by_one'] | default([]) }}"
+    __batch: &batch "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+  tasks:
+    - name: Switch the node
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: node
+
+- name: Leave etcd alone if a host became unreachable
+  ansible.builtin.import_playbook: steps/require_reachable.yml
+  vars:
+    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+
+- name: Prepare external etcd
+  hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_adopt_etcd' in groups and groups['etcd'] | default([]) else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Issue the certificates
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: external_etcd
+
+# One at a time: the other members must be healthy. Meanwhile each API server still uses all of them.
+- name: Take over etcd
+  hosts: "{{ groups['quorum_adopt_etcd'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: 1
+  tasks:
+    - name: Restart the member
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: etcd
+
+# One at a time: another API server must be ready.
+- name: Take over the control planes
+  hosts: "{{ groups['quorum_adopt_control_planes'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: 1
+  tasks:
+    - name: Regenerate the static pods
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: control_plane
+
+- name: Keep kubespray's configuration if a host became unreachable
+  ansible.builtin.import_playbook: steps/require_reachable.yml
+  vars:
+    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+
+- name: Store the new configuration
+  hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Replace kubeadm's ConfigMaps
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: store
+
+- name: Apply the inventory and move the API endpoint
+  ansible.builtin.import_playbook: cluster.yml
+  vars:
+    __load_balancer_localhost_in_use: "{{ 'quorum_adopt_proxy' in group_names }}"
+  when: "'quorum_adopt_hosts' in groups"
+
+- name: Keep nginx-proxy if a host became unreachable
+  ansible.builtin.import_playbook: steps/require_reachable.yml
+  vars:
+    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+
+# In batches, because a worker has no API on localhost for a few seconds.
+- name: Replace nginx-proxy
+  hosts: "{{ groups['quorum_adopt_proxy'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: *batch
+  tasks:
+    - name: Hand its port over to haproxy
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: proxy
+
+# The first backup has kubespray's configuration, which does not fit the hosts any more.
+- name: Back up the adopted cluster
+  ansible.builtin.import_playbook: steps/backup.yml
+  vars:
+    __skip_backup: "{{ 'quorum_adopt_hosts' not in groups }}"
+
+- name: Clean up
+  hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Delete what is left of kubespray
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: clean

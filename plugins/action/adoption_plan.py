@@ -1,0 +1,128 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks and describes the cluster that `adoption_info` has surveyed. Does not connect to any host."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import replace
+from datetime import date
+from typing import ClassVar
+
+import tomllib
+import yaml
+
+from ..module_utils.adoption import layout, obstacles
+from ..module_utils.adoption import report as adoption_report
+from ..module_utils.adoption.cluster import Cluster
+from ..module_utils.adoption.description import Description, describe
+from ..module_utils.adoption.survey import Survey
+from ..module_utils.checks import report
+from ..module_utils.checks.context import BUILD
+from ..module_utils.checks.findings import Finding, in_order
+from ..module_utils.core.addresses import etcd_client_url
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result
+from ..module_utils.facts import records
+from ..module_utils.inventory.model import Inventory
+from ..module_utils.inventory.reading import inventory_of
+from ..module_utils.kubeadm.sans import api_server_sans
+from ..module_utils.plan import documents
+from ..plugin_utils import adopted_inventory, output
+from ..plugin_utils.ansible_types import TaskVars
+from ..plugin_utils.controller_action import ControllerAction, read_inventory, registered
+
+_REGISTERED = "__adopt_survey"
+_GROUPS = ("kube_control_plane", "kube_node", "etcd")
+
+
+class ActionModule(ControllerAction):
+    ARGUMENT_SPEC: ClassVar = {
+        "directory": {"type": "path", "required": True},
+        "described": {"type": "bool", "default": False},
+        "allow_changes": {"type": "list", "elements": "str", "default": []},
+    }
+
+    def execute(self, task_vars: TaskVars) -> Result:
+        surveys = dict(registered(task_vars, _REGISTERED, "survey"))
+        names = dict.fromkeys(str(host) for group in _GROUPS for host in task_vars["groups"].get(group, ()))
+        if missing := [_not_surveyed(task_vars, name) for name in names if name not in surveys]:
+            return _failure(missing)
+        cluster = Cluster({name: parsed(records.from_json(Survey, surveys[name])) for name in names})
+        if not cluster.has_work:
+            return {"changed": False, "lines": ["No host is managed by kubespray. There is nothing to adopt."]}
+        found = list(obstacles.of_hosts(cluster)) or (obstacles.of_cluster(cluster) if cluster.is_untouched else [])
+        if found:
+            return _failure(found)
+        if self.arguments["described"]:
+            return self._plan(cluster, read_inventory(self, task_vars))
+        if not (self._task.check_mode and cluster.is_untouched):
+            fix = "use the inventory that adopt.yml --check writes"
+            return _failure([Finding("E1324", "inventory", "", "was not written by adopt.yml", fix)])
+        try:
+            return self._write(cluster, describe(cluster), task_vars)
+        except QuorumError as error:
+            return {"failed": True, "msg": str(error), "code": error.code}
+
+    def _write(self, cluster: Cluster, description: Description, task_vars: TaskVars) -> Result:
+        """The inventory is written even if it has errors, so that the user can correct them there."""
+        directory, hostvars = self.arguments["directory"], task_vars["hostvars"]
+        connections = {
+            host: {
+                name: hostvars[host][name] for name in filter(adopted_inventory.CONNECTION.fullmatch, hostvars[host])
+            }
+            for host in cluster.hosts
+        }
+        adopted_inventory.write(directory, adopted_inventory.render(description, connections))
+        checked = report.check_inventory(description.raw(), date.today(), BUILD)
+        lines = [
+            *adoption_report.changes(cluster),
+            *adoption_report.notes(cluster),
+            f"Review {directory}, then run: ansible-playbook -i {directory}/hosts.yml quorum.kubernetes.adopt",
+        ]
+        return {**output.report_findings(checked, f"the inventory that was written to {directory}"), "lines": lines}
+
+    def _plan(self, cluster: Cluster, inventory: Inventory) -> Result:
+        if cluster.version not in ("", inventory.text("kube_version").lstrip("v")):
+            fix = f"set it to '{cluster.version}', and upgrade after the adoption"
+            return _failure([Finding("E1324", "kube_version", "", "is not the cluster's version", fix)])
+        if cluster.is_untouched:
+            described = inventory_of(describe(cluster).raw(), date.today())
+            if found := list(obstacles.of_inventory(inventory, described, self.arguments["allow_changes"])):
+                return _failure(found)
+        etcd = [etcd_client_url(inventory.declared_addresses(host)[0]) for host in inventory.etcd_hosts]
+        sans = api_server_sans([], extra=inventory.strings("kube_cert_extra_sans"))
+        plan = {
+            "groups": cluster.groups(),
+            "documents": documents.existing_cluster_documents(documents.settings(inventory, "", sans, etcd)),
+            "containerd": {
+                name: f"{host.containerd_version}-*"
+                for name, host in cluster.nodes.items()
+                if not inventory.has(name, "kube_containerd_version")
+            },
+            "etcd": {name: host.etcd_version for name, host in cluster.hosts.items()},
+            "notes": adoption_report.notes(cluster),
+        }
+        return {"changed": self._task.check_mode, "lines": adoption_report.changes(cluster), "plan": plan}
+
+
+def parsed(survey: Survey) -> Survey:
+    """Add the files in YAML and TOML, for which hosts have no parser. Malformed ones are left out."""
+    found = {}
+    for path, text in survey.texts.items():
+        with contextlib.suppress(ValueError, TypeError, yaml.YAMLError):
+            if path == layout.KUBELET_CONFIG:
+                found[path] = dict(yaml.safe_load(text))
+            elif path.endswith(".toml"):
+                found[path] = tomllib.loads(text)
+    return replace(survey, documents=found)
+
+
+def _not_surveyed(task_vars: TaskVars, host: str) -> Finding:
+    result = task_vars["hostvars"].raw_get(host).get(_REGISTERED) or {}
+    problem = f"was not inspected: {result.get('msg') or 'it is not part of this run'}"
+    return Finding("E1320", "", "", problem, "make all hosts reachable, and do not use --limit", host)
+
+
+def _failure(findings: list[Finding]) -> Result:
+    return output.report_findings(report.Report(tuple(in_order(findings)), ()), "the cluster to adopt")

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Tells the user what the adoption changes on each host, and what it leaves to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..core import log_lines
+from . import layout, node_settings
+from .cluster import Cluster
+
+
+def changes(cluster: Cluster) -> list[str]:
+    """One line for each kind of change, with the hosts that still need it."""
+    groups = cluster.groups()
+    stacked = [name for name in groups["etcd"] if name in cluster.control_planes]
+    steps = {
+        "packages replace the binaries; containerd and the kubelet restart, and pods keep running": [
+            *groups["one_by_one"],
+            *groups["in_batches"],
+        ],
+        "etcd restarts as a static pod, on the same data": stacked,
+        "etcd restarts with a new unit and certificates, on the same data": [] if stacked else groups["etcd"],
+        "the API server, controller manager and scheduler restart": groups["control_planes"],
+        "kubeconfigs and kube-proxy move to the inventory's API endpoint": list(cluster.nodes),
+        "nginx-proxy is removed": groups["proxy"],
+        "kubespray's etcd certificates, scripts and timer are deleted": groups["hosts"],
+    }
+    return [f"{', '.join(hosts)}: {step}" for step, hosts in steps.items() if hosts]
+
+
+def notes(cluster: Cluster) -> list[str]:
+    """What stays kubespray's, and what the inventory cannot express."""
+    workloads = ", ".join(name for name in cluster.api.workloads if name != "kube-proxy")
+    return [
+        *([f"These stay as they are, and you upgrade them (docs/kubespray.md): {workloads}"] if workloads else []),
+        *dict.fromkeys(map(log_lines.printable, _not_on_new_nodes(cluster))),
+        "kubespray issued etcd keys for 100 years. After the adoption, run rotate.yml -e kube_rotate=etcd-ca",
+    ]
+
+
+def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
+    for host in cluster.nodes.values():
+        if layout.NODE not in host.pending:
+            continue
+        if names := [name for name, urls in node_settings.mirrors(host).items() if not urls]:
+            yield f"New nodes need kube_registry_mirrors or kube_registries for {', '.join(names)}"
+        if f"{layout.CONTAINERD_UNIT}.d/http-proxy.conf" in host.texts:
+            yield "containerd uses an HTTP proxy. Set kube_http_proxy and kube_no_proxy"
+        if layout.drop_in(host.texts.get(layout.KUBELET_UNIT, "")):
+            yield f"New nodes need a copy of {layout.drop_in_path(layout.KUBELET_UNIT)} from an adopted one"
+        if host.running and any(host.running.patched.values()):
+            yield "New control planes need a copy of your patches in /etc/kubernetes/patches"

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# Documentation only: the action plugin of the same name runs on the controller.
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: adoption_plan
+short_description: Describe a kubespray cluster, and plan its adoption
+version_added: 0.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Fails if the cluster cannot be adopted, with one line for each reason.
+  - In check mode and without O(described), writes an inventory that describes the cluster.
+  - Reads the result of M(quorum.kubernetes.adoption_info), which each host must have registered as C(__adopt_survey).
+extends_documentation_fragment:
+  - quorum.kubernetes.on_controller
+options:
+  directory:
+    description: Directory on the controller for the new inventory. No file in it is overwritten.
+    type: path
+    required: true
+  described:
+    description: Whether the current inventory is one that this module wrote.
+    type: bool
+    default: false
+  allow_changes:
+    description: Variables that may differ from what the cluster runs with.
+    type: list
+    elements: str
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Write the inventory of the cluster
+  quorum.kubernetes.adoption_plan:
+    directory: /srv/inventory/production
+  check_mode: true
+  run_once: true
+"""
+
+RETURN = r"""
+lines:
+  description: What will change on which hosts.
+  returned: success
+  type: list
+  elements: str
+plan:
+  description: The remaining work.
+  returned: with O(described), unless the cluster is adopted already
+  type: dict
+  contains:
+    groups: {type: dict, description: "The hosts of each step, in rollout order."}
+    documents: {type: list, elements: dict, description: "kubeadm's new configuration, without the endpoint."}
+    containerd: {type: dict, description: "The package version that matches each node's containerd."}
+    etcd: {type: dict, description: "The version of kubespray's etcd on each host, or an empty string."}
+    notes: {type: list, elements: str, description: "What is left to the administrator."}
+"""

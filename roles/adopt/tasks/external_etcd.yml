@@ -1,0 +1,14 @@
+---
+- name: External etcd | Copy kubespray's CA
+  quorum.kubernetes.adoption_step:
+    step: etcd_ca
+    signs: "{{ inventory_hostname == quorum_plan.etcd.members | map(attribute='host') | min }}"
+    timeout: "{{ adopt_timeout }}"
+
+- name: External etcd | Issue certificates, and write the configuration beside kubespray's
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.etcd
+    tasks_from: "{{ item }}"
+  loop: [certificates, configure]
+  vars:
+    __etcd_unit_path: /var/lib/quorum/adoption/etcd.service

@@ -1,0 +1,25 @@
+# The kubelet and kube-proxy have left nginx-proxy by now.
+---
+- name: Proxy | Replace nginx-proxy
+  block:
+    - name: Proxy | Stop nginx-proxy
+      quorum.kubernetes.adoption_step:
+        step: stop_proxy
+        timeout: "{{ adopt_timeout }}"
+
+    - name: Proxy | Let haproxy listen on its port
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.load_balancer
+        rolespec_validate: false
+      when: kube_api_on_localhost | bool
+
+    - name: Proxy | Verify the port
+      quorum.kubernetes.adoption_step:
+        step: finish_proxy
+        port: "{{ kube_api_port if kube_api_on_localhost | bool else 0 }}"
+        timeout: "{{ adopt_timeout }}"
+  always:
+    - name: Proxy | Start nginx-proxy again if that failed
+      quorum.kubernetes.adoption_step:
+        step: recover
+        timeout: "{{ adopt_timeout }}"
