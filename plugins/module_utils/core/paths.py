@@ -42,6 +42,7 @@ RENEWAL_UNIT = "quorum-renew-certs"
 RENEWAL_TIMER = f"/etc/systemd/system/{RENEWAL_UNIT}.timer"
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 PATCH_PROGRESS = "/var/lib/quorum/patch-progress.json"
+ADOPTION_UNFINISHED = "/var/lib/quorum/adoption/unfinished"
 JOIN_HOOK_PENDING = "/var/lib/quorum-after-join.pending"
 
 API_SERVER = "kube-apiserver"

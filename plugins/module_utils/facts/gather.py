@@ -27,6 +27,7 @@ from ..host import (
     firewall,
     haproxy,
     images,
+    kubespray,
     network,
     os_family,
     packet_filter,
@@ -113,6 +114,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
         facts = HostFacts(
             hostname=socket.gethostname(),
             join_hook_pending=disk.exists(paths.JOIN_HOOK_PENDING),
+            kubespray=kubespray.state(disk),
             epoch=time.time(),
             failed=probe.failed,
             machine=probe("machine", lambda: system.machine(disk)),

@@ -195,6 +195,7 @@ class HostFacts(KubeadmState):
     asked: float = 0.0  # the controller's clock when it started the module, 0 if unknown
     waited: bool = False  # the module waited for a running kubeadm, so these facts are newer than those of other hosts
     join_hook_pending: bool = False
+    kubespray: str = ""  # see `kubespray.state`
     failed: Mapping[str, str] = field(default_factory=dict)
     machine: Machine | Unknown = NOT_REPORTED
     os: OperatingSystem | Unknown = NOT_REPORTED

@@ -77,6 +77,16 @@ def with_texts(content: bytes, texts: Mapping[str, str]) -> bytes:
     return buffer.getvalue()
 
 
+def owned_by_root(content: bytes) -> bytes:
+    """A copy of an archive in which root owns every entry."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=io.BytesIO(content)) as original, tarfile.open(fileobj=buffer, mode="w") as archive:
+        for member in original:
+            member.uid, member.gid, member.uname, member.gname, member.pax_headers = 0, 0, "root", "root", {}
+            archive.addfile(member, original.extractfile(member))
+    return buffer.getvalue()
+
+
 def names(content: bytes) -> list[str]:
     """The names in an archive."""
     with tarfile.open(fileobj=io.BytesIO(content), mode="r") as archive:

@@ -14,7 +14,7 @@ from ..core.runner import Runner
 from ..etcd import backups, encryption
 from ..etcd.data_directory import is_inside
 from ..host import files as host_files
-from ..host import sealed
+from ..host import kubespray, sealed
 from .control_plane_files import parse_index
 
 
@@ -24,7 +24,7 @@ def encryption_config_path(runner: Runner, manifest_path: str) -> str:
     path = encryption.host_path(Kubectl(runner).yaml_to_json([manifest])[0]) if encryption.FLAG in manifest else ""
     if path:
         encryption.require_file(path)
-    return path
+    return kubespray.in_pki(Disk(), path)
 
 
 def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes, list[str]]:
@@ -42,7 +42,20 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
     archives = {backups.OTHER_HOSTS + host: archive for host, archive in other_hosts.items()}
     warnings = [f"the backup lacks managed files: {one}. Run cluster.yml, then back up again" for one in problems]
     # A rotation's directory has keys that are not in use. Its name alone tells a restore that the CAs are bundles.
-    return sealed.pack([*directories, *elsewhere], archives, emptied=[paths.ROTATION]), warnings
+    secrets = sealed.pack([*directories, *elsewhere], archives, emptied=[paths.ROTATION])
+    if kubespray.state(Disk()):
+        secrets = _in_kubeadm_layout(secrets)
+        if not other_hosts and not sealed.read_text(secrets, f"{paths.STACKED_ETCD_PKI}/ca.key".lstrip("/")):
+            warnings.append(
+                "the backup lacks the key of etcd's CA. List etcd's own hosts in the group etcd, and run again"
+            )
+    return secrets, warnings
+
+
+def _in_kubeadm_layout(secrets: bytes) -> bytes:
+    """Add kubespray's etcd CA as that of stacked etcd. Its user kube is dropped: a new host may reuse that UID."""
+    etcd_ca = kubespray.etcd_ca(Disk(), paths.STACKED_ETCD_PKI)
+    return sealed.owned_by_root(sealed.with_texts(secrets, {path.lstrip("/"): text for path, text in etcd_ca.items()}))
 
 
 def managed_files(secrets: bytes) -> list[str]:

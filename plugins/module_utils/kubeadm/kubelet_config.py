@@ -11,8 +11,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from ..core import paths
 from ..core.disk import Disk
+from ..host import kubespray
 
 _SCALAR = re.compile(r"^(\w+):[ \t]*[\"']?([^\s\"']+)", re.MULTILINE)
 _CLUSTER_DNS = re.compile(r"^clusterDNS:\n- [\"']?([\w.:]+)", re.MULTILINE)
@@ -60,6 +60,6 @@ def parse(text: str) -> KubeletConfig:
     )
 
 
-def read(disk: Disk, path: str = paths.KUBELET_CONFIG) -> KubeletConfig:
-    """Read this host's file; all defaults if it does not exist."""
-    return parse(disk.read(path))
+def read(disk: Disk, path: str = "") -> KubeletConfig:
+    """Read a file, by default the one that the kubelet uses; all defaults if it does not exist."""
+    return parse(disk.read(path or kubespray.kubelet_config_path(disk)))

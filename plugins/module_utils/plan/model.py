@@ -118,6 +118,13 @@ class Handover(TypedDict, total=False):
     changed: list[str]  # Nodes that this run reconfigures, which must then send a new heartbeat.
 
 
+class Kubespray(TypedDict, total=False):
+    """What a backup needs to know about a cluster that kubespray manages."""
+
+    cluster_name: str  # The name in the inventory, or else in the cluster.
+    etcdutl_version: str  # The version to install if the host has no usable etcdutl.
+
+
 class Repair(TypedDict):
     """Options of kubeadm_repair."""
 
@@ -254,6 +261,8 @@ class Plan(TypedDict):
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
+    has_pod_network: bool  # Whether a known CNI plugin runs as a DaemonSet, and all nodes are Ready.
+    kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.
     manifests: list[str]  # Paths of the user's manifests on the controller.
     cloud_provider: bool  # Whether a cloud-controller-manager must initialize the nodes.
