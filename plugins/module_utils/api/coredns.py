@@ -20,6 +20,7 @@ from . import apply, corefile, dns_budget, eviction
 from .dns_budget import NAMESPACE
 from .health import COREDNS
 from .kubectl import Kubectl
+from .objects import has_other_manager
 from .schema import Pod, PodDisruptionBudget, Resources, Workload
 
 RECORD = "quorum-dns"
@@ -135,7 +136,7 @@ def read(kubectl: Kubectl) -> Snapshot:
     has_budget = dns_budget.others(budgets) != budgets
     if (
         deployment is None
-        or "app.kubernetes.io/managed-by" in (deployment["metadata"].get("labels") or {})
+        or has_other_manager(deployment["metadata"].get("labels"))
         or not (COREFILE in config and resources_of(deployment))
     ):
         return Snapshot(State(has_budget=has_budget), {}, {}, {})

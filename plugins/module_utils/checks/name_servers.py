@@ -10,7 +10,7 @@ from ..facts.model import HostFacts
 from ..host.network import SYSTEMD_RESOLVER_FILE
 from ..inventory.model import parse_address
 from ..inventory.variables import CIDR_VARIABLES
-from ..plan import cluster
+from ..plan import cluster, dns
 from .address_space import networks
 from .common import Rule, flags, nested
 from .context import Context
@@ -24,7 +24,9 @@ def check_outside_cluster_cidrs(context: Context) -> Iterator[Finding]:
     """Check that no name server is in the pod or Service CIDR."""
     ranges = [(name, network) for name in CIDR_VARIABLES for network in networks(context.inventory, name)]
     for host, facts in context.joining():
-        for server in facts.resolvers or ():
+        # A former node may list the cluster DNS before its other name servers.
+        others = [one for one in facts.resolvers or () if one not in dns.name_servers(context.inventory)]
+        for server in others or facts.resolvers or ():
             address = parse_address(server)
             for name, network in ranges:
                 if address is not None and address in network:

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from ..api.kubectl import Kubectl
+from ..api.objects import has_other_manager
 from .drift import CONFIG_MAP_KEYS, KUBEADM_MAP, KUBELET_MAP
 
 #: The phases of kubeadm init that create the objects.
@@ -25,7 +26,6 @@ SYSTEM, PUBLIC = "kube-system", "kube-public"
 _RBAC = "rbac.authorization.k8s.io/v1"
 _WORKLOADS = ("Deployment", "DaemonSet")
 _FORBIDDEN = re.compile(r"\(Forbidden\)| cannot \w+ resource ")
-_MANAGED_BY = "app.kubernetes.io/managed-by"
 
 
 class ClusterObject(NamedTuple):
@@ -102,7 +102,7 @@ def missing_objects(kubectl: Kubectl) -> list[str]:
     external_phases = {
         one.phase
         for one, item in present.items()
-        if one.is_workload and item and _MANAGED_BY in (item["metadata"].get("labels") or {})
+        if one.is_workload and item and has_other_manager(item["metadata"].get("labels"))
     }
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
         if not ((present[one] or {}).get("data") or {}).get(CONFIG_MAP_KEYS[one.name]):

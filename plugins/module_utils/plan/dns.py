@@ -22,6 +22,12 @@ def is_disabled(inventory: Inventory) -> bool:
     return inventory.nested("kube_cluster_configuration", "dns.disabled") is True
 
 
+def name_servers(inventory: Inventory) -> list[str]:
+    """The addresses in the kubelets' clusterDNS, empty if it has kubeadm's default."""
+    listed = inventory.nested("kube_kubelet_config", "clusterDNS")
+    return [str(one) for one in listed if parse_address(str(one))] if isinstance(listed, list) else []
+
+
 def addresses_by_name(inventory: Inventory, variable: str) -> dict[str, list[str]]:
     """The zones or the static hosts. A single address need not be in a list."""
     return {

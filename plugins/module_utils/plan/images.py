@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ..core import versions
 from ..inventory.model import Inventory
+from . import dns
 from .model import Images, Versions
 
 _KUBERNETES_REGISTRY = "registry.k8s.io"
@@ -104,7 +105,7 @@ def required_images(inventory: Inventory) -> Images:
     common = [
         f"{registry}/kube-proxy:v{version}",
         sandbox(inventory, components),
-        _coredns_image(inventory, components),
+        *([] if dns.is_disabled(inventory) else [_coredns_image(inventory, components)]),
         *_cni_images(inventory),
     ]
     control_plane = [

@@ -12,6 +12,7 @@ from ..core.addresses import join_host_port
 from ..facts.model import HostFacts
 from ..inventory.model import Inventory, parse_networks
 from ..kubeadm.host_state import COMPLETE
+from . import dns
 
 WORKER, SERVER = "worker", "server"
 # (offset in the service CIDR, port) of the Services `kubernetes` and `kube-dns`.
@@ -101,12 +102,14 @@ class Rollout:
     @cached_property
     def _service_addresses(self) -> list[str]:
         networks = parse_networks(self.inventory.text("kube_service_subnet"))[:1]
-        return [
+        services = [
             join_host_port(str(network[offset]), port)
             for network in networks
             for offset, port in _SERVICES
             if offset < network.num_addresses
         ]
+        own_dns = dns.name_servers(self.inventory) if dns.is_disabled(self.inventory) else []
+        return [*services[:1], join_host_port(own_dns[0], 53)] if own_dns else services
 
     @cached_property
     def _api_servers(self) -> dict[str, str]:

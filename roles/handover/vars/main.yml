@@ -1,6 +1,9 @@
 ---
 # Without a pod network no node becomes Ready.
-__handover_has_network: "{{ handover_network_plugin != 'none' }}"
+__handover_has_network: "{{ handover_network_plugin != 'none' or quorum_plan.has_pod_network | default(false) }}"
+__handover_has_coredns: "{{ handover_network_plugin != 'none' and not handover_dns_disabled | bool }}"
+__handover_may_lack_dns: >-
+  {{ handover_dns_disabled | bool and quorum_plan.configuration | default([]) | selectattr('clusterDNS', 'defined') | length == 0 }}
 __handover_cni_daemon_sets:
   flannel: kube-flannel/kube-flannel-ds
   calico: kube-system/calico-node
@@ -26,7 +29,7 @@ __handover_summary:
     {{ (['run upgrade.yml to upgrade ' ~ __handover_outdated | join(', ') ~ ' to ' ~ handover_version] if __handover_outdated else [])
        + (['distribute the new kubeconfig to everyone whose copy points to ' ~ handover_former_endpoints | join(' or ')]
           if handover_former_endpoints else [])
-       + (['install a cluster DNS if you have none: dns.disabled turns off CoreDNS'] if handover_dns_disabled | bool else [])
+       + (['install a cluster DNS if you have none: dns.disabled turns off CoreDNS'] if __handover_may_lack_dns else [])
        + __handover_health.next | default([])
        + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path ~ ' get nodes'] }}
 __handover_lines: >-

@@ -22,7 +22,7 @@
     - name: Control plane | Run kubeadm upgrade
       quorum.kubernetes.kubeadm_upgrade:
         version: "{{ upgrade_version }}"
-        ignore_preflight_errors: "{{ upgrade_ignore_preflight_errors }}"
+        ignore_preflight_errors: "{{ __upgrade_ignored_with_dns if __upgrade_skips_dns_checks else __upgrade_ignored }}"
         timeouts: "{{ upgrade_timeouts }}"
         drained: "{{ upgrade_load_balancers | length > 0 }}"
         timeout: "{{ upgrade_timeout }}"

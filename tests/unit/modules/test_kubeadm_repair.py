@@ -16,6 +16,9 @@ def test_an_addon_that_is_turned_off_or_managed_by_another_tool_is_left_alone(tm
     cluster = Cluster(tmp_path, DNS_ACCOUNT)
     cluster.labels["app.kubernetes.io/managed-by"] = "Helm"
     assert not cluster.repair()["changed"]
+    cluster.labels.clear()
+    cluster.labels["addonmanager.kubernetes.io/mode"] = "Reconcile"
+    assert not cluster.repair()["changed"]
 
 
 @pytest.mark.parametrize(("deleted", "shown"), [((COREDNS,), COREDNS), ((BINDING, COREDNS), BINDING)])
