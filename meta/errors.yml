@@ -385,8 +385,10 @@ etcd settings:
     title: Invalid etcd storage quota
     explanation: The quota must be 2 to 8 GiB, and the disk needs free space for twice as much.
   E0605:
-    title: The etcd topology cannot be changed
-    explanation: An existing cluster cannot switch between stacked and external etcd.
+    title: The cluster must be adopted first, or its etcd topology differs
+    explanation: >-
+      An existing cluster cannot switch between stacked and external etcd. A cluster that kubespray manages must be adopted
+      before it is reconfigured: start with `adopt.yml --check`. `check.yml` and `backup.yml` work without that.
   E0607:
     title: Invalid etcd election timeout
     explanation: It must be at least five times the heartbeat interval, and at most 50 seconds.

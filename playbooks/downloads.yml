@@ -4,6 +4,7 @@
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
+    __operation: downloads
     __warnings: false
 
 - name: List the downloads

@@ -11,6 +11,8 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.backup
         tasks_from: seal
+      # kubespray lists control planes in the group etcd. Their CA is saved with the PKI.
+      when: groups['quorum_first'] | default([]) | intersect(groups['etcd']) | length == 0
 
 - name: Back up the cluster
   hosts: "{{ [] if __skip_backup | default(false) else groups['quorum_first'] | default([]) }}"

@@ -15,7 +15,8 @@ import yaml
 from ansible import constants
 from ansible.utils.display import Display
 
-from ..module_utils.conditions import diagnosis, model, prometheus, report, settings
+from ..module_utils.checks.report import postponed
+from ..module_utils.conditions import diagnosis, kubespray, model, prometheus, report, settings
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
 from ..module_utils.kubeadm.drift import CONFIG_MAP_KEYS, Configuration
@@ -42,7 +43,13 @@ class ActionModule(ControllerAction):
         results = {host: task_vars["hostvars"].raw_get(host).get(INFO_VARIABLE) or {} for host in inventory.hosts}
         cluster = model.cluster_of(inventory, cast("dict[str, model.CheckInfo]", results), time.time())
         stored = parse_stored(cluster.objects.stored_yaml)
-        cluster = replace(cluster, stored_config=stored, desired_config=settings.desired_config(inventory, stored))
+        if cluster.kubespray:
+            cluster = kubespray.as_observed(replace(cluster, stored_config=stored))
+        elif cluster.facts:
+            validation = output.report_findings(postponed(inventory), "the inventory", warnings=False)
+            if validation["failed"]:
+                return validation
+            cluster = replace(cluster, stored_config=stored, desired_config=settings.desired_config(inventory, stored))
         accepted = [name for name in self.arguments["accept"] if name]
         result: Result = {}
         try:
@@ -51,7 +58,7 @@ class ActionModule(ControllerAction):
             for state, line in report.lines(cluster, problems):
                 Display().display(line, color=COLORS.get(state))
             document, name = report.document(cluster, problems, accepted), inventory.text("kube_cluster_name")
-            result = {"report": document, "older": cluster.objects.needs_upgrade}
+            result = {"report": document, "older": cluster.objects.needs_upgrade and not cluster.kubespray}
             if self.arguments["json"]:
                 output.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
             if self.arguments["page"]:

@@ -91,14 +91,16 @@ import tempfile
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.kubectl import Kubectl
+from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.paths import API_SERVER_MANIFEST
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import backup_file, backups, snapshots
 from ..module_utils.etcd import options as etcd_options
-from ..module_utils.host import sealed
+from ..module_utils.host import kubespray, sealed
 from ..module_utils.kubeadm import backup_secrets, cluster_facts
 
+REQUEST_SECONDS = 30
 LEGACY_SCRATCH_PREFIX = ".backup-"
 
 
@@ -117,6 +119,8 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     snapshots.prepare_directory(directory, backup_file.SCRATCH, LEGACY_SCRATCH_PREFIX)
     with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=directory) as scratch:
         database, kubectl = os.path.join(scratch, backups.SNAPSHOT), Kubectl(runner)
+        if kubespray.state(Disk()):  # its admin.conf names the first control plane, which may be down
+            kubectl = cluster_facts.own_api_server(runner, Disk(), REQUEST_SECONDS)
         snapshot = snapshots.take(gateway, member, database, snapshots.EtcdUtl(runner, params["etcdutl"]))
         version = json.loads(kubectl.checked(["get", "--raw", "/version"]).stdout)
         manifest = backups.Manifest(

@@ -126,6 +126,14 @@ plan:
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
+    has_pod_network: {type: bool, description: "Whether a known CNI plugin runs as a DaemonSet, and all nodes are
+      Ready."}
+    kubespray:
+      type: dict
+      description: "Empty unless kubespray manages the first control plane."
+      contains:
+        cluster_name: {type: str, description: "The name in the inventory, or else in the cluster."}
+        etcdutl_version: {type: str, description: "The version to install if the host has no usable etcdutl."}
     dns:
       type: dict
       description: "CoreDNS settings."

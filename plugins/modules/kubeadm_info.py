@@ -183,6 +183,9 @@ host:
     join_hook_pending:
       description: Whether the C(after_join) hooks of this node failed or were interrupted.
       type: bool
+    kubespray:
+      description: V(managed) if kubespray manages this host, V(adopting) until C(adopt.yml) has finished, else empty.
+      type: str
     waited:
       description: >-
         Whether the module waited for a running C(kubeadm). If so, these facts are newer than those of other hosts.

@@ -12,6 +12,7 @@ short_description: Encrypt files of a host for a backup
 version_added: 0.1.0
 description:
   - Archives files and directories, encrypts them with a passphrase, and returns the result as text.
+  - On an etcd host of kubespray, C(/etc/etcd/pki/ca.crt) and C(ca.key) are read from C(/etc/ssl/etcd/ssl).
   - Writes nothing to the host. The passphrase never appears on a command line.
 author:
   - quorum.kubernetes contributors (@quorum-kubernetes)
@@ -61,15 +62,23 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import Result, finish
+from ..module_utils.core.paths import EXTERNAL_ETCD_PKI
 from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import sealed
+from ..module_utils.host import kubespray, sealed
 
 
 def run(paths: list[str], passphrase: str, runner: Runner) -> Result:
     """Encrypt the files."""
-    encrypted = sealed.seal(runner, sealed.pack(paths), passphrase)
-    return {"changed": False, "sealed": encrypted, "paths": [path for path in paths if os.path.exists(path)]}
+    etcd_ca = kubespray.etcd_ca(Disk(), EXTERNAL_ETCD_PKI)
+    texts = {path.lstrip("/"): etcd_ca[path] for path in paths if path in etcd_ca}
+    encrypted = sealed.seal(runner, sealed.pack(paths, texts), passphrase)
+    return {
+        "changed": False,
+        "sealed": encrypted,
+        "paths": [path for path in paths if path in etcd_ca or os.path.exists(path)],
+    }
 
 
 def main() -> None:

@@ -33,11 +33,13 @@ options:
       - Some findings are errors only before the first build. With V(build) they are warnings here, and
         M(quorum.kubernetes.cluster_plan) fails if no cluster exists. With V(first_build) they are errors. With
         V(inventory) they are errors only if they are very likely mistakes.
+      - For a kubespray inventory, the advice depends on whether its cluster exists. If the operation gathers facts,
+        M(quorum.kubernetes.cluster_plan) or M(quorum.kubernetes.check_report) reports the findings instead.
       - V(after_restore) is the last part of C(restore.yml).
     type: str
     choices:
       [inventory, first_build, build, upgrade, check, backup, restore, after_restore, reset, maintenance, remove_node,
-       defrag, patch, rotate, renew_certs, kubeconfig]
+       defrag, patch, rotate, renew_certs, kubeconfig, adopt, downloads]
     default: inventory
   warnings:
     description: Whether to print warnings too.

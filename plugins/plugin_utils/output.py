@@ -28,6 +28,8 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True) -> R
     Ansible would print a failed task's message twice, once as escaped JSON, and would wrap warnings. So the findings
     are printed here, and the task's message only counts them.
     """
+    if report.note:
+        _display.display(report.note, color=constants.COLOR_HIGHLIGHT, stderr=True)
     for finding in report.findings if warnings else (*report.errors, *report.unrelated):
         color = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
         _display.display(str(finding), color=color, stderr=True)

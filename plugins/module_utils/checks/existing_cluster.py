@@ -210,9 +210,7 @@ def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) 
             {url.rpartition(":")[0].rpartition("/")[2].strip("[]") for url in urls} if isinstance(urls, list) else set()
         )
         if etcd_addresses & {address for host in inventory.control_planes for address in context.addresses(host)}:
-            problem = (
-                "runs on the control planes outside kubeadm, as with Kubespray; such a cluster cannot be taken over"
-            )
+            problem = "runs on the control planes outside kubeadm; such a cluster cannot be taken over"
             fix = "keep using the tool that built it, or build a new cluster on other hosts and migrate the workloads"
         elif changes.has_unmanaged_etcd(inventory, configuration):
             problem = f"runs on {', '.join(sorted(etcd_addresses))} and is not managed by this collection"

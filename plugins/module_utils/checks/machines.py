@@ -169,8 +169,8 @@ def _needed_ports(context: Context, host: str, facts: HostFacts) -> dict[int, tu
         needed.update(dict.fromkeys(addons.host_ports(inventory, host), ()))
     if host in inventory.nodes and facts.state == NONE:
         needed.update({port: () for port in NODE_PORTS if port not in (*_CONTROL_PLANE_PORTS, ETCD_METRICS_PORT)})
-        if kind == endpoint.LOCAL:
-            needed[inventory.number("kube_local_load_balancer_port")] = ("haproxy",)
+    if host in inventory.nodes and kind == endpoint.LOCAL and (facts.state == NONE or facts.kubespray):
+        needed[inventory.number("kube_local_load_balancer_port")] = ("haproxy",)
     if inventory.is_control_plane(host) and facts.state == NONE:
         needed[inventory.number("kube_api_port")] = ()
         needed.update({port: () for port in _CONTROL_PLANE_PORTS if not (inventory.etcd_hosts and port in ETCD_PORTS)})
@@ -248,8 +248,7 @@ def check_unique_identity(context: Context) -> Iterator[Finding]:
 def check_static_pods(context: Context) -> Iterator[Finding]:
     """Report static pods that kubeadm did not create. They are not changed."""
     for host, facts in context.found(context.inventory.nodes):
-        if facts.unknown_manifests:
-            names = ", ".join(facts.unknown_manifests)
+        if names := ", ".join(predicates.stray_manifests(facts, bool(facts.kubespray))):
             problem = "in /etc/kubernetes/manifests was not created by kubeadm"
             yield Finding(
                 "W0823", "static pod", names, problem, "remove it if it is a leftover; no playbook changes it", host

@@ -37,6 +37,7 @@ from . import (
     firewalls,
     flags,
     groups,
+    kubespray,
     lists,
     machines,
     name_servers,
@@ -65,7 +66,7 @@ from . import (
 )
 from . import variables as checks_variables
 from .common import Rule
-from .context import BUILD, Context
+from .context import BUILD, MAINTAIN, Context
 from .findings import Finding, in_order
 
 SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.RULES
@@ -158,12 +159,19 @@ class Report:
     downgraded: tuple[Finding, ...] = ()
     restore_only: bool = False
     control_plane_files: tuple[str, ...] = ()  # the files whose state `check_hosts` needs
+    note: str = ""  # printed before the findings
+    postponed: tuple[Finding, ...] = ()  # reported only if the hosts turn out not to be kubespray's
 
     @property
     def deferred(self) -> Deferred:
         """The downgraded errors in serialized form, for `check_hosts` to re-evaluate once facts are gathered."""
         findings = [asdict(finding) for finding in self.downgraded]
-        return {"operation": self.operation, "findings": findings, "invalid": scope.invalid_variables(self.downgraded)}
+        return {
+            "operation": self.operation,
+            "findings": findings,
+            "postponed": [asdict(finding) for finding in self.postponed],
+            "invalid": scope.invalid_variables(self.downgraded),
+        }
 
     @property
     def unrelated(self) -> tuple[Finding, ...]:
@@ -224,11 +232,47 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
     found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
     result = report(inventory, found, scope.SCOPES[operation], operation)
+    if kubespray.is_its_inventory(inventory, found):
+        result = _postpone(result, inventory)
     return replace(result, control_plane_files=tuple(control_plane.paths_to_inspect(inventory)))
 
 
+def _postpone(result: Report, inventory: Inventory) -> Report:
+    """Hold back the findings about a kubespray inventory: their advice is wrong if its cluster is running."""
+    errors = tuple(one for one in result.errors if not kubespray.is_expected(one))
+    if errors and result.operation in kubespray.READ_ONLY:
+        return replace(result, findings=errors)
+    # An inventory that is good enough for a backup is good enough to gather facts.
+    is_unusable = any(scope.SCOPES["backup"].concerns(replace(one, host=""), inventory) for one in errors)
+    if is_unusable or result.operation in kubespray.REPORT_AT_ONCE:
+        return replace(result, note=kubespray.NOTE if result.errors else "")
+    return replace(result, findings=(), postponed=result.findings, downgraded=(*result.downgraded, *result.errors))
+
+
+def postponed(inventory: Inventory) -> Report:
+    """The report that `check_inventory` held back."""
+    return Report(tuple(Finding(**one) for one in inventory.deferred.get("postponed", ())), ())
+
+
 def check_hosts(context: Context) -> Report:
-    """Check the hosts, and what the inventory would change in a running cluster.
+    """Check the hosts, and what the inventory would change in a running cluster."""
+    inventory, operation, held = context.inventory, context.operation, postponed(context.inventory)
+    if operation == scope.ADOPT:
+        found = run_rules(kubespray.ADOPTION_RULES, replace(context, purpose=BUILD))
+        return report(inventory, found, scope.SCOPES[operation], operation)
+    if not kubespray.hosts(context):
+        result = Report((), ()) if held.errors else _check_all(context)
+        return replace(result, findings=(*held.findings, *result.findings))
+    if operation in kubespray.READ_ONLY and context.purpose == MAINTAIN:
+        return report(inventory, run_rules(kubespray.READ_ONLY_RULES, context), scope.SCOPES[operation], operation)
+    if kubespray.is_allowed(context) and not held.errors:
+        return _check_all(context)
+    # The refusal stands alone, because no other finding's advice can help.
+    return Report(tuple(in_order(kubespray.refusal(context))), (), operation)
+
+
+def _check_all(context: Context) -> Report:
+    """Run all host rules.
 
     Errors that the inventory check downgraded are reported again if the state of the hosts makes them blocking.
     """

@@ -22,6 +22,7 @@ from .findings import Finding
 INVENTORY = "inventory"
 """The operation that only checks the inventory."""
 ROTATE = "rotate"
+ADOPT = "adopt"
 FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
@@ -108,6 +109,8 @@ SCOPES: dict[str, Scope] = {
     INVENTORY: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS)),
     FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
     BUILD: Scope(),
+    ADOPT: Scope(),  # on the hosts, only `kubespray.ADOPTION_RULES` apply
+    "downloads": Scope(),
     UPGRADE: Scope(UPGRADE),
     "check": Scope(
         MAINTAIN, _codes(_GROUP_ERRORS), _variables(_CHECK_VARIABLES), _variables("version backup_directory")

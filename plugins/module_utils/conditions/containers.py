@@ -106,7 +106,7 @@ CONDITIONS = (
     Condition(
         "EtcdRuns",
         "An etcd member is down, so fault tolerance is reduced.",
-        f"{_FIX_READ_LOG}; for external etcd, journalctl -u etcd",
+        f"{_FIX_READ_LOG}; for an etcd service, journalctl -u etcd",
         lambda cluster: chain(
             stopped_service("etcd", cluster), crashed_containers(ETCD, cluster), unstarted_static_pods((ETCD,), cluster)
         ),

@@ -58,7 +58,7 @@ def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
     """Report lost quorum if etcd or the API servers confirm it. Hosts that are unreachable by SSH do not prove it."""
     voters, hosts = voting_members(cluster), cluster.etcd_hosts or cluster.control_planes
     if voters:
-        down_hosts = [host for one in voters if not responds(one) for host in cluster.host_of(one["name"])]
+        down_hosts = [host for one in voters if not responds(one) for host in cluster.host_of_member(one)]
         total, up, is_lost = len(voters), sum(map(responds, voters)), is_leaderless(voters)
     else:  # no member returned the member list, so count the inventory's hosts
         down_hosts = list(filter(cluster.is_down, hosts))
@@ -79,7 +79,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
             fix = "run cluster.yml to remove the learner; no other member can join until then"
             yield Fault(f"etcd learner {', '.join(member['peer_urls'])} has never started", state=WARNING, fix=fix)
     for member in voters:
-        hosts = cluster.host_of(member["name"])
+        hosts = cluster.host_of_member(member)
         subject = "the etcd member" if hosts else f"etcd member {member['name'] or ', '.join(member['peer_urls'])}"
         size, quota = member["db_size"] or 0, member["db_size_quota"]
         if member["alarms"]:
@@ -88,7 +88,9 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
             message = f"{subject} has an active alarm: {', '.join(member['alarms'])}"
             yield Fault(message, hosts, detail=detail, cluster_wide=is_full, fix=NOSPACE_FIX if is_full else "")
         elif not responds(member) or not (is_healthy(member) or is_leaderless(voters)):
-            yield Fault(f"{subject} does not respond", hosts, detail=member["error"])
+            is_pod = any(map(cluster.has_etcd_pod, cluster.facts.keys() & hosts or cluster.control_planes))
+            fix = "" if is_pod else "check the etcd service on that host (systemctl status etcd, journalctl -u etcd)"
+            yield Fault(f"{subject} does not respond", hosts, detail=member["error"], fix=fix)
         elif quota and (used := 100 * size / quota) > MAX_QUOTA_PERCENT:
             unused = 100 * (1 - (member["db_size_in_use"] or 0) / size)
             defragment = f"run defrag.yml, which frees {unused:.0f} % of the database"
@@ -99,7 +101,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
 def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
     """etcd members that only some control planes reach. A single failed request is ignored."""
     reachable = {
-        host: {peer: responds(one) for one in view.etcd["members"] for peer in cluster.host_of(one["name"])}
+        host: {peer: responds(one) for one in view.etcd["members"] for peer in cluster.host_of_member(one)}
         for host, view in cluster.views.items()
         if view.etcd
     }

@@ -9,10 +9,10 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..core import log_lines
-from . import api, containers, control_plane, machines, network, nodes, settings, unknown, updates
+from . import api, containers, control_plane, kubespray, machines, network, nodes, settings, unknown, updates
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
-_MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown, updates)
+_MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown, updates, kubespray)
 _ALL = [one for module in _MODULES for one in module.CONDITIONS]
 #: The names of all conditions, in order of decreasing severity.
 ORDER = (
@@ -60,6 +60,8 @@ ORDER = (
     "EtcdIsSaved",  # a recent backup or snapshot exists
     "EtcdWritesFast",
     "PoliciesHold",  # NetworkPolicies are enforced
+    "AdoptionFinished",
+    "EndpointIsRedundant",
     "RotationFinished",
     "NoRebootPending",
     "ContainerdIsCurrent",
@@ -107,7 +109,12 @@ def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:
     """The faults of a condition. An exception must not hide the results of the other conditions."""
     try:
         for one in condition.faults(cluster):
-            yield replace(one, message=log_lines.printable(one.message), detail=log_lines.printable(one.detail))
+            yield replace(
+                one,
+                message=log_lines.printable(one.message),
+                detail=log_lines.printable(one.detail),
+                fix=kubespray.fix(cluster, condition, one),
+            )
     except Exception as error:
         reason = log_lines.sanitized(f"{type(error).__name__}: {error}")
         yield Fault(f"could not be evaluated: {reason}", state=WARNING, fix="report this as a bug in the collection")

@@ -168,7 +168,8 @@ def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
     }[name]
     for host, facts in cluster.facts_of(cluster.hosts):
         error = facts.kubelet_error if name == "kubelet" else None
-        yield from _service_faults(name, host, facts, host in required_hosts, error)
+        start = "check journalctl -u etcd, and run systemctl start etcd" if name == "etcd" else ""
+        yield from _service_faults(name, host, facts, host in required_hosts, error, start)
 
 
 def stopped_runtime(cluster: Cluster) -> Iterator[Fault]:

@@ -9,8 +9,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TypedDict
+from urllib.parse import urlsplit
 
+from ..core.paths import ETCD_MANIFEST
+from ..etcd.members import MemberStatus
 from ..facts.health_model import ApiObjects, ClusterHealth, HealthFacts
+from ..host.kubespray import ADOPTING, MANAGED
 from ..inventory.model import Inventory
 from ..kubeadm.drift import Configuration
 from ..plan import repair
@@ -68,6 +72,12 @@ class Cluster:
         """The hosts' progress in a key rotation, empty if there is none."""
         return [facts.rotation for facts in self.facts.values() if facts.rotation]
 
+    @cached_property
+    def kubespray(self) -> str:
+        """The `kubespray.state` of the cluster as a whole."""
+        states = {facts.kubespray for facts in self.facts.values()}
+        return next((state for state in (ADOPTING, MANAGED) if state in states), "")
+
     def facts_of(self, hosts: Iterable[str]) -> Iterator[tuple[str, HealthFacts]]:
         """The hosts that returned facts, with their facts."""
         return ((host, self.facts[host]) for host in hosts if host in self.facts)
@@ -83,6 +93,21 @@ class Cluster:
     def host_of(self, name: str) -> tuple[str, ...]:
         """The host of a node or etcd member as a tuple, which is empty if the host is not in the inventory."""
         return tuple(host for host in self.hosts if name in (host, self.node_names.get(host)))[:1]
+
+    def host_of_member(self, member: MemberStatus) -> tuple[str, ...]:
+        """Like `host_of`, but also finds an etcd member that is not named after its host."""
+        addresses = {urlsplit(url).hostname for url in member["peer_urls"]}
+        by_address = (host for host in self.hosts if addresses & self._addresses(host))
+        return self.host_of(member["name"]) or (tuple(by_address)[:1] if member["name"] else ())
+
+    def _addresses(self, host: str) -> set[str]:
+        if host in self.facts:
+            return set(self.facts[host].addresses or ())
+        inventory = self.inventory or Inventory({}, {})
+        return {*inventory.declared_addresses(host), inventory.plain_text(host, "ip")}
+
+    def has_etcd_pod(self, host: str) -> bool:
+        return any(one.kubeadm and ETCD_MANIFEST in one.kubeadm.manifests for _host, one in self.facts_of([host]))
 
 
 @dataclass(frozen=True)

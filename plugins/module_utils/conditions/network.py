@@ -57,7 +57,7 @@ def isolated_pods(cluster: Cluster) -> Iterator[Fault]:
         unreachable_peers = set(pod.unreachable).difference(facts.overlay["unreachable"] if facts.overlay else ())
         failures = {"the cluster DNS": pod.dns_error and facts.dns_error == "", "other nodes": unreachable_peers}
         if pod.error:
-            fix = "check /etc/cni/net.d and the CNI pods (kubectl -n kube-flannel get pods -o wide)"
+            fix = "check /etc/cni/net.d and the CNI pods (kubectl get pods -A -o wide)"
             yield Fault("network setup fails for new pods", (host,), detail=pod.error, fix=fix)
         elif targets := " and ".join(name for name, failed in failures.items() if failed):
             # Each DNS query may go to a different CoreDNS pod, so the cause may be on any node.
@@ -114,14 +114,14 @@ CONDITIONS = (
     Condition(
         "PodRoutesExist",
         "Pods on this node cannot communicate with pods on other nodes.",
-        "restart the flannel pod on this node (kubectl -n kube-flannel delete pod), which recreates the routes",
+        "delete the flannel pod on this node (kubectl get pods -A -l app=flannel -o wide) to recreate the routes",
         missing_routes,
         (*NODE_CAUSES, "SystemPodsRun"),
     ),
     Condition(
         "PodNetworkConnects",
         "Services work only for some pods, and DNS lookups fail intermittently.",
-        "check what blocks UDP port 8472 between these nodes, and the flannel logs (kubectl -n kube-flannel logs)",
+        "check what blocks UDP port 8472 between these nodes, and the flannel pods' logs",
         broken_overlay,
         (*NODE_CAUSES, "SystemPodsRun", "KernelForwards", "PodRoutesExist", "EtcdMembersConnect"),
     ),

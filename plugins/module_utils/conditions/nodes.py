@@ -71,7 +71,8 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
         if copies:
             message = f"the kubelet may run {', '.join(copies)} instead of the original manifest"
             yield Fault(message, (host,), fix="move the copy out of /etc/kubernetes/manifests")
-        if unmanaged := [name for name in kubeadm.unknown_manifests if name not in copies]:
+        stray = predicates.stray_manifests(kubeadm, bool(cluster.kubespray))
+        if unmanaged := [name for name in stray if name not in copies]:
             message = f"the kubelet runs the manifest {', '.join(unmanaged)}, which kubeadm does not manage"
             fix = "remove the file from /etc/kubernetes/manifests if you do not need this static pod"
             yield Fault(message, (host,), WARNING, fix=fix, harmless=True)

@@ -9,6 +9,8 @@ import time
 from collections.abc import Collection, Sequence
 from typing import TypedDict
 
+from ..host.kubespray import MANAGED
+from . import kubespray
 from .control_plane import voting_members
 from .diagnosis import CONDITIONS, Problem
 from .machines import DAY
@@ -52,6 +54,8 @@ def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]
     """The terminal report as (state, text) pairs. The state selects the color."""
     service = service_diagnosis(cluster)
     output = [("ok", f"{service['name']} is reachable: {service['path']}.")] if service.get("path") else []
+    if cluster.kubespray == MANAGED:
+        output.insert(0, ("", kubespray.NOTE))
     if not problems:
         return [*output, ("ok", healthy_summary(cluster))]
     width = max(len(one.condition.name) for one in problems)

@@ -37,6 +37,8 @@ def desired_config(inventory: Inventory, stored: Configuration) -> Configuration
 def differences(cluster: Cluster) -> Iterator[Fault]:
     """All differences between the inventory and the cluster."""
     yield from _node_faults(cluster)
+    if cluster.kubespray:  # its settings do not come from this collection's variables
+        return
     yield from _containerd_faults(cluster)
     # A rotation changes flags and the encryption status temporarily.
     if cluster.stored_config.cluster and cluster.stored_config.kubelet and not cluster.rotation:
@@ -116,7 +118,7 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
     """A CNI plugin that Helm manages, or that was installed manually with settings that differ from the inventory."""
     cni = next((view.unmanaged_cni for view in cluster.views.values() if view.unmanaged_cni), None)
     inventory = cluster.inventory
-    if not cni or inventory is None or cni.plugin != inventory.text("kube_network_plugin"):
+    if not cni or cluster.kubespray or inventory is None or cni.plugin != inventory.text("kube_network_plugin"):
         return
     changes = cni_takeover.changes(inventory, cni)
     message = f"{cni.plugin} was installed {'with Helm' if cni.helm else 'manually'}"

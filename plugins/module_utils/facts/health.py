@@ -28,6 +28,7 @@ from ..host import (
     containerd_edits,
     dns,
     haproxy,
+    kubespray,
     network,
     os_family,
     overlay,
@@ -105,13 +106,15 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     """Run all probes that apply to this host in parallel."""
     started, probe = time.time(), Probes()
     on_disk = disk_facts.read(disk)
-    config_text = disk.read(paths.KUBELET_CONFIG)
+    config_text = disk.read(kubespray.kubelet_config_path(disk))
     config = kubelet_config.parse(config_text)
     addresses = lru_cache(partial(host_addresses, runner))
     packages = package_backends.of_host(runner, KernelView(disk.path("/")), check_mode=True, lock_timeout=0)
     is_node = disk.has_content(paths.KUBELET_CONFIG)
     node_probe, control_plane_probe = _only_if(is_node, probe), _only_if(on_disk.api, probe)
-    etcd_probe = _only_if(disk.has_content(f"{paths.ETCD_DATA}/member/snap/db"), probe)
+    # kubespray's etcd has no metrics port by default.
+    has_metrics = disk.has_content(f"{paths.ETCD_DATA}/member/snap/db") and not kubespray.runs_etcd(disk)
+    etcd_probe = _only_if(has_metrics, probe)
     repository_probe = _only_if(options.repository, control_plane_probe)
     in_pod_probe = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
@@ -125,6 +128,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             failed=probe.failed,
             timed_out=probe.timed_out,
             kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.observed), ""),
+            kubespray=kubespray.state(disk),
             swap_allowed=not config.fail_swap_on,
             disk_limits=disk_limits.configured_thresholds(config_text),
             machine=probe("machine", lambda: system.machine(disk)),
@@ -329,6 +333,7 @@ def cluster_dns_error(config: KubeletConfig) -> str:
 def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> ExternalDns:
     """Resolve an external name. If `name` is "", the host needs no external DNS, so no server counts as failing."""
     server, _domain = cluster_dns(config)
+    resolvers = [one for one in resolvers if one != server]  # a host may use the cluster DNS too
     probes = {one: partial(dns.lookup_error, one, name or EXTERNAL_NAME) for one in (server, *resolvers) if one}
     errors = {one: result for one, result in probe_peers(probes).items() if result not in DNS_OK_RESULTS}
     cluster_error = errors.pop(server, "")

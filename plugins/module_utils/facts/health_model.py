@@ -163,6 +163,7 @@ class HealthFacts:
     failed: Mapping[str, str] = field(default_factory=dict)  # errors by probe, including the probes of `cluster`
     timed_out: Sequence[str] = ()
     kubeadm: KubeadmState | Unknown = NOT_REPORTED
+    kubespray: str = ""  # see `kubespray.state`
     swap_allowed: bool = False
     disk_limits: Mapping[str, str] = field(default_factory=dict)  # the kubelet's hard eviction thresholds
     machine: Machine | Unknown = NOT_REPORTED

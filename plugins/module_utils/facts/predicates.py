@@ -9,6 +9,8 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from ..core.versions import Version
+from ..host.kubespray import API_PROXIES
+from .model import KubeadmState
 
 MAX_CLOCK_SKEW_SECONDS = 2.0
 
@@ -68,3 +70,9 @@ def unregistered_hosts(node_names: Mapping[str, str], registered: Collection[str
 def lagging_nodes(kubelet_versions: Mapping[str, Version], newest: Version) -> dict[str, Version]:
     """Nodes that an unfinished upgrade to `newest` has left on an older version."""
     return {name: version for name, version in kubelet_versions.items() if version < newest}
+
+
+def stray_manifests(kubeadm: KubeadmState, is_kubesprays: bool) -> list[str]:
+    """Static pod manifests that kubeadm did not write, except a proxy through which the node reaches the API."""
+    needs_proxy = is_kubesprays or kubeadm.server.startswith(("https://localhost:", "https://127.0.0.1:6443"))
+    return [name for name in kubeadm.unknown_manifests if not (needs_proxy and name in API_PROXIES)]

@@ -103,6 +103,7 @@ class Deferred(TypedDict, total=False):
 
     operation: str
     findings: list[Json]  # each Finding that did not stop the run, as a dict
+    postponed: list[Json]  # the unprinted findings about a kubespray inventory
     invalid: dict[str, list[str]]  # the hosts on which each variable is invalid
 
 

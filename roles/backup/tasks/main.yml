@@ -1,11 +1,23 @@
 ---
+- name: Check the version of kubespray's etcdutl
+  quorum.kubernetes.etcd_release:
+    version: "{{ __backup_etcdutl_version }}"
+    checksum: "{{ backup_etcd_archive_checksum }}"
+    programs: [etcdutl]
+  check_mode: true
+  changed_when: false  # only reads the version
+  register: __backup_kubespray_tools
+  when: quorum_plan.kubespray | default({}) | length > 0
+
 - name: Install etcdutl, which verifies the snapshot
   quorum.kubernetes.etcd_release:
-    version: "{{ backup_etcd_version }}"
+    version: "{{ __backup_etcdutl_version }}"
     url: "{{ backup_etcd_archive_url }}"
     checksum: "{{ backup_etcd_archive_checksum }}"
     programs: [etcdutl]
+    directory: "{{ __backup_etcdutl_directory }}"
     proxy: "{{ quorum_proxy }}"
+  when: __backup_kubespray_etcdutl == '' or __backup_etcdutl_is_old
 
 - name: Back up the cluster
   quorum.kubernetes.cluster_backup:
@@ -14,6 +26,7 @@
     keep: "{{ backup_keep }}"
     passphrase: "{{ backup_passphrase }}"
     host_archives: "{{ backup_more_secrets }}"
+    etcdutl: "{{ __backup_etcdutl_directory }}/etcdutl"
   register: __backup_result
 
 - name: Fetch the backup

@@ -12,3 +12,9 @@ __backup_has_timer: "{{ __backup_uploads or (backup_schedule | length > 0 and __
 __backup_etcd_archives: >-
   {{ __backup_etcd_files.results | default([]) | selectattr('paths', 'defined')
      | selectattr('paths', 'contains', __backup_etcd_ca ~ '.key') | map(attribute='sealed') }}
+
+# kubespray's etcdutl is never replaced. Before 3.6 it cannot verify a snapshot, so a newer one is installed elsewhere.
+__backup_kubespray_etcdutl: "{{ __backup_kubespray_tools.installed.etcdutl | default('') }}"
+__backup_etcdutl_is_old: "{{ __backup_kubespray_etcdutl != '' and __backup_kubespray_etcdutl is version('3.6', '<') }}"
+__backup_etcdutl_directory: "{{ '/usr/local/lib/quorum-etcdutl' if __backup_etcdutl_is_old else '/usr/local/bin' }}"
+__backup_etcdutl_version: "{{ backup_etcd_version or quorum_plan.kubespray.etcdutl_version | default('') }}"

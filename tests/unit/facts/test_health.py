@@ -178,7 +178,7 @@ def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch
     message = {"10.96.0.10": "server failure", "10.0.0.1": "no such name", "10.0.0.2": "no answer"}
     monkeypatch.setattr(health.dns, "lookup_error", lambda server, _name: message[server])
     configuration = "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n"
-    found = health.external_dns(kubelet_config.parse(configuration), ["10.0.0.1", "10.0.0.2"], "a.b")
+    found = health.external_dns(kubelet_config.parse(configuration), ["10.96.0.10", "10.0.0.1", "10.0.0.2"], "a.b")
     assert found == ExternalDns("server failure", ["10.0.0.2"], 1)
     assert health.external_dns(kubelet_config.parse(""), [], "a.b") == ExternalDns("", [], 0)
     closed = ExternalDns("server failure", [], 0)

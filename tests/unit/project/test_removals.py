@@ -258,7 +258,10 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "What the four roles say whose work it does.": (
         "host/main.yml: Install packages, configure the host and pull images",
     ),
-    "It only reads these files.": ("preflight/main.yml: Gather host facts",),
+    "It only reads these files.": (
+        "preflight/main.yml: Gather host facts",
+        "backup/main.yml: Check the version of kubespray's etcdutl",
+    ),
     "What the module says above.": (
         "control_plane/change.yml: Change | Apply the changed settings",
         "control_plane/files.yml: Files | Write the configuration files of the control plane",

@@ -102,5 +102,7 @@ def test_roles_take_versions_from_the_plan_which_has_none_with_a_v() -> None:
     read = [text for role in ROLES for text in texts(load(role / "defaults" / "main.yml")) if re.search(versions, text)]
     assert len(read) >= 10
     assert [
-        text for text in read if not re.fullmatch(rf"{{{{ quorum_plan[\w.]+ \| default\(({versions})\) }}}}", text)
+        text
+        for text in read
+        if not re.fullmatch(rf"{{{{ quorum_plan[\w.]+ \| default\(({versions})\)( \| default\('', true\))? }}}}", text)
     ] == []

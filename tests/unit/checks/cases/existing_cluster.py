@@ -152,7 +152,7 @@ WRONG = [
         "E0605",
         configured("etcd", {"external": {"endpoints": ["https://10.0.0.11:2379", "https://10.0.0.12:2379"]}}),
         "etcd",
-        "Kubespray",
+        "outside kubeadm",
         living,
         fix="a new cluster is built on other hosts",
     ),

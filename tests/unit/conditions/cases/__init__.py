@@ -6,6 +6,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
     api,
     containers,
     control_plane,
+    kubespray,
     machines,
     network,
     nodes,
@@ -16,6 +17,6 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import (
 
 CASES = tuple(
     case
-    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown, updates)
+    for file in (control_plane, api, machines, containers, network, nodes, settings, unknown, updates, kubespray)
     for case in file.CASES
 )
