@@ -218,6 +218,7 @@ plan:
         roles: {type: list, elements: str, description: "One or more of V(control_plane), V(worker), V(load_balancer)
           and V(etcd)."}
         is_node: {type: bool, description: "Whether the host is a control plane or a worker."}
+        localhost_port: {type: int, description: "haproxy's additional port on 127.0.0.1, or 0."}
         has_load_balancer: {type: bool, description: "Whether the host runs haproxy."}
         state: {type: str, description: "Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown)."}
         action: {type: str, description: "V(init), V(join_control_plane), V(join_worker), V(change_control_plane),

@@ -16,7 +16,7 @@ from ..module_utils.core.disk import Disk
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.host import files
 
-#: The variables that are copied from the old inventory. Passwords and keys are not, because they may be encrypted there.
+#: The variables that are copied from the old inventory. Passwords are not, because they may be encrypted there.
 CONNECTION = re.compile(
     r"ansible_((ssh_)?(host|port|user|private_key_file|pipelining)|(ssh|scp|sftp)(_common|_extra)?_args"
     r"|connection|python_interpreter|control_path_dir|become(_method|_user|_flags|_exe)?)"
@@ -50,7 +50,9 @@ def render(description: Description, connections: Mapping[str, Mapping[str, obje
         if not key.endswith("_host") and all(own.get(key) == value for own in connections.values())
     }
     hosts = {host: {key: own[key] for key in own if key not in shared} for host, own in connections.items()}
-    groups = {name: {"hosts": {host: {} for host in members}} for name, members in description.groups.items()}
+    groups = {
+        name: {"hosts": {host: dict[str, object]() for host in members}} for name, members in description.groups.items()
+    }
     return {
         ".gitignore": "# These contain keys.\n/files/\n/backups/\n*.kubeconfig\n",
         "hosts.yml": _dump({"all": {"hosts": hosts, "vars": shared, "children": groups}}),

@@ -9,16 +9,16 @@ import re
 import shlex
 
 from ..core import paths
+from ..host import kubespray
 from ..kubeadm import kubelet_environment
 
 BINARIES, UNITS = "/usr/local/bin", "/etc/systemd/system"
 PKI = f"{paths.KUBERNETES}/ssl"  # paths.PKI is a link to it
-KUBELET_UNIT = f"{UNITS}/kubelet.service"
-KUBELET_ENVIRONMENT = f"{paths.KUBERNETES}/kubelet.env"
-KUBELET_CONFIG = f"{paths.KUBERNETES}/kubelet-config.yaml"
+KUBELET_UNIT, KUBELET_ENVIRONMENT = kubespray.KUBELET_UNIT, kubespray.KUBELET_ENVIRONMENT
+KUBELET_CONFIG = kubespray.KUBELET_CONFIG
 CONTAINERD_UNIT = f"{UNITS}/containerd.service"
 RUNC, ETCD_BINARY = f"{BINARIES}/runc", f"{BINARIES}/etcd"
-ETCD_UNIT, ETCD_ENVIRONMENT, ETCD_PKI = f"{UNITS}/etcd.service", "/etc/etcd.env", "/etc/ssl/etcd/ssl"
+ETCD_UNIT, ETCD_ENVIRONMENT, ETCD_PKI = kubespray.ETCD_UNIT, kubespray.ETCD_ENVIRONMENT, kubespray.ETCD_PKI
 ETCD_CA, ETCD_CA_KEY = f"{ETCD_PKI}/ca.pem", f"{ETCD_PKI}/ca-key.pem"
 PROXY_MANIFEST, PROXY_CONFIG = f"{paths.MANIFESTS}/nginx-proxy.yml", "/etc/nginx/nginx.conf"
 RENEWAL_TIMER = "k8s-certs-renew.timer"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Hands a worker's localhost port of the API over from nginx-proxy to haproxy.
 
-kubespray points Calico and Cilium at that port. The transaction stays open while the load_balancer role reloads haproxy.
+kubespray points Calico and Cilium at that port. The transaction stays open while another task reloads haproxy.
 """
 
 from __future__ import annotations

@@ -18,6 +18,7 @@ from ..core.module import Json
 from ..core.runner import Runner
 from ..etcd.data_directory import is_inside
 from ..etcd.members import ClusterStatus
+from ..host import kubespray
 from ..host.runtime import CONTAINERD
 from ..kubeadm import cluster_facts, config_facts, control_plane_files, disk_facts, drift
 from . import layout
@@ -91,8 +92,9 @@ def read(runner: Runner, disk: Disk) -> Survey:
     specs = re.findall(r'base_runtime_spec\s*=\s*"(/[^"]+)"', disk.read(CONTAINERD.config))
     registries = [f"{REGISTRIES}/{name}/hosts.toml" for name in disk.names(REGISTRIES)]
     drop_ins = [f"{directory}/{name}" for directory in _DROP_INS for name in disk.names(directory)]
+    steps = _STEP_FILES if kubespray.state(disk) or disk.exists(layout.STATE) else {}
     survey = Survey(
-        pending=[step for step, path in _STEP_FILES.items() if disk.exists(path) or step == interrupted],
+        pending=[step for step, path in steps.items() if disk.exists(path) or step == interrupted],
         begun=disk.exists(layout.STATE),
         unfinished=disk.exists(paths.ADOPTION_UNFINISHED),
         interrupted=interrupted,

@@ -28,6 +28,12 @@ def hosts(inventory: Inventory, kind: str) -> list[str]:
     return list(inventory.nodes if kind == endpoint.LOCAL else inventory.load_balancers)
 
 
+def localhost_port(inventory: Inventory, host: str) -> int:
+    """haproxy's additional port on a worker, or 0. On a control plane, the API server listens there."""
+    is_needed = inventory.flag("kube_api_on_localhost") and not inventory.is_control_plane(host)
+    return inventory.number("kube_api_port") if is_needed else 0
+
+
 def listeners(host_facts: HostFacts | None) -> Listeners:
     """The ports and virtual IPs on which a host currently serves the API."""
     current = host_facts.load_balancer if host_facts else None

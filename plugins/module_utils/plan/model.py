@@ -208,6 +208,7 @@ class HostPlan(TypedDict):
     node_ips: list[str]  # Node IPs, one for each IP family.
     roles: list[str]  # One or more of V(control_plane), V(worker), V(load_balancer) and V(etcd).
     is_node: bool  # Whether the host is a control plane or a worker.
+    localhost_port: int  # haproxy's additional port on 127.0.0.1, or 0.
     has_load_balancer: bool  # Whether the host runs haproxy.
     state: str  # Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown).
     action: str  # V(init), V(join_control_plane), V(join_worker), V(change_control_plane), V(change_worker), V(none).

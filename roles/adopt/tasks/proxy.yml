@@ -11,12 +11,12 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.load_balancer
         rolespec_validate: false
-      when: kube_api_on_localhost | bool
+      when: quorum_host.localhost_port > 0
 
     - name: Proxy | Verify the port
       quorum.kubernetes.adoption_step:
         step: finish_proxy
-        port: "{{ kube_api_port if kube_api_on_localhost | bool else 0 }}"
+        port: "{{ quorum_host.localhost_port }}"
         timeout: "{{ adopt_timeout }}"
   always:
     - name: Proxy | Start nginx-proxy again if that failed

@@ -56,6 +56,7 @@ kube_api_vip_interface: ''
 kube_api_vip_router_id: 51
 kube_load_balancer_port: 6443
 kube_local_load_balancer_port: 8443
+kube_api_on_localhost: false
 kube_confirm_endpoint: ''
 kube_confirm_rejoin: ''
 kube_certificate_authorities: {}

@@ -4,8 +4,7 @@ load_balancer_backends: "{{ quorum_plan.load_balancer.backends | default([]) }}"
 load_balancer_bind_addresses: "{{ [quorum_plan.load_balancer.bind_address | default('')] | select }}"
 load_balancer_os_family: "{{ quorum_host.os.family | default('debian') }}"
 load_balancer_port: "{{ quorum_plan.load_balancer.bind_port | default(kube_load_balancer_port) }}"
-load_balancer_localhost_port: >-
-  {{ kube_api_port if kube_api_on_localhost | bool and quorum_host.roles | default([]) == ['worker'] else 0 }}
+load_balancer_localhost_port: "{{ quorum_host.localhost_port | default(0) }}"
 load_balancer_stats_port: "{{ 0 if quorum_host.is_node | default(false) and not load_balancer_vip else 8404 }}"
 load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vrrp_settings else '' }}"
 load_balancer_vip_prefix: "{{ __load_balancer_vrrp_settings.vip_prefix | default(32) }}"
