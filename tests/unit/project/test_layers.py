@@ -27,6 +27,16 @@ TESTED = {layer: MODULE_UTILS / layer for layer in LAYERS} | {
 
 #: Files without logic of their own, or whose tests are elsewhere.
 WITHOUT_TESTS = {
+    **dict.fromkeys(
+        ("adoption/component_settings", "adoption/node_settings", "adoption/layout"), "tested through description"
+    ),
+    **dict.fromkeys(("adoption/transaction", "adoption/machine"), "tested through adoption/node"),
+    "adoption/report": "tested with adoption/cluster",
+    **dict.fromkeys(
+        [f"adoption/{name}" for name in ("survey", "member", "control_plane", "proxy", "leftovers")]
+        + [f"modules/adoption_{name}" for name in ("info", "plan", "step")],
+        "tests/clusters/kubespray runs it on real clusters",
+    ),
     "api/schema": "types",
     "kubeadm/command": "shared options, which the tests of kubeadm_init, kubeadm_join and kubeadm_upgrade use",
     "api/cluster_lock": "tested against a real API server in tests/control_plane",
