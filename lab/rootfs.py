@@ -31,6 +31,11 @@ _COMPILER_HOOKS = (
     'rm -rf "$1"/usr/include "$1"/usr/lib/gcc "$1"/usr/lib/llvm-19/lib/clang/19/lib "$1"/usr/bin/*-linux-gnu*',
     'cd "$1"/usr/lib/*-linux-gnu && rm -rf *.a perl* *gprofng* lib*san.so* libclang-19.so* libbfd-* libopcodes-*',
 )
+_NGINX_HOOKS = (
+    *_SHELL_HOOKS,
+    'mkdir -p "$1"/run "$1"/var/lib/nginx "$1"/var/log/nginx',
+    'echo nobody:x:65534:65534::/:/bin/false >"$1"/etc/passwd && echo nogroup:x:65534: >"$1"/etc/group',
+)
 
 
 def shell_base() -> Path:
@@ -48,6 +53,11 @@ def compiler_base() -> Path:
     """Return a tar archive with clang, bash and the tools of networks: Cilium compiles its eBPF where it runs."""
     packages = ["bash", "busybox-static", "clang-19", "iproute2", "ipset", "iptables", "kmod", "util-linux"]
     return _base("compiler", packages, _COMPILER_HOOKS)
+
+
+def nginx_base() -> Path:
+    """Return a tar archive with nginx and its stream module."""
+    return _base("nginx", ["busybox-static", "nginx", "libnginx-mod-stream"], _NGINX_HOOKS)
 
 
 def _base(name: str, packages: Sequence[str], hooks: Sequence[str]) -> Path:

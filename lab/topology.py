@@ -113,6 +113,11 @@ TOPOLOGIES = {
             saves_etcd=True,
         ),
         Topology(
+            "five-nodes",
+            "three control planes and two workers, a load balancer on every node",
+            _nodes("cp", 3, CONTROL_PLANE) + _nodes("w", 2, WORKER),
+        ),
+        Topology(
             "external-etcd",
             "one load balancer, two control planes, three etcd members saved by timers, a worker",
             _nodes("lb", 1, LOAD_BALANCER)
