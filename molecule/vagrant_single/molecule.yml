@@ -20,7 +20,6 @@ scenario:
     - verify
     - side_effect ../shared/restart_machine.yml
     - verify ../../tests/clusters/machine
-    - verify ../../tests/clusters/ipvs
     - destroy
 verifier:
   name: testinfra

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kube-proxy changes to ipvs and then to nftables under running pods. This needs a kernel with IPVS."""
+"""A virtual machine runs kube-proxy in ipvs mode, and changes to nftables under running pods."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
+from lab.cache import write_file
+from tests.support import remote, virtual_worker
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory
-from tests.support.kube_api import KubeApi
+from tests.support.inventory import Host, Inventory, kubeconfig_path, part
+from tests.support.nodes import Lab
 from tests.support.pods import SERVICE_NAME, NetworkPods
 from tests.support.site import Site
 from tests.support.waiting import PATIENCE, wait_until
@@ -27,12 +28,39 @@ STATE = {
     "iptables rules": "(iptables-save; ip6tables-save) | grep -E '^-A .*KUBE-(SERVICES|IPVS|NODE-PORT)'",
     "nftables rules": "nft list tables | grep kube-proxy",
 }
+# The container's kernel may lack IPVS, so its kube-proxy uses iptables. The worker reads the real configuration.
+KUBE_PROXY = """
+config=/var/lib/kube-proxy/config.conf
+if [ "$NODE_NAME" = cp1 ]; then
+  sed 's/^mode: ipvs/mode: iptables/' $config >/tmp/config.conf
+  config=/tmp/config.conf
+fi
+exec /usr/local/bin/kube-proxy --config=$config --hostname-override="$NODE_NAME"
+"""
 
 
 @pytest.fixture(scope="module")
-def pods(inventory: Inventory, api: KubeApi) -> Iterator[NetworkPods]:
+def site(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Site:
+    """A cluster in ipvs mode. The worker joins last, because each run on it takes minutes."""
+    whole = virtual_worker.add(lab, inventory)
+    write_file(whole.path.parent / "host_vars" / "cp1.yml", "node_proxy_mode: iptables\n")  # loads no IPVS modules
+    found = Site("ipvs", part(whole, ["cp1"]), scenario_folder)
+    if not kubeconfig_path(whole).exists():
+        set_mode(found, "iptables")
+        command = "/spec/template/spec/containers/0/command"
+        patch = [{"op": "replace", "path": command, "value": ["/bin/sh", "-ec", KUBE_PROXY]}]
+        daemon_set = "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"
+        found.api.request("PATCH", daemon_set, patch, content="application/json-patch+json")
+        set_mode(found, "ipvs")
+    found.inventory = whole
+    set_mode(found, "ipvs")
+    return found
+
+
+@pytest.fixture(scope="module")
+def pods(site: Site) -> Iterator[NetworkPods]:
     """A pod on each node, behind a Service."""
-    with NetworkPods(api, len(inventory.kubernetes_hosts)) as found:
+    with NetworkPods(site.api, len(site.inventory.kubernetes_hosts)) as found:
         yield found
 
 
@@ -42,42 +70,42 @@ def state(host: Host) -> set[str]:
     return set(remote.output(host, script).splitlines())
 
 
-def change_mode(site: Site, pods: NetworkPods, mode: str, expected: set[str]) -> float:
-    """Run cluster.yml, then wait for the expected state and for the Service. Return the duration of the run."""
+def set_mode(site: Site, mode: str) -> float:
+    """Run cluster.yml, and return its duration."""
     variables = {"kube_proxy_mode": mode, "host_rollout_timeout": round(SETTLED * PATIENCE)}
     outcome, errors = site.run("cluster.yml", f"--extra-vars={json.dumps(variables)}", minutes=30)
     assert errors == ""
-
-    def missing() -> str:
-        for host in site.inventory.kubernetes_hosts:
-            if (found := state(host)) != expected:
-                return f"{host.name} has {sorted(found)}"
-        # Resolving the name uses a UDP Service.
-        targets = [*pods.service_addresses, SERVICE_NAME]
-        return "".join(pods.dial(pod, target, pods.service_port) for pod in pods.pods for target in targets)
-
-    wait_until(missing, timeout=SETTLED, what=f"Services in {mode} mode", interval=5)
     return outcome.seconds
 
 
-def test_ipvs_forwards_to_a_service(
-    inventory: Inventory, pods: NetworkPods, scenario_folder: Path, figure: Figure
-) -> None:
-    seconds = change_mode(Site("ipvs", inventory, scenario_folder), pods, "ipvs", STATE.keys() - {"nftables rules"})
+def wait_for_services(worker: Host, pods: NetworkPods, expected: set[str]) -> None:
+    """Wait until the worker has the expected state and its pod reaches the Service."""
+    (pod,) = (pod for pod in pods.pods if pod.node == worker.name)
+
+    def missing() -> str:
+        if (found := state(worker)) != expected:
+            return f"{worker.name} has {sorted(found)}"
+        # Resolving the name uses a UDP Service.
+        return "".join(pods.dial(pod, target, pods.service_port) for target in (*pods.service_addresses, SERVICE_NAME))
+
+    wait_until(missing, timeout=SETTLED, what="Services on the worker", interval=5)
+
+
+def test_ipvs_forwards_to_a_service(site: Site, pods: NetworkPods) -> None:
+    worker = site.inventory.hosts["w1"]
+    wait_for_services(worker, pods, STATE.keys() - {"nftables rules"})
     service = f"{pods.service_addresses[0]}:{pods.service_port}"
     command = f"ipvsadm --list --numeric --stats --exact --tcp-service {service} | awk '/^TCP/ {{print $3}}'"
 
     def idle() -> str:
-        connections = remote.on_all(inventory.kubernetes_hosts, command)
-        return ", ".join(host for host, count in connections.items() if int(count) == 0)
+        return "" if int(remote.output(worker, command)) else "no connections"
 
     wait_until(idle, timeout=SETTLED, what="IPVS to count the connections", interval=2)
-    figure(f"kube-proxy changed to ipvs in {seconds:.0f} s")
 
 
-def test_nftables_replaces_ipvs_without_a_reboot(
-    inventory: Inventory, pods: NetworkPods, scenario_folder: Path, figure: Figure
-) -> None:
-    assert all("IPVS services" in state(host) for host in inventory.kubernetes_hosts)
-    seconds = change_mode(Site("nftables", inventory, scenario_folder), pods, "nftables", {"nftables rules"})
+def test_nftables_replaces_ipvs_without_a_reboot(site: Site, pods: NetworkPods, figure: Figure) -> None:
+    worker = site.inventory.hosts["w1"]
+    assert "IPVS services" in state(worker)
+    seconds = set_mode(site, "nftables")
+    wait_for_services(worker, pods, {"nftables rules"})
     figure(f"kube-proxy changed from ipvs to nftables in {seconds:.0f} s")
